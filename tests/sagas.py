@@ -24,9 +24,9 @@ from chassis.data.ids import uuid7
 from chassis.effects import EffectSettings, Performer, effect_guard
 from chassis.effects.leases import lease
 from chassis.effects.results import Result, Results
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
-from chassis.messaging.outbox import emit, emitted
-from chassis.messaging.processing import Processor
+from chassis.messaging.publishing.outbox import emit, emitted
 from notification.effects import MailSender
 from order.events import CancelRequested, OrderCancelled, OrderPlaced
 from order.models import Order, Product

@@ -21,7 +21,7 @@ CHANGES = (
         ("chassis.http: anonymous: Public object was removed",),
     ),
     (
-        "services/chassis/chassis/messaging/outbox.py",
+        "services/chassis/chassis/messaging/publishing/outbox.py",
         "event: Event)",
         "event: Event, reason: str)",
         ("chassis.messaging: emit(reason): Parameter was added as required",),

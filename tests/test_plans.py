@@ -19,7 +19,7 @@ from sqlalchemy.dialects.postgresql import asyncpg
 from sqlalchemy.sql import Executable
 
 from chassis.data import Database
-from chassis.messaging import relay
+from chassis.messaging.publishing import relay
 
 FEW, SMALL, LARGE = 100, 500, 4_000  # rows, half of them finished
 BATCH = 50  # values of each parameter that is an array

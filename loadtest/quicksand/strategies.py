@@ -12,7 +12,7 @@ from itertools import accumulate
 from uuid import UUID
 
 from chassis.messaging import Partitions
-from chassis.messaging.partitioning import STRATEGIES, strategy_of
+from chassis.messaging.partitions.partitioning import STRATEGIES, strategy_of
 from quicksand.load.statistics import percentile
 
 ORDERS = 20_000

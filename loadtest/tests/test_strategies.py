@@ -3,7 +3,7 @@
 import pytest
 
 from chassis.messaging import Partitions
-from chassis.messaging.partitioning import strategy_of
+from chassis.messaging.partitions.partitioning import strategy_of
 from quicksand.strategies import Outcome, arrivals, main, simulate
 
 
@@ -23,7 +23,7 @@ def test_a_customer_who_orders_most_fills_a_partition_only_if_the_customer_decid
 def test_the_table_has_four_lines_for_each_strategy(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("sys.argv", ["strategies", "round_robin", "chassis.messaging.partitioning:by_hash"])
+    monkeypatch.setattr("sys.argv", ["strategies", "round_robin", "chassis.messaging.partitions.partitioning:by_hash"])
     main()
     lines = capsys.readouterr().out.splitlines()
     assert [line.split()[1:3] for line in lines if line.startswith("round_robin")] == [

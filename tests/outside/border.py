@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract
-from chassis.messaging.rights import NO_PARTITION
+from chassis.messaging.publishing.rights import NO_PARTITION
 from quicksand.topology.contracts import subscribers
 from quicksand.topology.definitions import DEAD_LETTERS
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, Event
-from chassis.messaging.message import ONE, SEVERAL
+from chassis.messaging.publishing.message import ONE, SEVERAL
 from quicksand.topology.contracts import publishers
 
 SCHEMAS = "#/components/schemas"

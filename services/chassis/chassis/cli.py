@@ -11,9 +11,11 @@ from uuid import UUID
 from sqlalchemy import Row, text
 
 from chassis.data import Database
-from chassis.messaging import Contract, backfill, parked
+from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_AWAY
+from chassis.messaging.parked import replaying
+from chassis.messaging.publishing import backfill
 from chassis.service import ServiceSettings
 from chassis.telemetry import tracing
 
@@ -76,7 +78,7 @@ async def _run(arguments: argparse.Namespace, settings: ServiceSettings) -> None
 
 async def _parked(arguments: argparse.Namespace, database: Database) -> None:
     async with database.query("primary") as query:
-        rows = await parked.find(query, arguments.id)
+        rows = await replaying.find(query, arguments.id)
     if arguments.action == "list" or arguments.dry_run:
         for row in rows:
             print(f"{row.parked_at:%Y-%m-%dT%H:%M:%SZ} {row.id} of {row.subject} {row.source} {row.type}: {row.reason}")
@@ -85,12 +87,12 @@ async def _parked(arguments: argparse.Namespace, database: Database) -> None:
         for row in rows:
             print(f"{row.id} {row.source} {row.type} {row.reason}\n{row.body.decode(errors='replace')}")
     elif arguments.action == "drop":
-        print(f"{len(await parked.drop(database, arguments.id))} dropped")
+        print(f"{len(await replaying.drop(database, arguments.id))} dropped")
     else:
         consumer = importlib.import_module(f"{arguments.service}.handlers").consumer
         try:
-            print(f"{len(await parked.replay(database, consumer, arguments.id))} replayed")
-        except parked.ReplayError as error:
+            print(f"{len(await replaying.replay(database, consumer, arguments.id))} replayed")
+        except replaying.ReplayError as error:
             raise SystemExit(str(error)) from None
 
 

@@ -11,7 +11,7 @@ from chassis_kit import eventually
 from pamqp.common import FieldValue
 
 from chassis.messaging.events import Envelope
-from chassis.messaging.message import SEVERAL, events_in
+from chassis.messaging.publishing.message import SEVERAL, events_in
 from quicksand.native import Stack
 from quicksand.topology.definitions import DELIVERY_LIMIT
 from quicksand.verify.broker import Count, count

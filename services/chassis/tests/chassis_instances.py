@@ -9,8 +9,8 @@ from chassis_kit import Noted, SettingsOf, Sql, Thing, joined
 from chassis_listening import Listening
 
 from chassis.data.database import Database
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract
-from chassis.messaging.handling import Consumer
 from chassis.messaging.part import Consumers
 from chassis.schema.tables import PARTITIONS
 

@@ -17,8 +17,8 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
 from chassis.effects.performer import EffectSettings
 from chassis.messaging.events import Contract, Envelope, Event
-from chassis.messaging.outbox import emit
-from chassis.messaging.partitioning import Partitions
+from chassis.messaging.partitions.partitioning import Partitions
+from chassis.messaging.publishing.outbox import emit
 from chassis.overload.part import RateSettings, SheddingSettings
 from chassis.reads import ReplicaReads
 from chassis.runtime.health import Health

@@ -11,9 +11,9 @@ from sqlalchemy import text
 
 from chassis.data import ParkError
 from chassis.data.database import Database, Transaction
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer
-from chassis.messaging.processing import Processor
 
 BROKEN = "DO $$ BEGIN RAISE EXCEPTION 'on purpose' USING ERRCODE = '40001'; END $$"
 

@@ -9,9 +9,9 @@ from chassis_broker import Broker
 from chassis_kit import AllSettings
 
 from chassis.data.database import Database
-from chassis.messaging.handling import Consumer
-from chassis.messaging.subscription import Receiver, Subscription
-from chassis.messaging.worker import Worker
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.subscription import Receiver, Subscription
+from chassis.messaging.consuming.worker import Worker
 
 
 class Process:

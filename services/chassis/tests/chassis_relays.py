@@ -11,8 +11,8 @@ from sqlalchemy import Row
 
 from chassis.data.database import Database
 from chassis.messaging.broker import Publisher
-from chassis.messaging.message import Message
-from chassis.messaging.relay import FETCH, Relay
+from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.relay import FETCH, Relay
 
 
 class Stuck(Publisher):

@@ -13,9 +13,9 @@ from chassis_wire import Wire, wire_to_port
 
 from chassis.data.database import Database
 from chassis.messaging.broker import Publisher
-from chassis.messaging.delivery import Delivery
-from chassis.messaging.relay import Relay
-from chassis.messaging.subscription import Receiver, Subscription
+from chassis.messaging.consuming.delivery import Delivery
+from chassis.messaging.consuming.subscription import Receiver, Subscription
+from chassis.messaging.publishing.relay import Relay
 from chassis.runtime.loop import Loop
 from quicksand.native import Stack
 

@@ -30,7 +30,7 @@ from chassis.http.routes import (
     idempotent,
     shared_of,
 )
-from chassis.messaging.worker import Worker
+from chassis.messaging.consuming.worker import Worker
 from chassis.overload.part import LoadShedding, RateLimit
 from chassis.overload.standing_queue import StandingQueue
 from chassis.runtime.part import Shared

@@ -5,8 +5,8 @@ from chassis_broker import SERVICE, Broker
 from chassis_kit import Lost, Noted, SettingsOf, contract_of
 
 import chassis.messaging.broker
-from chassis.messaging import rights
 from chassis.messaging.broker import EXCHANGE, NoBrokerError, Publisher, TopologyError, connect
+from chassis.messaging.publishing import rights
 
 
 async def test_a_wrong_password_is_told_at_once(settings: SettingsOf, broker: Broker) -> None:

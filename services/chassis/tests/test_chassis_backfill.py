@@ -8,7 +8,7 @@ from chassis_kit import Sql, contract_of, maintenance_of
 
 from chassis.cli import _time
 from chassis.data.database import Database
-from chassis.messaging.backfill import TooOldError, published_since
+from chassis.messaging.publishing.backfill import TooOldError, published_since
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 
 MAKER = contract_of("alone")

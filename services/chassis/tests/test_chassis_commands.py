@@ -20,7 +20,7 @@ from chassis.data.ids import uuid7
 from chassis.data.writes import Write
 from chassis.http.commands import BATCH, Command, Commands
 from chassis.http.idempotency import Key
-from chassis.messaging.outbox import emitted
+from chassis.messaging.publishing.outbox import emitted
 from quicksand.bearer import Tokens
 
 IN_USE = "SELECT pg_advisory_xact_lock(hashtextextended($1, hashtextextended($2, 0)))"

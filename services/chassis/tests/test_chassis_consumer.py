@@ -11,12 +11,12 @@ from sqlalchemy import event
 from chassis.data.connect import NoNodeError
 from chassis.data.database import Database, Transaction
 from chassis.data.ids import uuid7
-from chassis.messaging import inbox
+from chassis.messaging.consuming import inbox
+from chassis.messaging.consuming.handling import Consumer, put_aside
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Event, MalformedEventError, read
-from chassis.messaging.handling import Consumer, put_aside
-from chassis.messaging.outbox import emit
-from chassis.messaging.parking import BEHIND
-from chassis.messaging.processing import Processor
+from chassis.messaging.parked.parking import BEHIND
+from chassis.messaging.publishing.outbox import emit
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 

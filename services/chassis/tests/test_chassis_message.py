@@ -10,7 +10,7 @@ from chassis_relays import fetched
 from chassis.data.database import Database
 from chassis.data.ids import uuid7
 from chassis.messaging.events import Envelope
-from chassis.messaging.message import Message
+from chassis.messaging.publishing.message import Message
 
 TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 INSERT = """

@@ -21,10 +21,10 @@ from chassis.data.ids import age_of, uuid7
 from chassis.http import metrics as http
 from chassis.http.part import Http
 from chassis.messaging import metrics, saga
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract, Event
-from chassis.messaging.handling import Consumer
-from chassis.messaging.outbox import Emission, emitted
 from chassis.messaging.part import Consumers, Publishing
+from chassis.messaging.publishing.outbox import Emission, emitted
 from chassis.telemetry.metrics import OTHER
 
 

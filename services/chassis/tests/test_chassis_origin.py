@@ -11,10 +11,10 @@ from chassis_queues import working
 
 from chassis.data.database import Database
 from chassis.data.ids import uuid7
-from chassis.messaging import parked as parking
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Event
-from chassis.messaging.handling import Consumer
-from chassis.messaging.parked import EFFECT, ReplayError
+from chassis.messaging.parked import replaying
+from chassis.messaging.parked.replaying import EFFECT, ReplayError
 from chassis.runtime.settings import SettingsError
 
 
@@ -110,11 +110,11 @@ async def test_a_forged_event_cannot_be_replayed_and_does_not_stand_in_the_real_
     async with working(listening.consumer, database, settings(), partition):
         await eventually(lambda: _parked(sql, 1))
         with pytest.raises(ReplayError, match="malformed or forged; drop it"):
-            await parking.replay(database, listening.consumer)
+            await replaying.replay(database, listening.consumer)
         assert await noted(sql) == []
         await broker.put(partition, real)
         await eventually(lambda: _noted(sql, ["real"]))
-    await parking.drop(database, (await parked(sql))[0][0])
+    await replaying.drop(database, (await parked(sql))[0][0])
     assert await parked(sql) == []
 
 

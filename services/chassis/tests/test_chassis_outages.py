@@ -13,8 +13,8 @@ from chassis_queues import Process, working
 from chassis_wire import Wire, wire_to_port
 
 from chassis.data.database import Database
+from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.events import Envelope
-from chassis.messaging.subscription import Receiver, Subscription
 from quicksand.native import Stack
 
 

@@ -16,8 +16,8 @@ from chassis.data.database import Database
 from chassis.data.ids import uuid7
 from chassis.effects.results import Result
 from chassis.effects.runner import Runner
-from chassis.messaging import parked
-from chassis.messaging.parked import ReplayError
+from chassis.messaging.parked import replaying
+from chassis.messaging.parked.replaying import ReplayError
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ async def test_a_replay_handles_an_orders_events_in_order_and_lets_later_ones_pa
     order = uuid7()
     ids = await park(database, listening, "second", "third", order=order)
     await repair(sql, ids[0])
-    assert await parked.replay(database, listening.consumer) == ids
+    assert await replaying.replay(database, listening.consumer) == ids
     assert await noted(sql) == ["repaired", "second", "third"]
     assert await in_quarantine(sql) == []
     await listening.process(database, said("fourth", subject=order))
@@ -62,7 +62,7 @@ async def test_what_is_replayed_counts_as_handled_from_then_on(
     [id_] = await park(database, listening, order=uuid7())
     await repair(sql, id_)
     replayed_at = await sql.fetchval("SELECT clock_timestamp()")
-    await parked.replay(database, listening.consumer)
+    await replaying.replay(database, listening.consumer)
     assert await sql.fetchval("SELECT handled_at > $1 FROM inbox WHERE id = $2", replayed_at, id_)
 
 
@@ -72,7 +72,7 @@ async def test_what_cannot_be_replayed_stays_parked_with_all_that_is_behind_it(
     order = uuid7()
     ids = await park(database, listening, "second", order=order)
     with pytest.raises(ReplayError, match=r"^0 replayed") as error:
-        await parked.replay(database, listening.consumer)
+        await replaying.replay(database, listening.consumer)
     assert error.value.failed == {ids[0]: "ParkError: impossible"}
     assert await noted(sql) == []
     assert [row["id"] for row in await sql.fetch("SELECT id FROM parked ORDER BY position")] == ids
@@ -90,7 +90,7 @@ async def test_an_order_that_cannot_be_replayed_does_not_stop_the_others(
     for id_ in (mended[0], mended[2]):
         await repair(sql, id_)
     with pytest.raises(ReplayError, match=r"^4 replayed") as error:
-        await parked.replay(database, listening.consumer)
+        await replaying.replay(database, listening.consumer)
     assert error.value.done == mended
     assert set(error.value.failed) == {broken[0], malformed}
     assert await noted(sql) == ["repaired", "second", "repaired", "fourth"]
@@ -107,11 +107,11 @@ async def test_a_replay_waits_for_the_database_and_ends_where_it_stays_away(
     listening.transient_failures = 1000
     database.patience_seconds = 0.2
     with pytest.raises(ReplayError) as error:
-        await parked.replay(database, listening.consumer)
+        await replaying.replay(database, listening.consumer)
     assert (error.value.done, list(error.value.failed)) == (ids[:1], ids[1:2])
     assert listening.calls["transient"] > 1
     listening.transient_failures = listening.calls["transient"] + 1
-    assert await parked.replay(database, listening.consumer) == ids[1:]
+    assert await replaying.replay(database, listening.consumer) == ids[1:]
 
 
 @pytest.mark.parametrize("failing", [True, False])
@@ -144,7 +144,7 @@ async def test_a_replay_of_a_later_event_begins_with_the_earlier_ones_of_its_ord
     order = uuid7()
     ids = await park(database, listening, "second", "third", order=order)
     await repair(sql, ids[0])
-    assert await parked.replay(database, listening.consumer, ids[1]) == ids[:2]
+    assert await replaying.replay(database, listening.consumer, ids[1]) == ids[:2]
     assert await noted(sql) == ["repaired", "second"]
     assert await in_quarantine(sql) == [order]
 
@@ -154,14 +154,14 @@ async def test_a_replay_of_one_order_leaves_others_alone(database: Database, sql
     ids = await park(database, listening, order=one)
     await park(database, listening, order=other)
     await repair(sql, ids[0])
-    assert await parked.replay(database, listening.consumer, one) == ids
+    assert await replaying.replay(database, listening.consumer, one) == ids
     assert await in_quarantine(sql) == [other]
 
 
 async def test_two_replays_at_once_handle_each_event_once(database: Database, sql: Sql, listening: Listening) -> None:
     ids = await park(database, listening, "second", "third", order=uuid7())
     await repair(sql, ids[0])
-    done = await asyncio.gather(*(parked.replay(database, listening.consumer) for _ in range(3)))
+    done = await asyncio.gather(*(replaying.replay(database, listening.consumer) for _ in range(3)))
     assert sorted(id_ for each in done for id_ in each) == sorted(ids)
     assert await noted(sql) == ["repaired", "second", "third"]
 
@@ -172,12 +172,12 @@ async def test_an_event_that_arrives_during_the_last_replay_waits_and_is_handled
     order = uuid7()
     ids = await park(database, listening, "wait", order=order)
     await repair(sql, ids[0])
-    replaying = asyncio.create_task(parked.replay(database, listening.consumer))
+    replayed = asyncio.create_task(replaying.replay(database, listening.consumer))
     await eventually(lambda: _called(listening, "wait"))
     arriving = asyncio.create_task(listening.process(database, said("arrived", subject=order)))
     await eventually(lambda: _somebody_waits(sql))
     listening.go_on.set()
-    await asyncio.gather(replaying, arriving)
+    await asyncio.gather(replayed, arriving)
     assert await noted(sql) == ["repaired", "wait", "arrived"]
 
 
@@ -194,9 +194,9 @@ async def test_what_is_dropped_is_never_handled_and_its_order_goes_on(
 ) -> None:
     order = uuid7()
     ids = await park(database, listening, "second", order=order)
-    assert await parked.drop(database, ids[0]) == [ids[0]]
+    assert await replaying.drop(database, ids[0]) == [ids[0]]
     assert await in_quarantine(sql) == [order]
-    assert await parked.drop(database, order) == [ids[1]]
+    assert await replaying.drop(database, order) == [ids[1]]
     assert await in_quarantine(sql) == []
     await listening.process(database, said("third", subject=order))
     assert await noted(sql) == ["third"]
@@ -215,8 +215,8 @@ async def test_a_replayed_effect_is_performed_again(
     database: Database, settings: SettingsOf, sql: Sql, listening: Listening
 ) -> None:
     await park_effect(database, settings)
-    assert await sql.fetchval("SELECT source FROM parked") == parked.EFFECT
-    assert len(await parked.replay(database, listening.consumer)) == 1
+    assert await sql.fetchval("SELECT source FROM parked") == replaying.EFFECT
+    assert len(await replaying.replay(database, listening.consumer)) == 1
     async with start(database, Call(), settings()):
         await eventually(lambda: _is_noted(sql, ["ok"]))
     assert await in_quarantine(sql) == []
@@ -228,7 +228,7 @@ async def test_an_effect_whose_row_is_gone_stays_parked_instead_of_being_replaye
     await park_effect(database, settings)
     await sql.execute("DELETE FROM effects")
     with pytest.raises(ReplayError, match="no longer exists"):
-        await parked.replay(database, listening.consumer)
+        await replaying.replay(database, listening.consumer)
     assert await sql.fetchval("SELECT count(*) FROM parked") == 1
 
 

@@ -8,7 +8,13 @@ from chassis_kit import SettingsOf, Sql, joined
 from sqlalchemy import text
 
 from chassis.data import Database
-from chassis.messaging.partitioning import STRATEGIES, PartitionCount, PartitionDepths, Partitions, strategy_of
+from chassis.messaging.partitions.partitioning import (
+    STRATEGIES,
+    PartitionCount,
+    PartitionDepths,
+    Partitions,
+    strategy_of,
+)
 
 
 def choices(name: str, partitions: int, keys: list[str]) -> Counter[int]:
@@ -41,8 +47,8 @@ def test_least_loaded_avoids_the_partition_where_most_waits() -> None:
 
 
 def test_a_strategy_of_ones_own_is_named_by_its_path() -> None:
-    assert strategy_of("chassis.messaging.partitioning:by_range") is STRATEGIES["range"]
-    for wrong in ("least", "no.such:thing", "chassis.messaging.partitioning:nothing", ""):
+    assert strategy_of("chassis.messaging.partitions.partitioning:by_range") is STRATEGIES["range"]
+    for wrong in ("least", "no.such:thing", "chassis.messaging.partitions.partitioning:nothing", ""):
         with pytest.raises(ValueError, match=f"'{wrong}' is none of hash, range"):
             strategy_of(wrong)
 

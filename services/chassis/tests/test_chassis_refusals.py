@@ -16,9 +16,9 @@ from chassis.data.database import Database
 from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Envelope
 from chassis.messaging.link import Link
-from chassis.messaging.message import Message
-from chassis.messaging.outbox import emit
-from chassis.messaging.relay import Relay
+from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.outbox import emit
+from chassis.messaging.publishing.relay import Relay
 from outside.outages import no_memory, without_leader
 from quicksand.native import Stack
 

@@ -18,9 +18,9 @@ from chassis.data.database import Database
 from chassis.http.commands import ENDPOINT_SECONDS
 from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Envelope
-from chassis.messaging.message import Message
-from chassis.messaging.outbox import emit
-from chassis.messaging.relay import LOCK_CLASS, Relay
+from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.outbox import emit
+from chassis.messaging.publishing.relay import LOCK_CLASS, Relay
 from quicksand.checkout import INFRA
 
 BATCH = 300

@@ -29,7 +29,7 @@ async def lost(
     """What had not arrived at the end, by order of the outages."""
     database = Database(settings(database_pool_size=12).database)
     with pytest.MonkeyPatch.context() as shorter:
-        for module in ("link", "broker", "subscription"):
+        for module in ("link", "broker", "consuming.subscription"):
             shorter.setattr(f"chassis.messaging.{module}.ANSWER_SECONDS", 2.0)
         async with AsyncExitStack() as entered:
             pairs = [

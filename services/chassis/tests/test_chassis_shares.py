@@ -5,7 +5,7 @@ from collections import Counter
 
 import pytest
 
-from chassis.messaging.sharing import fair_shares
+from chassis.messaging.partitions.sharing import fair_shares
 
 
 def moved(before: dict[int, str], after: dict[int, str]) -> int:

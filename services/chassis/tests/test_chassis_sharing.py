@@ -10,9 +10,9 @@ from chassis_instances import Instance, Instances, instances_of, shares
 from chassis_kit import SettingsOf, Sql, envelope, eventually
 from chassis_listening import Listening, noted, said
 
-import chassis.messaging.leases
+import chassis.messaging.partitions.ownership
 from chassis.data.database import Database
-from chassis.messaging.leases import Held, LostPartitionError
+from chassis.messaging.partitions.ownership import Held, LostPartitionError
 from chassis.schema.tables import PARTITIONS
 
 NUMBERS = count()
@@ -57,7 +57,7 @@ async def test_an_instance_that_joins_gets_its_share_and_gives_it_back_when_it_s
     instances: Instances, broker: Broker, sql: Sql, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Nobody waits for a lease to expire."""
-    monkeypatch.setattr(chassis.messaging.leases, "LEASE_SECONDS", 3600.0)
+    monkeypatch.setattr(chassis.messaging.partitions.ownership, "LEASE_SECONDS", 3600.0)
     first = await instances.start(1)
     await eventually(lambda: are(sql, n1=4))
     await put(broker, instances, "a")
@@ -89,7 +89,7 @@ async def test_the_partitions_of_an_instance_that_died_are_taken_over(
 async def test_an_instance_that_starts_again_has_its_partitions_at_once(
     instances: Instances, sql: Sql, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(chassis.messaging.leases, "LEASE_SECONDS", 3600.0)
+    monkeypatch.setattr(chassis.messaging.partitions.ownership, "LEASE_SECONDS", 3600.0)
     await (await instances.start(1)).die()
     await instances.start(1)
     await eventually(lambda: are(sql, n1=4))
@@ -98,7 +98,7 @@ async def test_an_instance_that_starts_again_has_its_partitions_at_once(
 async def test_after_an_outage_of_the_database_everybody_keeps_what_it_had(
     instances: Instances, sql: Sql, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(chassis.messaging.leases, "GRACE_SECONDS", 3600.0)
+    monkeypatch.setattr(chassis.messaging.partitions.ownership, "GRACE_SECONDS", 3600.0)
     both = [await instances.start(1), await instances.start(2)]
     await eventually(lambda: hold(both, [2, 2]))
     before = await sql.fetch("SELECT * FROM partitions ORDER BY number")
@@ -117,7 +117,7 @@ async def test_partitions_that_could_not_be_given_away_are_consumed_again(
         failed.set()
         raise ConnectionError("the database is away")
 
-    monkeypatch.setattr(chassis.messaging.leases, "give", fail)
+    monkeypatch.setattr(chassis.messaging.partitions.ownership, "give", fail)
     first = await instances.start(1)
     await eventually(lambda: hold([first], [4]))
     second = await instances.start(2)

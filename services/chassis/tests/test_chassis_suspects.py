@@ -8,9 +8,9 @@ from chassis_queues import redelivered, working
 from sqlalchemy.exc import DBAPIError
 
 from chassis.data.database import Database
-from chassis.messaging.delivery import SUSPICIOUS_REDELIVERIES
-from chassis.messaging.processing import BATCH, Processor
-from chassis.messaging.suspects import GROUP_SIZES, try_first
+from chassis.messaging.consuming.delivery import SUSPICIOUS_REDELIVERIES
+from chassis.messaging.consuming.processing import BATCH, Processor
+from chassis.messaging.consuming.suspects import GROUP_SIZES, try_first
 
 TRANSACTIONS = "SELECT count(DISTINCT xmin::text) FROM notes"
 MOST_TRIES = "SELECT coalesce(max(tries), 0) FROM suspects WHERE id <> ALL($1)"

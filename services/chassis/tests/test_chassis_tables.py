@@ -10,7 +10,7 @@ import pytest
 from chassis.data import Changes, ParkError, StateMachine, Verdict
 from chassis.data.ids import uuid7
 from chassis.data.transitions import Table
-from chassis.messaging.partitioning import Partitions
+from chassis.messaging.partitions.partitioning import Partitions
 
 
 @dataclass(frozen=True)

@@ -13,10 +13,10 @@ from chassis_shop import open_shop
 
 from chassis.data.database import Database, Transaction
 from chassis.messaging import spans
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer
-from chassis.messaging.outbox import emit
-from chassis.messaging.processing import Processor
+from chassis.messaging.publishing.outbox import emit
 from chassis.telemetry import tracing
 from outside.collector import Collector, Span
 from outside.waiting import eventually

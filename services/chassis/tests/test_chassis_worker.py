@@ -12,7 +12,7 @@ from chassis_wire import Wire, wire_to_port
 from chassis.data.database import Database
 from chassis.data.ids import uuid7
 from chassis.messaging.broker import TopologyError
-from chassis.messaging.processing import BATCH
+from chassis.messaging.consuming.processing import BATCH
 from quicksand.native import Stack
 
 

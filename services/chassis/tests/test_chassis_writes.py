@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data.database import Base, Database, Transaction
 from chassis.data.writes import Rows, Write
-from chassis.messaging.outbox import emit
+from chassis.messaging.publishing.outbox import emit
 
 NOTE = """
     INSERT INTO notes (subject, word)

@@ -7,11 +7,12 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.data.transaction import Transaction
-from chassis.messaging import handling, outbox
+from chassis.messaging.consuming import handling
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer
-from chassis.messaging.processing import Processor
-from chassis.messaging.relay import Pass, Relay
+from chassis.messaging.publishing import outbox
+from chassis.messaging.publishing.relay import Pass, Relay
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around, everywhere, relayed
 from faults.mutants.victims import Hits

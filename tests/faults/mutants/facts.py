@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis.messaging import outbox
 from chassis.messaging.events import Contract, Event
+from chassis.messaging.publishing import outbox
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import everywhere
 from faults.mutants.victims import name_of

@@ -13,9 +13,9 @@ from starlette.responses import Response
 from chassis.data.database import Transaction
 from chassis.effects import Attempt, RetryableError
 from chassis.http import routes
-from chassis.messaging import handling
+from chassis.messaging.consuming import handling
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer
 from faults.mutants.patching import around, relayed
 from faults.mutants.victims import of_order, remember
 from order.models import Order

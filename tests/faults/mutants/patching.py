@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from types import ModuleType
 from typing import Any
 
-from chassis.messaging import relay
+from chassis.messaging.publishing import relay
 
 STARTS = ("app", "__main__", "migrations")  # importing these would start the service, or needs its settings
 ORIGINAL = "__original__"

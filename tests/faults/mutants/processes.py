@@ -9,14 +9,14 @@ from sqlalchemy import func, select, text
 
 from chassis.data.transaction import Transaction
 from chassis.effects import Attempt
-from chassis.messaging import handling, inbox
-from chassis.messaging.delivery import Delivery
+from chassis.messaging.consuming import handling, inbox
+from chassis.messaging.consuming.delivery import Delivery
+from chassis.messaging.consuming.handling import Consumer, HandlerError
+from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.consuming.subscription import Subscription, _acknowledge
+from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer, HandlerError
-from chassis.messaging.processing import Processor
-from chassis.messaging.relay import Relay
-from chassis.messaging.subscription import Subscription, _acknowledge
-from chassis.messaging.worker import Worker
+from chassis.messaging.publishing.relay import Relay
 from chassis.runtime import crash_points
 from payment.effects import VoidCharge, Voider
 from payment.events import ChargeVoided, OrderPlaced

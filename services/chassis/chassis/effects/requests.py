@@ -16,7 +16,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.data.ids import uuid7
 from chassis.data.writes import Rows
 from chassis.effects.effect import Attempt, Effect
-from chassis.messaging.outbox import columns
+from chassis.messaging.publishing.outbox import columns
 from chassis.telemetry import tracing
 
 SUPERSEDE = text("""

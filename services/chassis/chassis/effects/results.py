@@ -11,7 +11,7 @@ from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
 from chassis.effects.performer import Performer
-from chassis.messaging.parking import Parked, park
+from chassis.messaging.parked.parking import Parked, park
 from chassis.runtime import Loop
 from chassis.runtime.loop import jittered
 from chassis.telemetry import bound, get_logger, tracing

@@ -1,13 +1,13 @@
 """Events between services. Each committed event is published, and handled once or parked by every subscriber."""
 
 from chassis.messaging import saga
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract, Envelope, Event
-from chassis.messaging.handling import Consumer
 from chassis.messaging.link import BrokerSettings
-from chassis.messaging.outbox import Emission, emit, emitted, first_traceparents
-from chassis.messaging.parking import printable
+from chassis.messaging.parked.parking import printable
 from chassis.messaging.part import Consumers
-from chassis.messaging.partitioning import PartitionDepths, Partitions
+from chassis.messaging.partitions.partitioning import PartitionDepths, Partitions
+from chassis.messaging.publishing.outbox import Emission, emit, emitted, first_traceparents
 from chassis.messaging.spans import deadline_span
 
 __all__ = [

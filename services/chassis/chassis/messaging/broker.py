@@ -23,7 +23,7 @@ from tenacity import (
 
 from chassis.messaging import metrics
 from chassis.messaging.link import ANSWER_SECONDS, BrokerSettings, Link, bounded
-from chassis.messaging.message import Message
+from chassis.messaging.publishing.message import Message
 from chassis.runtime import crash_points
 from chassis.runtime.loop import cancellation_is_ours
 

@@ -108,7 +108,7 @@ class Contract:
 
     `publishes`: the event classes that it publishes into the exchange `events` of its own vhost.
     `consumes`: for each foreign vhost, its own copies of the event classes that it consumes.
-    `owners`: for each foreign vhost, the only service that may publish there (`chassis.messaging.delivery`).
+    `owners`: for each foreign vhost, the only service that may publish there (`chassis.messaging.consuming.delivery`).
     `without_subscribers`: published types that no service consumes on purpose; they are sent without `mandatory`.
     """
 

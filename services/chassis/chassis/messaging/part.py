@@ -5,15 +5,17 @@ import socket
 
 from chassis.data import Database
 from chassis.data.database import patience
-from chassis.messaging import leases, metrics, rights, saga
+from chassis.messaging import metrics, saga
 from chassis.messaging.broker import Publisher
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.subscription import Receiver, Subscription
+from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Contract
-from chassis.messaging.handling import Consumer
 from chassis.messaging.link import REASONS, BrokerSettings
-from chassis.messaging.relay import HUNG_SECONDS, Relay
-from chassis.messaging.sharing import Queues, Sharing
-from chassis.messaging.subscription import Receiver, Subscription
-from chassis.messaging.worker import Worker
+from chassis.messaging.partitions import ownership
+from chassis.messaging.partitions.sharing import Queues, Sharing
+from chassis.messaging.publishing import rights
+from chassis.messaging.publishing.relay import HUNG_SECONDS, Relay
 from chassis.runtime import BaseProcessSettings, Part, Shared, Stage
 from chassis.runtime.health import Health
 from chassis.schema.tables import PARTITIONS
@@ -93,7 +95,7 @@ class Consumers(Part):
 
     async def open(self) -> None:
         """Connect. Raises `NoBrokerError`, or `TopologyError` if a queue is missing."""
-        view: leases.View = await patience()(leases.read, self._database)
+        view: ownership.View = await patience()(ownership.read, self._database)
         for receiver in self._receivers:
             await receiver.open(*map(self._consumer.contract.queue, sorted(view.leases)))
 

@@ -3,7 +3,7 @@
 from prometheus_client import Counter, Histogram
 
 from chassis.data import Changes, age_of
-from chassis.messaging.outbox import emitted
+from chassis.messaging.publishing.outbox import emitted
 from chassis.telemetry.metrics import child
 
 SAGA_BUCKETS = (0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 120.0, 300.0)

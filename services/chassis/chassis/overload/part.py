@@ -14,7 +14,7 @@ from chassis.data import Database
 from chassis.http import ProblemError
 from chassis.http.authentication import Caller, Gates
 from chassis.http.problems import LATER
-from chassis.messaging.worker import Worker
+from chassis.messaging.consuming.worker import Worker
 from chassis.overload import metrics
 from chassis.overload.places import Places
 from chassis.overload.rate_limit import RateLimiter

@@ -20,7 +20,7 @@ from chassis.data import Database
 from chassis.data.reading import Reads
 from chassis.messaging import Contract, Partitions
 from chassis.messaging.part import Publishing
-from chassis.messaging.partitioning import PartitionCount, strategy_of
+from chassis.messaging.partitions.partitioning import PartitionCount, strategy_of
 from chassis.runtime import BaseProcessSettings, Looping, Part, SettingsError, Shared, Stage, crash_points
 from chassis.runtime.health import Health
 from chassis.runtime.metrics import measure_lag

@@ -7,7 +7,7 @@ from pydantic import Field, field_validator, model_validator
 from chassis.data import DatabaseSettings
 from chassis.http.keys import TokenSettings
 from chassis.messaging import BrokerSettings
-from chassis.messaging.partitioning import STRATEGIES, strategy_of
+from chassis.messaging.partitions.partitioning import STRATEGIES, strategy_of
 from chassis.runtime import BaseProcessSettings
 from chassis.runtime.crash_points import Fault
 

@@ -13,7 +13,7 @@ from chassis.data.ids import uuid7
 from chassis.effects import Attempt, Performer
 from chassis.effects.requests import Request, Requests
 from chassis.messaging import Consumer, Envelope, Event, emitted
-from chassis.messaging.handling import HandlerError, handle
+from chassis.messaging.consuming.handling import HandlerError, handle
 
 __all__ = ["attempt_at", "deliver", "emitted", "events_of", "requests", "settle", "uuid7"]
 

@@ -14,11 +14,12 @@ from hashlib import blake2b
 from itertools import product
 
 from chassis.data import Database
-from chassis.messaging import leases, metrics
+from chassis.messaging import metrics
+from chassis.messaging.consuming.subscription import Receiver, Subscription
+from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Contract
-from chassis.messaging.leases import HEARTBEAT_SECONDS, LEASE_SECONDS, Held, Lease, View
-from chassis.messaging.subscription import Receiver, Subscription
-from chassis.messaging.worker import Worker
+from chassis.messaging.partitions import ownership
+from chassis.messaging.partitions.ownership import HEARTBEAT_SECONDS, LEASE_SECONDS, Held, Lease, View
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
@@ -83,7 +84,7 @@ class Sharing:
         for loop in self.loops:
             await loop.end()
         try:
-            await leases.leave(self._database, self._name)
+            await ownership.leave(self._database, self._name)
         except Exception as error:  # noqa: BLE001  the process stops anyway, and the leases expire
             get_logger().warning("could not give the partitions back", error=repr(error))
 
@@ -93,13 +94,13 @@ class Sharing:
         if self._queues.connected:
             self._connected_at = began
         connected = began - self._connected_at < LEASE_SECONDS
-        await leases.beat(self._database, self._name, available=connected and self._stops_at is None)
+        await ownership.beat(self._database, self._name, available=connected and self._stops_at is None)
         self._beat_at = began
         self._looking.wake()
 
     async def _look(self) -> None:
         """Compare what this instance holds with what it should hold, and take and give the difference."""
-        view = await leases.read(self._database)
+        view = await ownership.read(self._database)
         for partition in view.leases:
             metrics.PARTITION_HELD.labels(partition).set_function(partial(self._held.__contains__, partition))
         await self._drop({p for p, held in self._held.items() if view.leases.get(p) != Lease(self._name, held)})
@@ -128,7 +129,7 @@ class Sharing:
             if lease.holder in view.live - {self._name}:
                 asyncio.get_running_loop().call_later(EXPECTING_SECONDS, self._looking.wake)
             elif lease.holder in (None, self._name) or self._name in view.steady:
-                generation = await leases.take(self._database, self._name, partition, lease)
+                generation = await ownership.take(self._database, self._name, partition, lease)
                 if generation is not None:
                     self._held[partition] = generation
                     await self._queues.open(partition)
@@ -142,7 +143,7 @@ class Sharing:
         for partition in heirs:  # all of them first: one that cannot be given away may be taken again
             self._held.pop(partition, None)
         for partition, heir in heirs.items():
-            await leases.give(self._database, heir, partition, view.leases[partition])
+            await ownership.give(self._database, heir, partition, view.leases[partition])
 
 
 def fair_shares(partitions: int, members: Collection[str], holders: Mapping[int, str]) -> dict[int, str]:

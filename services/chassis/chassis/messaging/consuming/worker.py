@@ -15,11 +15,11 @@ from itertools import takewhile
 from aiormq.abc import DeliveredMessage
 
 from chassis.data import Database
-from chassis.messaging.delivery import Delivery, park_malformed
-from chassis.messaging.handling import Consumer
-from chassis.messaging.processing import BATCH, Processor, undecided
-from chassis.messaging.subscription import Receiver, Subscription
-from chassis.messaging.suspects import try_first
+from chassis.messaging.consuming.delivery import Delivery, park_malformed
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.processing import BATCH, Processor, undecided
+from chassis.messaging.consuming.subscription import Receiver, Subscription
+from chassis.messaging.consuming.suspects import try_first
 from chassis.runtime.loop import BatchWindow
 from chassis.telemetry import get_logger
 

@@ -8,10 +8,11 @@ from collections.abc import Sequence
 
 from chassis.data import Database, ParkError
 from chassis.data.database import patience, unavailable
-from chassis.messaging import inbox, metrics, spans
+from chassis.messaging import metrics, spans
+from chassis.messaging.consuming import inbox
+from chassis.messaging.consuming.handling import Consumer, HandlerError, handle, labels, put_aside
 from chassis.messaging.events import Envelope, MalformedEventError
-from chassis.messaging.handling import Consumer, HandlerError, handle, labels, put_aside
-from chassis.messaging.leases import LostPartitionError
+from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.telemetry import get_logger
 
 BATCH = 100  # events in one transaction; a message that begins within it is handled whole

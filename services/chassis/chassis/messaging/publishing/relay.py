@@ -27,8 +27,8 @@ from chassis.data import Changes, Database
 from chassis.messaging import metrics, spans
 from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Contract
-from chassis.messaging.message import Message
-from chassis.messaging.outbox import emitted
+from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.outbox import emitted
 from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger
 

@@ -12,9 +12,9 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database, ParkError, Query, Transaction
 from chassis.data.database import patience, unavailable
+from chassis.messaging.consuming.handling import Consumer, HandlerError, rehandle
 from chassis.messaging.events import Envelope
-from chassis.messaging.handling import Consumer, HandlerError, rehandle
-from chassis.messaging.parking import printable
+from chassis.messaging.parked.parking import printable
 
 EFFECT = "effect"  # the `source` of a parked effect
 

@@ -16,8 +16,8 @@ from sqlalchemy import text
 
 from chassis.data import Database
 from chassis.data.database import patience
+from chassis.messaging.consuming.processing import BATCH, Processor
 from chassis.messaging.events import Envelope
-from chassis.messaging.processing import BATCH, Processor
 
 GROUP_SIZES = (BATCH, BATCH // 4, BATCH // 16, 1, 1)  # by the number of attempts that did not end; then it is parked
 LETHAL = f"{len(GROUP_SIZES)} attempts did not end, the last two with this event alone: it may kill its process"

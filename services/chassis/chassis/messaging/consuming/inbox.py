@@ -14,7 +14,7 @@ from sqlalchemy import text
 
 from chassis.data import Transaction
 from chassis.messaging.events import Envelope
-from chassis.messaging.leases import Held, LostPartitionError
+from chassis.messaging.partitions.ownership import Held, LostPartitionError
 
 RECORD = text("""
     WITH recorded AS (

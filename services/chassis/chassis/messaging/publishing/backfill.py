@@ -16,7 +16,7 @@ from chassis.data import Database
 from chassis.messaging.broker import Publisher
 from chassis.messaging.events import Contract
 from chassis.messaging.link import ANSWER_SECONDS
-from chassis.messaging.message import Message
+from chassis.messaging.publishing.message import Message
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 
 BATCH = 500

@@ -10,9 +10,10 @@ from sqlalchemy import func, select, text
 from chassis.data import Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import transient
-from chassis.messaging import inbox, metrics, spans
+from chassis.messaging import metrics, spans
+from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
-from chassis.messaging.parking import BEHIND, Parked, park
+from chassis.messaging.parked.parking import BEHIND, Parked, park
 from chassis.runtime import crash_points
 from chassis.telemetry import bound, get_logger
 from chassis.telemetry.metrics import OTHER

@@ -13,8 +13,8 @@ from chassis.data import Database
 from chassis.data.database import patience
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, MalformedEventError
-from chassis.messaging.message import events_in
-from chassis.messaging.parking import Parked, park
+from chassis.messaging.parked.parking import Parked, park
+from chassis.messaging.publishing.message import events_in
 
 SUSPICIOUS_REDELIVERIES = 2  # from then on attempts are counted, because the event may kill its process (`suspects`)
 

@@ -18,7 +18,7 @@ from aiormq.abc import DeliveredMessage
 
 from chassis.messaging import metrics
 from chassis.messaging.broker import MissingError, TopologyError, connect
-from chassis.messaging.delivery import Delivery
+from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded
 from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger

@@ -1,0 +1,1 @@
+"""What could not be handled: `parking` keeps it in the database, and `replaying` lists, replays or drops it."""
