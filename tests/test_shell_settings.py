@@ -9,7 +9,7 @@ from chassis.data.cluster import Cluster
 from chassis.data.connect import Connector
 from chassis.data.settings import DatabaseSettings
 from quicksand.bench.watch import Watch
-from quicksand.load.system import System
+from quicksand.load.resources import System
 from quicksand.native import Stack
 from quicksand.native.postgres import PRIMARY
 from quicksand.stack.ports import HOST

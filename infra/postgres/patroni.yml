@@ -77,4 +77,4 @@ postgresql:
     unix_socket_directories: /run/postgresql
 
 watchdog:
-  mode: "off"                             # a node ends with its Patroni: as PID 1 of a container, or see native/together.py
+  mode: "off"                             # a node ends with its Patroni: as PID 1 of a container, or see native/reaper.py

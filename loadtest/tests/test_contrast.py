@@ -9,16 +9,16 @@ from quicksand import compose
 from quicksand.bearer import Tokens
 from quicksand.bench.shop import PRICE_CENTS
 from quicksand.checkout import PYTHON
-from quicksand.contrast import books, ground
-from quicksand.contrast.books import Books, Count, count
-from quicksand.contrast.orders import Customers, draw, shelf
-from quicksand.contrast.running import usual_way
+from quicksand.experiments.contrast import books, workspace
+from quicksand.experiments.contrast.books import Books, Count, count
+from quicksand.experiments.contrast.orders import Customers, draw, shelf
+from quicksand.experiments.contrast.running import usual_way
 from quicksand.native import Stack
 from quicksand.stack import StackError
 from quicksand.topology.drift import differences
 from quicksand.topology.files import read_definitions
+from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Placed
-from quicksand.verify.told import Record
 
 ID = uuid4()
 SUBJECT = f"Your order {ID} is confirmed"
@@ -82,16 +82,16 @@ async def test_the_usual_way_serves_every_order_while_nothing_breaks_and_leaves_
         customers = Customers(usual.addresses["EDGE_URL"], Tokens.load(stack.name), orders)
         await customers.place()
         usual.settle()
-        found = await books.read(stack, ground.ORDERS, usual.addresses)
-        drift = differences(read_definitions(), ground.management(stack))
+        found = await books.read(stack, workspace.ORDERS, usual.addresses)
+        drift = differences(read_definitions(), workspace.management(stack))
     counts = count(Record(customers.told).accepted, found, shelf(orders))
     assert not faults(counts)
     assert counts.confirmed
     assert counts.cancelled
     assert drift == []
     databases = stack.sql("SELECT datname FROM pg_database").split()
-    vhosts = {row["name"] for row in ground.management(stack).get("vhosts")}
-    assert not {*ground.DATABASES, ground.VHOST} & {*databases, *vhosts}
+    vhosts = {row["name"] for row in workspace.management(stack).get("vhosts")}
+    assert not {*workspace.DATABASES, workspace.VHOST} & {*databases, *vhosts}
 
 
 def test_beside_containers_the_usual_way_says_what_it_needs() -> None:

@@ -21,7 +21,7 @@ from quicksand.load.run import LOCUSTFILE
 from quicksand.load.statistics import percentile
 from quicksand.stack import keys
 from quicksand.stack.ports import ASIDE, free_base
-from quicksand.verify import told
+from quicksand.verify import client_record
 
 SECONDS, FROZEN_FROM, FROZEN_UNTIL = 10.0, 3.0, 6.0
 PER_SECOND = 20.0
@@ -88,7 +88,7 @@ async def test_an_open_loop_reports_the_freeze_that_a_closed_loop_hides(tmp_path
 
     (directory,) = await asyncio.to_thread(list, (tmp_path / "ui").iterdir())
     assert percentile(accounted(directory), 95) > 1.0  # an order a second for each user, who waited for nobody
-    keys = [line.key for line in told.read(directory / record.TOLD).placed]
+    keys = [line.key for line in client_record.read(directory / record.TOLD).placed]
     assert len(keys) == len(set(keys)) > USERS * SECONDS / 2
 
 

@@ -12,7 +12,7 @@ from quicksand.load.arrivals import Phase
 from quicksand.load.plan import VARIABLE
 from quicksand.load.run import LOCUSTFILE
 from quicksand.stack import keys
-from quicksand.verify import told
+from quicksand.verify import client_record
 
 # As from a service that is killed between the head of an answer and its body.
 BROKEN_OFF = b"HTTP/1.1 202 Accepted\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n{"
@@ -34,6 +34,6 @@ async def test_what_breaks_off_is_no_answer_but_a_refusal_is(tmp_path: Path, sai
     async with await asyncio.start_server(answer, "127.0.0.1", 0) as server:
         host, port = server.sockets[0].getsockname()
         await locust(f"http://{host}:{port}", key, LOCUSTFILE, "-u", "1", **{VARIABLE: str(load.write())})
-    placed = told.read(tmp_path / record.TOLD).placed
+    placed = client_record.read(tmp_path / record.TOLD).placed
     assert placed
     assert {line.status for line in placed} == {noted}

@@ -19,7 +19,7 @@ from quicksand.load.record import TOLD
 from quicksand.load.runs import RUNS, alone
 from quicksand.native import Stack
 from quicksand.stack import keys
-from quicksand.verify import told
+from quicksand.verify import client_record
 from quicksand.verify.lines import Placed
 
 NAME = "test-smoke"
@@ -64,7 +64,7 @@ def test_a_run_ends_with_a_verdict_and_a_report(finished: Path) -> None:
     asked = {check["name"]: check["wanted"] for check in results["verdict"]["checks"]}
     assert asked["orders-latency: not within 0.3 s"] == "at most 1.0%"
     assert results["alerts"] is not None  # Prometheus was asked
-    record = told.read(finished / TOLD)
+    record = client_record.read(finished / TOLD)
     assert len(record.placed) == results["by_name"]["POST /orders"]["count"] > 10
     assert sum(results["outcomes"].values()) == len(record.accepted)
     assert {put.sku for put in record.products_put} == set(skus(finished))
@@ -102,7 +102,7 @@ def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lo
 
 def confirmed(stack: Stack, finished: Path) -> list[Placed]:
     """Three orders that visitors were promised, that were paid, and whose one mail was sent at the first attempt."""
-    promised = {str(id_): line for id_, line in told.read(finished / TOLD).accepted.items()}
+    promised = {str(id_): line for id_, line in client_record.read(finished / TOLD).accepted.items()}
     paid = stack.sql(CONFIRMED.format(",".join(promised)), "orders").split()
     mailed = stack.sql(SENT_AT_ONCE.format(",".join(paid)), "notifications").split()
     return [promised[row] for row in mailed[:3]]

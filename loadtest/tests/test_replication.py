@@ -10,7 +10,7 @@ import pytest
 
 from mailsink.testing import RunningMailsink
 from provider.testing import RunningProvider
-from quicksand.contrast.apology import Apology, apologise
+from quicksand.experiments.contrast.reconciliation import Apology, apologise
 from quicksand.verify.http import session
 from quicksand.verify.outside import read_ledger, read_mails
 

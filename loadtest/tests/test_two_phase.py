@@ -8,10 +8,10 @@ from uuid import uuid4
 import pytest
 
 from quicksand.checkout import PYTHON
+from quicksand.experiments.twophase import run
+from quicksand.experiments.twophase.ways import TwoPhaseCommit
+from quicksand.experiments.twophase.workspace import PRODUCTS, addresses, prepared
 from quicksand.native import Stack
-from quicksand.twophase import run
-from quicksand.twophase.ground import PRODUCTS, addresses, prepared
-from quicksand.twophase.ways import TwoPhaseCommit
 
 PREPARED = "SELECT count(*) FROM pg_prepared_xacts"
 SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname = 'two_phase'"

@@ -11,7 +11,7 @@ import pytest
 from verify_world import World, harmed
 
 from quicksand.errors import StackError
-from quicksand.verify import closed, told
+from quicksand.verify import client_record, closed
 from quicksand.verify.addresses import SECRETS, VARIABLES, Addresses
 from quicksand.verify.report import Report, Result
 
@@ -90,7 +90,7 @@ def test_in_a_wrong_record_the_line_is_named(tmp_path: Path, line: str, complain
     file = tmp_path / "told.jsonl"
     file.write_text(f"{LINE}\n{line}\n")
     with pytest.raises(StackError, match=complaint) as refused:
-        told.read(file)
+        client_record.read(file)
     assert "\n" not in str(refused.value)
 
 

@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 from verify_world import World, red
 
-from quicksand.verify import told
+from quicksand.verify import client_record
+from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Cancelled, Fault, Line, OrderSeen, Placed, ProductPut, ProductSeen, StockSeen
 from quicksand.verify.report import Report
-from quicksand.verify.told import Record
 
 pytest_plugins = ("verify_fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
@@ -18,7 +18,7 @@ SKU, CENTS = "concert-floor", 4500
 
 async def check(world: World, *more: Line) -> Report:
     """The world's record with these lines more."""
-    return await world.check(record=Record([*told.read(world.record).lines, *more]))
+    return await world.check(record=Record([*client_record.read(world.record).lines, *more]))
 
 
 def look(placed: Placed, after: float = 1.0, **shown: Any) -> OrderSeen:
@@ -31,7 +31,7 @@ def look(placed: Placed, after: float = 1.0, **shown: Any) -> OrderSeen:
 
 def of(world: World, order: str) -> Placed:
     """What was told about one of the world's orders."""
-    return told.read(world.record).accepted[getattr(world, order)]
+    return client_record.read(world.record).accepted[getattr(world, order)]
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ async def test_without_the_token_an_own_order_may_not_be_there_yet(world: World)
 
 async def test_a_cancelled_order_that_is_shown_as_not_cancelled_is_named(world: World) -> None:
     placed = of(world, "refunded")
-    cancel = next(line for line in told.read(world.record).cancelled if line.order_id == placed.order_id)
+    cancel = next(line for line in client_record.read(world.record).cancelled if line.order_id == placed.order_id)
     late = look(placed, cancel.at - placed.at + 0.1, shown="confirmed")
     report = await check(world, late)
     assert "although its token was carried" in "\n".join(report.of(14).lines)
@@ -92,7 +92,7 @@ async def test_an_order_that_goes_back_is_named(
 
 
 async def test_a_price_must_have_been_put_and_cover_the_readers_token(world: World) -> None:
-    last = max(put.at for put in told.read(world.record).products_put if put.sku == SKU)
+    last = max(put.at for put in client_record.read(world.record).products_put if put.sku == SKU)
     put: dict[str, Any] = {"sku": SKU, "name": "x", "currency": "EUR", "stocked": 1, "status": 200}
     raised = ProductPut(sent=last - 99, at=last - 98, price_cents=1, **put)  # of before, and so no longer so
 

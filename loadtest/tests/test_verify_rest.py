@@ -16,8 +16,8 @@ from quicksand.native import Stack
 from quicksand.native.postgres import REPLICA, binaries
 from quicksand.verify import broker, database, replication
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.quiescence import Sample, take, wait
 from quicksand.verify.replication import differences
-from quicksand.verify.rest import Sample, take, wait
 
 pytest_plugins = ("verify_fixtures",)
 

@@ -9,10 +9,10 @@ from uuid import UUID, uuid4
 import pytest
 from verify_world import World, red
 
-from quicksand.verify import told
+from quicksand.verify import client_record
+from quicksand.verify.client_record import Record, Recorder
 from quicksand.verify.lines import Fault, Line, OrderSeen, Placed, Status
 from quicksand.verify.report import Report
-from quicksand.verify.told import Record, Recorder
 
 pytest_plugins = ("verify_fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
@@ -22,13 +22,13 @@ STRANGER = UUID("00000000-0000-7000-8000-000000000000")
 
 async def check(world: World, changed: Placed, *more: Line) -> Report:
     """The world's record with another line under the same key, and with more lines."""
-    others = [line for line in told.read(world.record).lines if getattr(line, "key", None) != changed.key]
+    others = [line for line in client_record.read(world.record).lines if getattr(line, "key", None) != changed.key]
     return await world.check(record=Record([*others, changed, *more]))
 
 
 def line_of(world: World, order_id: UUID) -> Placed:
     """What was told about an order."""
-    return told.read(world.record).accepted[order_id]
+    return client_record.read(world.record).accepted[order_id]
 
 
 def found(report: Report, number: int, *others: int) -> str:
@@ -128,4 +128,4 @@ def test_a_record_is_read_as_it_was_written(tmp_path: Path) -> None:
     with Recorder(file) as recorder:
         for line in lines:
             recorder.add(line)
-    assert told.read(file).lines == lines
+    assert client_record.read(file).lines == lines

@@ -8,9 +8,9 @@ from datetime import datetime, timedelta
 import pytest
 from verify_world import World, confirmation, harmed, red, simulator
 
-from quicksand.verify import endings, told
+from quicksand.verify import client_record, endings
+from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Fault
-from quicksand.verify.told import Record
 
 pytest_plugins = ("verify_fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
@@ -70,7 +70,7 @@ async def test_a_second_copy_is_explained_by_a_lease_that_ended_before_the_resul
 
 async def test_a_record_does_not_speak_of_what_others_ordered(world: World) -> None:
     """A drill before it may have broken something."""
-    record = told.read(world.record)
+    record = client_record.read(world.record)
     others = [line for line in record.lines if getattr(line, "order_id", None) != world.paid]
     with second_copy(world):
         report = await world.check(record=Record(others))
@@ -78,7 +78,7 @@ async def test_a_record_does_not_speak_of_what_others_ordered(world: World) -> N
 
 
 async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> None:
-    record = told.read(world.record)
+    record = client_record.read(world.record)
     began = min(placed.at for placed in record.placed)
     with second_copy(world):
         report = await world.check(record=Record([*record.lines, Fault(at=began, name="kill notification")]))
@@ -88,7 +88,7 @@ async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> 
 async def test_a_provider_that_never_failed_was_not_unavailable(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(endings, "FAILED_BEFORE", timedelta(0))  # other tests have been here
     where = f"id = '{world.declined}'"
-    record = told.read(world.record)
+    record = client_record.read(world.record)
     broken = Record([*record.lines, Fault(at=0, name="network cut")])
     change = f"UPDATE orders SET reason = 'provider_unavailable' WHERE {where}"
     with harmed(world.stack, "orders", "orders", where, change):
@@ -101,7 +101,7 @@ async def test_a_provider_that_never_failed_was_not_unavailable(world: World, mo
 
 async def test_an_answer_of_the_provider_that_nobody_heeded_is_named_unless_something_was_broken(world: World) -> None:
     where = f"id = '{world.declined}'"
-    record = told.read(world.record)
+    record = client_record.read(world.record)
     broken = Record([*record.lines, Fault(at=0, name="freeze payment")])
     change = f"UPDATE orders SET reason = 'expired' WHERE {where}"
     with harmed(world.stack, "orders", "orders", where, change):

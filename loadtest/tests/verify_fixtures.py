@@ -13,7 +13,7 @@ from quicksand.demo.chain import Chains
 from quicksand.demo.shop import Shop
 from quicksand.demo.stories import Stage
 from quicksand.native import Stack
-from quicksand.verify import broker, database, rest, told
+from quicksand.verify import broker, client_record, database, quiescence
 from quicksand.verify.addresses import Addresses
 
 
@@ -26,7 +26,7 @@ def addresses(stack: Stack) -> Addresses:
 @pytest.fixture(scope="session")
 async def stage(stack: Stack, addresses: Addresses, record: Path) -> AsyncIterator[Stage]:
     """What the demonstration's stories are played with."""
-    with told.Recorder(record) as recorder:
+    with client_record.Recorder(record) as recorder:
         async with database.connect(addresses) as databases, aiohttp.ClientSession() as http:
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name))
             for product in stories.PRODUCTS:
@@ -48,7 +48,7 @@ async def world(stack: Stack, addresses: Addresses, stage: Stage, record: Path) 
         await story(stage)
         for story in (stories.paid, stories.declined, stories.cancelled_before_capture, stories.cancelled_after_capture)
     ]
-    with told.Recorder(record) as recorder:
+    with client_record.Recorder(record) as recorder:
         async with aiohttp.ClientSession() as http:
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name), UNMAILABLE)
             played.append(await shop.place({"concert-floor": 1}, "tok_ok"))
@@ -60,5 +60,5 @@ async def world(stack: Stack, addresses: Addresses, stage: Stage, record: Path) 
 @pytest.fixture
 def quickly(monkeypatch: pytest.MonkeyPatch) -> None:
     """Two samples are taken sooner after each other: the world is at rest anyway."""
-    monkeypatch.setattr(rest, "INTERVAL_SECONDS", 0.05)
-    monkeypatch.setattr(rest, "STATISTICS_AGE_SECONDS", 0.2)
+    monkeypatch.setattr(quiescence, "INTERVAL_SECONDS", 0.05)
+    monkeypatch.setattr(quiescence, "STATISTICS_AGE_SECONDS", 0.2)

@@ -11,7 +11,7 @@ from pathlib import Path
 from uuid import UUID, uuid5
 
 from quicksand.native import Stack
-from quicksand.verify import checks, told
+from quicksand.verify import checks, client_record
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.endings import COUNTED, Bounds
 from quicksand.verify.mails import message_id
@@ -36,12 +36,12 @@ class World:
     async def check(
         self,
         wait_seconds: float = 20,
-        record: told.Record | None = None,
+        record: client_record.Record | None = None,
         explained: str = "",
         bounds: Bounds = COUNTED,
     ) -> Report:
         """What `verify` says."""
-        record = told.read(self.record) if record is None else record
+        record = client_record.read(self.record) if record is None else record
         return await checks.run(self.addresses, record, wait_seconds=wait_seconds, explained={explained}, bounds=bounds)
 
 

@@ -9,10 +9,10 @@ import pytest
 from containers.conftest import Document, compose_config, need_compose
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import docker, images
-from quicksand.compose.before import SIGNING_KEY, TOKEN_KEYS
-from quicksand.compose.configured import override, overriding
 from quicksand.compose.containers import JOBS
+from quicksand.compose.preflight import SIGNING_KEY, TOKEN_KEYS
 from quicksand.compose.production import COMMITTED
+from quicksand.compose.reconfigure import override, overriding
 from quicksand.services import SERVICES
 from quicksand.stack.ports import HOST
 

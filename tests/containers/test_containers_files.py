@@ -6,7 +6,7 @@ from pathlib import Path
 
 from quicksand.checkout import CHECKOUT, INFRA
 from quicksand.compose import images, ports
-from quicksand.compose.before import ETCD, SECRETS, SIGNING_KEY
+from quicksand.compose.preflight import ETCD, SECRETS, SIGNING_KEY
 from quicksand.compose.production import COMMITTED
 from quicksand.stack.ports import DEFAULT_BASE, Ports
 

@@ -10,7 +10,7 @@ import pytest
 
 from containers.conftest import Document, need_compose
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import before, docker, images, prepare
+from quicksand.compose import docker, images, preflight, prepare
 from quicksand.compose.images import Images
 from quicksand.native import StackError
 
@@ -70,17 +70,17 @@ def test_make_up_refuses_a_checkout_that_is_closed_to_containers(closed: Path) -
     with pytest.raises(
         StackError, match=r"haproxy.cfg is closed to the containers' users: chmod -R go\+rX /.*edge, and"
     ):
-        before.refuse_closed([file.parent])
+        preflight.refuse_closed([file.parent])
     file.chmod(0o644)
-    before.refuse_closed([file.parent])
+    preflight.refuse_closed([file.parent])
     file.parent.chmod(0o750)
     with pytest.raises(StackError, match=r"infra/edge is closed"):
-        before.refuse_closed([file.parent])
+        preflight.refuse_closed([file.parent])
 
 
 def test_make_up_looks_at_every_bind_source() -> None:
     need_compose()
-    found = before.bind_sources(dict(os.environ), Images((images.OFFICIAL,), ""))
+    found = preflight.bind_sources(dict(os.environ), Images((images.OFFICIAL,), ""))
     assert {CHECKOUT / "infra" / "compose" / "probe", CHECKOUT / "infra" / "tempo" / "tempo.yml"} <= set(found)
 
 
@@ -103,7 +103,7 @@ def test_an_environment_that_the_services_do_not_know_is_refused(monkeypatch: py
     sentence = rf"ENVIRONMENT={value} cannot be: choose development or production, or unset it"
     monkeypatch.setenv("ENVIRONMENT", value)
     with pytest.raises(StackError, match=sentence):
-        before.refuse_environment()
+        preflight.refuse_environment()
     with pytest.raises(SystemExit, match=sentence):
         prepare.check_environment()
 
@@ -111,7 +111,7 @@ def test_an_environment_that_the_services_do_not_know_is_refused(monkeypatch: py
 @pytest.mark.parametrize("value", ["development", "production"])
 def test_both_environments_are_taken(monkeypatch: pytest.MonkeyPatch, value: str) -> None:
     monkeypatch.setenv("ENVIRONMENT", value)
-    before.refuse_environment()
+    preflight.refuse_environment()
     prepare.check_environment()
 
 
@@ -121,10 +121,10 @@ def test_productions_data_goes_only_where_its_stack_is_named(monkeypatch: pytest
     monkeypatch.setattr(docker, "run", lambda *words, **_: row if words[0] == "inspect" else "1\n")
     if made_with == "production":
         with pytest.raises(StackError, match=r"'shop' is in production: .* make down VOLUMES=1 CONFIRM=shop"):
-            before.refuse_to_delete("shop", "1")
+            preflight.refuse_to_delete("shop", "1")
     else:
-        before.refuse_to_delete("shop", "")
-    before.refuse_to_delete("shop", "shop")
+        preflight.refuse_to_delete("shop", "")
+    preflight.refuse_to_delete("shop", "shop")
 
 
 def test_a_checkout_with_windows_line_ends_has_none(tmp_path: Path) -> None:

@@ -10,12 +10,12 @@ import pytest
 
 from chassis.http.keys import KeyFile
 from quicksand.bearer import Tokens
-from quicksand.compose import before
+from quicksand.compose import preflight
 from quicksand.compose.production import COMMITTED, make_secrets, rotate_key
 from quicksand.native import StackError
 from quicksand.topology.environment import read_secret
 
-ALL = (*before.SECRETS, *before.ETCD)
+ALL = (*preflight.SECRETS, *preflight.ETCD)
 
 
 @pytest.fixture
@@ -40,8 +40,8 @@ def files(directory: Path) -> dict[str, str]:
 @pytest.mark.usefixtures("production")
 def test_what_is_made_is_complete_and_fit_for_production(made: Path) -> None:
     assert files(made).keys() == files(COMMITTED).keys()
-    before.refuse_secrets(made, ALL)
-    for place in before.PASSWORDS:
+    preflight.refuse_secrets(made, ALL)
+    for place in preflight.PASSWORDS:
         read_secret(made / place)
     assert len(set(files(made).values())) == len(files(made))
 
@@ -49,25 +49,27 @@ def test_what_is_made_is_complete_and_fit_for_production(made: Path) -> None:
 @pytest.mark.parametrize("place", ALL)
 def test_no_secret_of_development_gets_into_production(place: str, made: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (made / place).write_bytes((COMMITTED / place).read_bytes())
-    before.refuse_secrets(made, ALL)
+    preflight.refuse_secrets(made, ALL)
     monkeypatch.setenv("ENVIRONMENT", "production")
     with pytest.raises(StackError, match=rf"secret {place} is a development secret, and ENVIRONMENT=production"):
-        before.refuse_secrets(made, ALL)
+        preflight.refuse_secrets(made, ALL)
 
 
 def test_secrets_from_before_there_was_a_swarm_are_enough_for_one_machine(made: Path) -> None:
-    for place in before.ETCD:
+    for place in preflight.ETCD:
         (made / place).unlink()
-    before.refuse_secrets(made)
-    with pytest.raises(StackError, match=rf"there is no password .*{before.ETCD_KEY}: .*make secrets DIR={made} makes"):
-        before.refuse_secrets(made, ALL)
-    assert make_secrets(made) == len(before.ETCD)
-    before.refuse_secrets(made, ALL)
+    preflight.refuse_secrets(made)
+    with pytest.raises(
+        StackError, match=rf"there is no password .*{preflight.ETCD_KEY}: .*make secrets DIR={made} makes"
+    ):
+        preflight.refuse_secrets(made, ALL)
+    assert make_secrets(made) == len(preflight.ETCD)
+    preflight.refuse_secrets(made, ALL)
 
 
 def test_etcds_certificate_belongs_to_its_key(made: Path) -> None:
     for directory in (COMMITTED, made):
-        key, certificate = (directory / place for place in before.ETCD)
+        key, certificate = (directory / place for place in preflight.ETCD)
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key)  # else raises
 
 
@@ -78,7 +80,7 @@ def test_nobody_else_enters_and_everybody_inside_reads(made: Path) -> None:
 
 
 def test_services_in_production_accept_what_its_key_signs(made: Path) -> None:
-    key, public = str(made / before.SIGNING_KEY), made / before.TOKEN_KEYS
+    key, public = str(made / preflight.SIGNING_KEY), made / preflight.TOKEN_KEYS
     token = Tokens.load(given={"TOKEN_SIGNING_KEY": key, "ENVIRONMENT": "production"}).of("me")
     found = KeyFile(public, production=True).find(jwt.get_unverified_header(token)["kid"])
     assert found is not None
@@ -88,7 +90,7 @@ def test_services_in_production_accept_what_its_key_signs(made: Path) -> None:
 def test_services_accept_a_new_key_and_the_one_before_without_a_restart(
     made: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    key, public = made / before.SIGNING_KEY, made / before.TOKEN_KEYS
+    key, public = made / preflight.SIGNING_KEY, made / preflight.TOKEN_KEYS
     seen = KeyFile(public, production=True)
     seen.look_seconds = 0
     issued = [Tokens(key).of("me")]
@@ -110,7 +112,7 @@ def test_the_committed_key_is_not_rotated() -> None:
     assert files(COMMITTED) == first
 
 
-@pytest.mark.parametrize("place", [before.SIGNING_KEY, before.TOKEN_KEYS])
+@pytest.mark.parametrize("place", [preflight.SIGNING_KEY, preflight.TOKEN_KEYS])
 def test_a_key_that_is_elsewhere_is_not_rotated(made: Path, place: str) -> None:
     (made / place).unlink()
     with pytest.raises(StackError, match=rf"there is no .*{place}: rotate keys where tokens are signed"):
@@ -128,7 +130,7 @@ def test_made_again_only_what_is_missing_is_new(made: Path) -> None:
 
 def test_a_public_key_without_its_private_one_stays(made: Path) -> None:
     first = files(made)
-    (made / before.SIGNING_KEY).unlink()
+    (made / preflight.SIGNING_KEY).unlink()
     assert make_secrets(made) == 0
     assert files(made).items() < first.items()
 

@@ -10,7 +10,7 @@ import pytest
 
 from quicksand.bearer import Tokens
 from quicksand.checkout import CHECKOUT, INFRA
-from quicksand.compose import Stack, before, containers, engine, images
+from quicksand.compose import Stack, containers, engine, images, preflight
 from quicksand.compose.images import Images
 from quicksand.native import StackError, postgres
 from quicksand.native.layout import Layout
@@ -323,15 +323,15 @@ def test_a_taken_port_is_named_with_its_variable(docker: Path) -> None:
         somebody.listen()
         port = somebody.getsockname()[1]
         with pytest.raises(StackError, match=rf"port {port}, wanted by edge \(EDGE_PORT\), is taken"):
-            before.refuse_ports("x", {"EDGE_PORT": str(port)}, Images((images.OFFICIAL,), ""))
+            preflight.refuse_ports("x", {"EDGE_PORT": str(port)}, Images((images.OFFICIAL,), ""))
 
 
 def test_etcd_without_its_databases_is_half_a_cluster(docker: Path) -> None:
     answers(docker, volume="etcd-data\nmail-data\n")
     with pytest.raises(StackError, match=r"both Postgres nodes are gone, but etcd-data is there: .*VOLUMES=1"):
-        before.refuse_half_a_cluster("x")
+        preflight.refuse_half_a_cluster("x")
     answers(docker, volume="etcd-data\npostgres-2-data\n")
-    before.refuse_half_a_cluster("x")  # the other node is made anew from this one
+    preflight.refuse_half_a_cluster("x")  # the other node is made anew from this one
 
 
 @pytest.fixture
@@ -341,22 +341,22 @@ def secrets(tmp_path: Path) -> Path:
 
 
 def test_a_missing_secret(secrets: Path) -> None:
-    before.refuse_secrets(secrets)
+    preflight.refuse_secrets(secrets)
     (secrets / "redis" / "default").unlink()
     with pytest.raises(StackError, match=r"there is no password .*redis/default: put one there"):
-        before.refuse_secrets(secrets)
+        preflight.refuse_secrets(secrets)
 
 
 def test_a_secret_that_containers_cannot_read(secrets: Path) -> None:
     (secrets / "rabbitmq" / "order").chmod(0o600)
     with pytest.raises(StackError, match=r"rabbitmq/order is closed to the containers' users: chmod 644"):
-        before.refuse_secrets(secrets)
+        preflight.refuse_secrets(secrets)
 
 
 def test_a_directory_that_containers_cannot_enter(secrets: Path) -> None:
     (secrets / "token-keys").chmod(0o700)
     with pytest.raises(StackError, match=r"token-keys is closed to the containers' users, .*: chmod 755"):
-        before.refuse_secrets(secrets)
+        preflight.refuse_secrets(secrets)
 
 
 @pytest.mark.parametrize(

@@ -22,7 +22,7 @@ from outside.waiting import eventually
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, free_base, passwords, postgres
 from quicksand.stack import Settings
-from quicksand.verify.told import read, record_fault
+from quicksand.verify.client_record import read, record_fault
 
 PER_SECOND = 10.0
 REST_SECONDS = 120.0

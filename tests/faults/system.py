@@ -19,7 +19,7 @@ from quicksand.native import Stack, rabbitmq
 from quicksand.services import SERVICES
 from quicksand.stack.ports import HOST, split_instance
 from quicksand.topology.management import Management
-from quicksand.verify.told import read, record_fault
+from quicksand.verify.client_record import read, record_fault
 
 REST_SECONDS = 90.0
 SKUS = tuple(f"ticket-{number}" for number in range(8))

@@ -22,7 +22,7 @@ from outside.recording import RecordingShop
 from quicksand.bearer import Tokens
 from quicksand.native import Ports, Stack, free_base, postgres
 from quicksand.stack.ports import HOST
-from quicksand.verify.told import record_fault
+from quicksand.verify.client_record import record_fault
 
 PER_SECOND = 10.0
 CALM_SECONDS, AMBIGUOUS_SECONDS, AFTERWARDS_SECONDS = 3.0, 5.0, 8.0

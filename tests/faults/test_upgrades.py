@@ -12,8 +12,8 @@ from faults.system import System
 from outside.release import Release
 from outside.waiting import eventually
 from quicksand.services import SERVICES
+from quicksand.verify.client_record import read
 from quicksand.verify.lines import Cancelled, OrderSeen, Placed, unknown
-from quicksand.verify.told import read
 
 ORDERS = 50  # that are accepted while the instances are as they are
 ASKED = Placed | Cancelled | OrderSeen

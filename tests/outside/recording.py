@@ -10,9 +10,9 @@ import aiohttp
 
 from outside.http import Answer
 from outside.shop import TOKEN, Shop
+from quicksand.verify.client_record import Recorder
 from quicksand.verify.exchange import Exchange
 from quicksand.verify.lines import Status
-from quicksand.verify.told import Recorder
 
 KEY = "Idempotency-Key"
 

@@ -16,6 +16,9 @@ class Release:
     def __init__(self, directory: Path) -> None:
         self.directory = directory
         release.unpack(release.last(), directory, ("infra", "loadtest", "services"))
+        package = directory / "infra" / "quicksand" / "__init__.py"
+        if not package.exists():  # a namespace package would lose to today's, wherever it is on the path
+            package.write_text(f"__path__.append({str(directory / 'loadtest' / 'quicksand')!r})\n")
 
     def code(self, *packages: str) -> str:
         """A PYTHONPATH with these packages of the release. All others are today's."""

@@ -23,7 +23,7 @@ from quicksand.bearer import Tokens
 from quicksand.bench import cpu
 from quicksand.checkout import PYTHON
 from quicksand.native import Stack, free_base
-from quicksand.verify.told import Recorder
+from quicksand.verify.client_record import Recorder
 from surge.clients import Asked, Crowd, of, typical
 
 CLIENTS = 64

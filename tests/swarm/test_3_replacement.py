@@ -7,7 +7,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.swarm import Stack, images, lab, replacement, services
-from quicksand.swarm.threes import MEMBERS
+from quicksand.swarm.clusters import MEMBERS
 from swarm.conftest import EveryEdge, quorum_queues
 from swarm.watched import HEALED_SECONDS, under_load
 

@@ -16,8 +16,8 @@ from faults.verdict import verify
 from outside.books import open_books
 from outside.waiting import eventually
 from quicksand.swarm import Stack
+from quicksand.verify.client_record import read, record_fault
 from quicksand.verify.lines import unknown
-from quicksand.verify.told import read, record_fault
 from swarm.conftest import EveryEdge
 
 SKUS = tuple(f"ticket-{number}" for number in range(8))

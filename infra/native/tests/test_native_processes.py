@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from quicksand.native import processes, together
+from quicksand.native import processes, reaper
 
 # A parent whose child is a group and session of its own, as PostgreSQL's are; the child has a child too.
 FAMILY = "setsid sh -c 'sleep 600 & wait' & wait"
@@ -30,7 +30,7 @@ def family(tmp_path: Path) -> Iterator[subprocess.Popen[bytes]]:
         until(lambda: len(processes.tree(parent.pid)) == 3)
         everyone = processes.tree(parent.pid)
         yield parent
-        together.send(everyone, signal.SIGKILL)
+        reaper.send(everyone, signal.SIGKILL)
 
 
 def test_a_tree_has_parents_before_children(family: subprocess.Popen[bytes]) -> None:
@@ -55,7 +55,7 @@ def test_freeze_stops_everybody_and_resume_lets_them_go_on(family: subprocess.Po
 
 def test_the_mark_finds_those_who_lost_their_parent(family: subprocess.Popen[bytes], tmp_path: Path) -> None:
     orphans = processes.tree(family.pid)[1:]
-    together.send([family.pid], signal.SIGKILL)
+    reaper.send([family.pid], signal.SIGKILL)
     family.wait(10)
     assert sorted(processes.of_directory(tmp_path)) == sorted(orphans)
 

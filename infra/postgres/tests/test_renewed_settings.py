@@ -12,7 +12,7 @@ from urllib.request import Request, urlopen
 import pytest
 import yaml
 
-from quicksand.compose.before import ETCD_CERTIFICATE, ETCD_KEY
+from quicksand.compose.preflight import ETCD_CERTIFICATE, ETCD_KEY
 from quicksand.compose.production import COMMITTED
 from quicksand.native.postgres import CONFIGURATION
 from quicksand.native.program import installed

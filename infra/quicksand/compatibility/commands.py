@@ -9,6 +9,7 @@ from pathlib import Path
 
 SOURCES = ("infra", "grafana", "loadtest", "services/chassis", "services/payment")
 TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # `docker compose run --rm tools COMMAND`; its help lists them
+EXPERIMENTS = ".experiments."  # they are run without this part of their name
 OPTIONAL = ("?", "*")
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
 VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
@@ -47,7 +48,7 @@ def _commands(tree: Path) -> dict[str, Words]:
         for file in sorted((tree / source).rglob("*.py")):
             if "tests" in file.parts or "add_argument" not in (text := file.read_text()):
                 continue
-            words = found[f"python -m {_module(tree / source, file)}"]
+            words = found[f"python -m {_module(tree / source, file).replace(EXPERIMENTS, '.')}"]
             for node in ast.walk(ast.parse(text)):
                 if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
                     _note(node, node.func.attr, words)

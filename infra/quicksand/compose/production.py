@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from quicksand.checkout import INFRA
-from quicksand.compose.before import ETCD, PASSWORDS, SIGNING_KEY, TOKEN_KEYS
+from quicksand.compose.preflight import ETCD, PASSWORDS, SIGNING_KEY, TOKEN_KEYS
 from quicksand.stack import StackError, certificates, keys
 
 ETCD_HOSTS = ("etcd-1", "etcd-2", "etcd-3", "localhost")

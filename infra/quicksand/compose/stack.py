@@ -7,11 +7,11 @@ from contextlib import AbstractContextManager, suppress
 from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import before, contained, containers, docker, engine, images, ports
-from quicksand.compose.configured import configured
+from quicksand.compose import container_stack, containers, docker, engine, images, ports, preflight
 from quicksand.compose.containers import Container
 from quicksand.compose.extra import Extra
 from quicksand.compose.images import Images
+from quicksand.compose.reconfigure import configured
 from quicksand.services import SERVICES
 from quicksand.stack import Settings, StackError
 from quicksand.stack.alarms import alarm
@@ -22,7 +22,7 @@ STOP_SECONDS = 60
 SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # where Debian and its kin keep it
 
 
-class Stack(contained.Stack):
+class Stack(container_stack.Stack):
     runtime = "compose"
     postgres = ("postgres-1", "postgres-2")
 
@@ -41,7 +41,7 @@ class Stack(contained.Stack):
         chosen = self.image_set
         self._report(f"{self.name}: {chosen.where}")
         variables = self.environment()
-        before.refuse(self.name, variables, chosen)
+        preflight.refuse(self.name, variables, chosen)
         self._unpause()
         options = ["--detach", "--wait", "--wait-timeout", str(START_SECONDS), "--build", "--remove-orphans"]
         scale = [word for service in SERVICES if replicas for word in ("--scale", f"{service}={replicas}")]
@@ -56,7 +56,7 @@ class Stack(contained.Stack):
         Production's data goes only where CONFIRM names the stack. Raises `StackError` otherwise.
         """
         if volumes:
-            before.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
+            preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
         self._unpause()
         options = ["--remove-orphans", *(["--volumes"] if volumes else [])]
         if docker.show("compose", "--profile", "*", "down", *options, environment=self.environment()):
@@ -72,7 +72,7 @@ class Stack(contained.Stack):
 
     @property
     def has_data(self) -> bool:
-        return bool(before.NODES & containers.volumes(self.name))
+        return bool(preflight.NODES & containers.volumes(self.name))
 
     @property
     def checkout(self) -> Path | None:

@@ -8,7 +8,7 @@ from quicksand.native import jobs, tokens
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
 from quicksand.native.program import Program, installed
-from quicksand.native.together import children_of
+from quicksand.native.reaper import children_of
 from quicksand.services import SERVICES
 from quicksand.stack import StackError, probes
 from quicksand.stack.ports import HOST

@@ -13,10 +13,10 @@ from quicksand.native import components, launching, processes, services
 from quicksand.native import plan as plans
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
+from quicksand.native.reaper import send
 from quicksand.native.starting import Start
 from quicksand.native.steps import run_all
 from quicksand.native.supervisor import Changes, Supervisor, render
-from quicksand.native.together import send
 from quicksand.services import SERVICES
 from quicksand.stack import READY_SECONDS, Report, Settings, StackError
 from quicksand.stack.ports import refuse_taken, split_instance

@@ -1,6 +1,6 @@
 """Postgres under Patroni: etcd, and two nodes of which either can lead. infra/postgres/patroni.yml says how.
 
-A node is Patroni and the server it started, and they live and die as one (together.py).
+A node is Patroni and the server it started, and they live and die as one (reaper.py).
 """
 
 import json
@@ -26,12 +26,12 @@ COPIED = (
     *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf", "renew_settings.py")),
     *CONFIGURATION.glob("*.sh"),
     *CONFIGURATION.glob("*.sql"),
-    INFRA / "quicksand" / "native" / "together.py",
+    INFRA / "quicksand" / "native" / "reaper.py",
 )
 SECRETS = (*POSTGRES_ROLES, "patroni")
 # Patroni reads a directory's files in order, the later ones win.
 OWN, NATIVE, PASSWORDS = (f"patroni/{name}.yml" for name in ("10-patroni", "20-native", "30-passwords"))
-STARTED_WITH = (OWN, NATIVE, "postgresql.conf", "start.sh", "renew_settings.py", "together.py")  # no passwords
+STARTED_WITH = (OWN, NATIVE, "postgresql.conf", "start.sh", "renew_settings.py", "reaper.py")  # no passwords
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -126,11 +126,11 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
 
 def _node(layout: Layout, plan: Plan, node: str) -> Program:
     place, python, api = directory(layout, node), str(interpreter(layout)), plan.ports[f"{node}-api"]
-    together = (python, f"{place}/together.py", str(layout.data(node)))
+    reaper = (python, f"{place}/reaper.py", str(layout.data(node)))
     patroni = (python, f"{place}/renew_settings.py", "-m", "patroni", f"{place}/patroni")
     return Program(
         name=node,
-        command=(*together, "/bin/sh", f"{place}/start.sh", *patroni),
+        command=(*reaper, "/bin/sh", f"{place}/start.sh", *patroni),
         waits_for="leads, or follows synchronously",
         ready=lambda: probes.http_ok(api, "/primary") or probes.http_ok(api, "/sync"),
         ports={node: plan.ports[node], f"{node}-api": api},

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterable
 from pathlib import Path
 
-from quicksand.native.together import PROC, left_in, parents, send, stat
+from quicksand.native.reaper import PROC, left_in, parents, send, stat
 
 MARK = "QUICKSAND_SUPERVISED"
 

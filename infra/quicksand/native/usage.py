@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from quicksand.native.processes import tree
-from quicksand.native.together import PROC, stat
+from quicksand.native.reaper import PROC, stat
 
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 

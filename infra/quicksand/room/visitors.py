@@ -17,7 +17,7 @@ import aiohttp
 from quicksand.demo.shop import Product, Shop
 from quicksand.errors import StackError
 from quicksand.room.places import Places
-from quicksand.verify.told import Recorder
+from quicksand.verify.client_record import Recorder
 
 Card = Literal["pays", "declined", "slow", "fails once"]
 

@@ -5,12 +5,12 @@ import os
 import sys
 from collections.abc import Callable
 
-from quicksand.compose import before, docker, engine
+from quicksand.compose import docker, engine, preflight
 from quicksand.stack import DEFAULT_STACK, StackError
 from quicksand.stack.ports import parse_base
 from quicksand.swarm import encryption, images
+from quicksand.swarm.clusters import MEMBERS
 from quicksand.swarm.deploy import deploy, images_of
-from quicksand.swarm.threes import MEMBERS
 
 LABEL = '{{index .Spec.Labels "quicksand"}}'
 
@@ -34,7 +34,7 @@ def main() -> None:
 def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     refuse_development()
     engine.refuse_unfit()
-    before.refuse_secrets(secrets := before.secrets_directory(), (*before.SECRETS, *before.ETCD))
+    preflight.refuse_secrets(secrets := preflight.secrets_directory(), (*preflight.SECRETS, *preflight.ETCD))
     ask = docker.at(manager)
     refuse_unlabelled(ask)
     certificate = encryption.certificate(secrets)
@@ -60,7 +60,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
 
 def refuse_development() -> None:
     """Raises `StackError` unless the stack is to run in production: its edges answer whoever reaches these machines."""
-    if (environment := before.environment()) != before.PRODUCTION:
+    if (environment := preflight.environment()) != preflight.PRODUCTION:
         raise StackError(
             f"ENVIRONMENT={environment} is for a machine that only you reach: export ENVIRONMENT=production and"
             " SECRETS=~/quicksand-secrets (make secrets DIR=~/quicksand-secrets makes them), then deploy again"

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from quicksand.checkout import CHECKOUT
-from quicksand.swarm import encryption, rendered
+from quicksand.swarm import broker_secrets, encryption
 
 Row = dict[str, Any]
 
@@ -49,7 +49,7 @@ def deploy(
     if encrypted:
         encryption.encrypt_networks(document)
     with tempfile.TemporaryDirectory() as directory:
-        rendered.write(secrets, Path(directory))
+        broker_secrets.write(secrets, Path(directory))
         places = {"${SECRETS}": str(secrets.resolve()), "${RENDERED}": directory}
         for kind in ("configs", "secrets"):
             document[kind] = {key: named(name, key, one["file"], places) for key, one in document[kind].items()}

@@ -12,8 +12,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from quicksand.compose import docker
 from quicksand.stack import StackError
+from quicksand.swarm.clusters import MEMBERS
 from quicksand.swarm.machine import VISITOR, Machine
-from quicksand.swarm.threes import MEMBERS
 
 MACHINES = tuple(map(Machine, MEMBERS))
 SWITCH = "quicksand-switch"

@@ -6,8 +6,8 @@ from typing import Any
 from quicksand.compose.ports import OPTIONAL, PUBLISHED
 from quicksand.stack.ports import DEFAULT_BASE, Ports
 from quicksand.swarm import lab
+from quicksand.swarm.clusters import MEMBERS
 from quicksand.swarm.tasks import Task
-from quicksand.swarm.threes import MEMBERS
 
 EDGE = "edge"
 # by the port's name: which service's port it is. A member of a cluster has a machine of its own, and so the same port.

@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from quicksand.compose import docker
 from quicksand.stack import DEFAULT_STACK, StackError
-from quicksand.swarm.threes import MEMBERS, PEERS
+from quicksand.swarm.clusters import MEMBERS, PEERS
 
 SERVICE = "label=com.docker.swarm.service.name"
 SECONDS = 300.0  # until RabbitMQ has forgotten a member: for each queue it looks for the lost one first

@@ -7,16 +7,16 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import NoReturn
 
-from quicksand.compose import before, contained, docker, engine
+from quicksand.compose import container_stack, docker, engine, preflight
 from quicksand.compose import images as sets
 from quicksand.compose.containers import Container
 from quicksand.services import SERVICES
 from quicksand.stack import Component, Settings, StackError
 from quicksand.stack.waiting import until
 from quicksand.swarm import images, lab, nodes, ports, services, tasks
+from quicksand.swarm.clusters import MEMBERS
 from quicksand.swarm.machine import HOME
 from quicksand.swarm.tasks import Task
-from quicksand.swarm.threes import MEMBERS
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
 
@@ -27,7 +27,7 @@ POLL_SECONDS = 3.0  # each look asks three engines for all of their containers
 STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
 
 
-class Stack(contained.Stack):
+class Stack(container_stack.Stack):
     runtime = "swarm"
     postgres = tuple(f"postgres-{member}" for member in MEMBERS)
 
@@ -46,8 +46,8 @@ class Stack(contained.Stack):
             raise StackError(f"the lab has the data of '{owner}': make swarm-down STACK={owner} VOLUMES=1 deletes them")
         started = time.monotonic()
         self._report(f"{self.name}: {self.fitness()}")
-        before.refuse_environment()
-        before.refuse_secrets(self.secrets, (*before.SECRETS, *before.ETCD))
+        preflight.refuse_environment()
+        preflight.refuse_secrets(self.secrets, (*preflight.SECRETS, *preflight.ETCD))
         variables = images.build(self.name, self._base_port)
         found = images.named(images_of(), variables)
         lab.up()
@@ -143,7 +143,7 @@ class Stack(contained.Stack):
         if self._other:
             return
         if volumes:
-            before.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
+            preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
             for machine in lab.MACHINES:  # what is deleted need not be stopped with care
                 machine.kill()
         else:

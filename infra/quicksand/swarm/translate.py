@@ -10,7 +10,7 @@ from typing import Any
 
 from quicksand.checkout import CHECKOUT
 from quicksand.services import SERVICES
-from quicksand.swarm.threes import MEMBERS, is_member
+from quicksand.swarm.clusters import MEMBERS, is_member
 
 Row = dict[str, Any]
 

@@ -9,7 +9,7 @@ import yaml
 from quicksand.checkout import CHECKOUT
 from quicksand.stack import StackError
 from quicksand.stack.certificates import new_pair
-from quicksand.swarm import Stack, encryption, rendered
+from quicksand.swarm import Stack, broker_secrets, encryption
 from quicksand.swarm.__main__ import _deploy as deploy_on
 from quicksand.swarm.__main__ import refuse_development, refuse_unlabelled
 from quicksand.swarm.deploy import FILE, NAME_LENGTH, deploy, named
@@ -21,7 +21,7 @@ LONG = "a-long-name-of-a-stack"
 
 @pytest.mark.parametrize("kind", ["configs", "secrets"])
 def test_a_file_that_changes_gets_another_name(kind: str, tmp_path: Path) -> None:
-    rendered.write(SECRETS, tmp_path)
+    broker_secrets.write(SECRETS, tmp_path)
     places = {"${SECRETS}": str(SECRETS), "${RENDERED}": str(tmp_path)}
     names = {key: named(LONG, key, one["file"], places)["name"] for key, one in STACK[kind].items()}
     assert len(set(names.values())) == len(names)
@@ -34,7 +34,7 @@ def test_a_file_that_changes_gets_another_name(kind: str, tmp_path: Path) -> Non
 def test_the_same_passwords_give_the_same_secrets(tmp_path: Path) -> None:
     for name in ("one", "two"):
         (tmp_path / name).mkdir()
-        rendered.write(SECRETS, tmp_path / name)
+        broker_secrets.write(SECRETS, tmp_path / name)
     for file in ("users.json", "cookie"):
         assert (tmp_path / "one" / file).read_text() == (tmp_path / "two" / file).read_text()
 

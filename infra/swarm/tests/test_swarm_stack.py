@@ -12,8 +12,8 @@ from quicksand.checkout import CHECKOUT
 from quicksand.services import SERVICES
 from quicksand.stack import StackError
 from quicksand.swarm import Stack
+from quicksand.swarm.clusters import CLUSTERS, MEMBERS
 from quicksand.swarm.generated import STACK as PATH
-from quicksand.swarm.threes import CLUSTERS, MEMBERS
 from quicksand.swarm.translate import is_job, service
 
 Row = dict[str, Any]

@@ -10,8 +10,8 @@ from uuid import UUID
 from quicksand.bench import cpu, limit
 from quicksand.bench.shop import PRICE_CENTS, SHELF, Order, Shop
 from quicksand.bench.watch import MailWatch, Watch
-from quicksand.contrast.running import UsualWay, usual_way
 from quicksand.errors import StackError
+from quicksand.experiments.contrast.running import UsualWay, usual_way
 from quicksand.native import Stack as NativeStack
 from quicksand.native import free_base
 from quicksand.services import SERVICES
@@ -19,9 +19,9 @@ from quicksand.stack import READY_SECONDS, Stack, probes
 from quicksand.stack.waiting import until
 from quicksand.verify import checks
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.client_record import Record
 from quicksand.verify.http import session
 from quicksand.verify.lines import Line
-from quicksand.verify.told import Record
 
 LONE_ORDERS = 10
 WARM_UP_ORDERS = 200

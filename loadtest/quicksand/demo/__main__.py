@@ -19,7 +19,7 @@ from quicksand.demo.shop import Shop
 from quicksand.demo.stories import EVERYWHERE, PRODUCTS, Stage, Story, expired
 from quicksand.simulators import provider_faults
 from quicksand.stack import Stack, remembered
-from quicksand.verify import broker, checks, database, told
+from quicksand.verify import broker, checks, client_record, database
 from quicksand.verify.addresses import Addresses
 
 TIMEOUT_SECONDS = 15
@@ -40,14 +40,14 @@ async def _demonstrate(name: str | None) -> int:
         record = Path(directory) / "told.jsonl"
         await _tell(addresses, Tokens.load(name), stack, record)
         print("python -m quicksand.verify", flush=True)
-        report = await checks.run(addresses, told.read(record))
+        report = await checks.run(addresses, client_record.read(record))
     print("\n".join(report.lines))
     return 0 if report.ok else 1
 
 
 async def _tell(addresses: Addresses, tokens: Tokens, stack: Stack | None, record: Path) -> None:
     async with AsyncExitStack() as block:
-        recorder = block.enter_context(told.Recorder(record))
+        recorder = block.enter_context(client_record.Recorder(record))
         databases = await block.enter_async_context(database.connect(addresses))
         timeout = aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)
         http = await block.enter_async_context(aiohttp.ClientSession(timeout=timeout))

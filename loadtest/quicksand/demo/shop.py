@@ -11,9 +11,9 @@ import aiohttp
 
 from quicksand.bearer import Tokens
 from quicksand.stack import StackError
+from quicksand.verify.client_record import Recorder
 from quicksand.verify.exchange import TOKEN, Exchange
 from quicksand.verify.lines import ACCEPTED, Fault
-from quicksand.verify.told import Recorder
 
 CUSTOMER, ADMIN = "demo", "admin"
 EMAIL = "demo@mail.example"

@@ -18,7 +18,7 @@ from quicksand.load.target import Target
 from quicksand.load.verdict import Check
 from quicksand.services import SERVICES
 from quicksand.stack import Stack
-from quicksand.verify.told import record_fault
+from quicksand.verify.client_record import record_fault
 
 PAIRED_SHARE = 0.5
 QUIET_SECONDS = 3.0  # between two strikes

@@ -12,7 +12,7 @@ from quicksand.load.target import Target
 from quicksand.load.verdict import Check
 from quicksand.observe.prometheus import Prometheus
 from quicksand.stack import StackError
-from quicksand.verify.told import record_fault
+from quicksand.verify.client_record import record_fault
 
 
 async def compare(target: Target, drill: Drill, switch: Switch, plan: Plan) -> list[Check]:

@@ -24,7 +24,7 @@ from quicksand.meters.drill import Phase, registry, show
 from quicksand.observe.boards.kit import Panel
 from quicksand.observe.prometheus import Prometheus
 from quicksand.stack import StackError
-from quicksand.verify.told import record_fault
+from quicksand.verify.client_record import record_fault
 
 POLL_SECONDS = 1.0
 UNSEEN = 'up{job="services"} == 0'  # a process whose start Prometheus has not seen cannot be seen to start again

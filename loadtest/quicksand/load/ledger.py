@@ -13,7 +13,7 @@ from quicksand.load.plan import Plan
 from quicksand.load.record import REQUESTS, SECONDS, TOLD, Lines, Request, Second
 from quicksand.load.statistics import percentile
 from quicksand.meters.load import LoadMeter, Result
-from quicksand.verify.told import Recorder
+from quicksand.verify.client_record import Recorder
 
 SHOWN_SECONDS = 5.0
 KEPT_SHARE = 0.7  # of the visitors of a step, those who got what they came for

@@ -19,21 +19,21 @@ import asyncpg
 from chassis.data.ids import uuid7
 from quicksand.bench import cpu
 from quicksand.bench.watch import PATIENCE_SECONDS, Watch
-from quicksand.load import calibrate, record, results, series, system
+from quicksand.load import calibrate, record, resources, results, series
 from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
 from quicksand.load.profiles import Gates, Profile, capacity_for, fitted
 from quicksand.load.record import TOLD
-from quicksand.load.system import Sample, System
+from quicksand.load.resources import Sample, System
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check, Verdict, judge
 from quicksand.observe.boards.kit import Panel
 from quicksand.stack import Stack, StackError
 from quicksand.verify import checks
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.client_record import Recorder, read
 from quicksand.verify.endings import Bounds
 from quicksand.verify.lines import ProductPut
-from quicksand.verify.told import Recorder, read
 
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
@@ -225,7 +225,7 @@ def _used(before: Sample, samples: list[Sample]) -> dict[str, Any]:
         "cores": os.cpu_count(),
         "cpu": {name: seconds for name, seconds in spent.items() if name in after.cpu},
         "memory": after.memory,
-        "written": system.used(before.written, after.written),
+        "written": resources.used(before.written, after.written),
         "wal_bytes": after.wal_bytes - before.wal_bytes,
         "flushes": flushes,
         "database_bytes": after.database_bytes - before.database_bytes,

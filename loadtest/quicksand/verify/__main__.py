@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 from quicksand.command import Parser, sentences
-from quicksand.verify import checks, told
+from quicksand.verify import checks, client_record
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.endings import Bounds
 from quicksand.verify.report import Report
@@ -22,7 +22,7 @@ def main() -> None:
 
 
 async def _check(arguments: argparse.Namespace) -> Report:
-    record = told.read(arguments.told) if arguments.told else None
+    record = client_record.read(arguments.told) if arguments.told else None
     addresses = Addresses.load(arguments.stack)
     bounds = Bounds(arguments.max_unasked, arguments.max_gap_seconds)
     return await checks.run(

@@ -8,13 +8,13 @@ from functools import partial
 from quicksand.meters import tell
 from quicksand.verify import broker, closed, database, endings, facts, mails, messages, money, promises, stock
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.client_record import Record
 from quicksand.verify.endings import COUNTED, Bounds
+from quicksand.verify.quiescence import say, take, wait
 from quicksand.verify.reads import check_reads
 from quicksand.verify.replication import check_replica
 from quicksand.verify.report import Report
-from quicksand.verify.rest import say, take, wait
 from quicksand.verify.statements import check_statements
-from quicksand.verify.told import Record
 
 CHECKS = (
     promises.check_told,

@@ -8,11 +8,11 @@ from functools import partial
 from itertools import chain
 from uuid import UUID
 
+from quicksand.verify.client_record import Record
 from quicksand.verify.lines import OK, Cancelled, Placed
 from quicksand.verify.money import NEVER_PAY
 from quicksand.verify.report import Result
 from quicksand.verify.rows import Ends, Facts, Order
-from quicksand.verify.told import Record
 
 REASONS = ("customer_request", "expired", "payment_declined", "provider_unavailable")
 CLOCKS = timedelta(seconds=1)  # what hosts' clocks may differ

@@ -10,12 +10,12 @@ from uuid import UUID
 from quicksand.verify import rows
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.broker import Broker, declared
+from quicksand.verify.client_record import Record
 from quicksand.verify.database import Connection, Databases, Node, from_each, kept_since, snapshot
 from quicksand.verify.http import session
 from quicksand.verify.outside import read_ledger, read_mails, read_replies, read_requests
 from quicksand.verify.rows import Event, Facts
 from quicksand.verify.statements import STATED, read_statements
-from quicksand.verify.told import Record
 
 ROWS_AT_A_TIME = 5_000
 

@@ -12,7 +12,7 @@ import asyncpg
 
 from quicksand.verify.amounts import written
 from quicksand.verify.broker import Subscribers
-from quicksand.verify.told import Record
+from quicksand.verify.client_record import Record
 
 
 class Order(NamedTuple):

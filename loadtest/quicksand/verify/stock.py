@@ -6,10 +6,10 @@ from collections.abc import Callable, Collection, Iterator
 from functools import partial
 
 from quicksand.verify.amounts import written
+from quicksand.verify.client_record import Price
 from quicksand.verify.lines import Placed
 from quicksand.verify.report import Result
 from quicksand.verify.rows import Facts, Order, Stock
-from quicksand.verify.told import Price
 
 FAULTS: dict[str, Callable[[Stock], bool]] = {
     "more are confirmed than were stocked": lambda row: row.confirmed > row.stocked,

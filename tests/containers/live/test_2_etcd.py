@@ -7,7 +7,7 @@ import yaml
 
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack, docker
-from quicksand.compose.before import ETCD_CERTIFICATE, ETCD_KEY
+from quicksand.compose.preflight import ETCD_CERTIFICATE, ETCD_KEY
 from quicksand.compose.production import COMMITTED
 from quicksand.stack import StackError
 from quicksand.stack.waiting import until

@@ -7,7 +7,7 @@ import aiohttp
 
 from outside.waiting import eventually
 from quicksand.bearer import Tokens
-from quicksand.compose import Stack, before, docker
+from quicksand.compose import Stack, docker, preflight
 
 READ = "reloaded the token keys"
 
@@ -23,7 +23,7 @@ async def test_keys_that_are_replaced_are_read_without_a_restart(
         return (await asyncio.to_thread(docker.both, "logs", project.find("order").id)).count(READ)
 
     before_that = await times_read()
-    file = before.secrets_directory() / before.TOKEN_KEYS
+    file = preflight.secrets_directory() / preflight.TOKEN_KEYS
     fresh = file.with_suffix(".new")
     shutil.copy(file, fresh)
     fresh.replace(file)  # the same keys: the committed file stays what it is

@@ -17,7 +17,7 @@ from outside.books import Books
 from outside.recording import RecordingShop
 from quicksand.bearer import Tokens
 from quicksand.compose import Stack
-from quicksand.verify.told import record_fault
+from quicksand.verify.client_record import record_fault
 
 FROZEN_SECONDS = 6.0
 PAUSE_SECONDS = 2.0

@@ -7,7 +7,7 @@ from email.message import EmailMessage
 import aiosmtplib
 import uvloop
 
-from quicksand.contrast.usual.broker import Broker, Event
+from quicksand.experiments.contrast.usual.broker import Broker, Event
 
 WORDS = {"order.confirmed": "is confirmed", "order.cancelled": "was cancelled"}
 

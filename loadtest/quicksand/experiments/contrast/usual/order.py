@@ -12,7 +12,7 @@ from sqlalchemy import JSON, select
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 
-from quicksand.contrast.usual.broker import Broker, Event
+from quicksand.experiments.contrast.usual.broker import Broker, Event
 
 engine = create_async_engine(os.environ["DATABASE_URL"], pool_size=20)
 sessions = async_sessionmaker(engine, expire_on_commit=False)

@@ -8,7 +8,7 @@ one round trip.
 import asyncio
 from uuid import UUID
 
-from quicksand.twophase.ground import PREPARED, Databases
+from quicksand.experiments.twophase.workspace import PREPARED, Databases
 
 
 class TwoPhaseCommit:

@@ -23,16 +23,16 @@ import uvloop
 from quicksand.bearer import Tokens
 from quicksand.bench.shop import Shop
 from quicksand.command import Parser, sentences
-from quicksand.contrast.apology import Apology, apologise
-from quicksand.contrast.books import by_id
-from quicksand.contrast.orders import Customers, draw, shelf
+from quicksand.experiments.contrast.books import by_id
+from quicksand.experiments.contrast.orders import Customers, draw, shelf
+from quicksand.experiments.contrast.reconciliation import Apology, apologise
 from quicksand.native import Stack, free_base
 from quicksand.services import SERVICES
 from quicksand.verify import checks
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Fault
 from quicksand.verify.report import Report
-from quicksand.verify.told import Record
 
 NAME = "replication"
 ORDERS = 800

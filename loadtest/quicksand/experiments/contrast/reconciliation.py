@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from email.message import EmailMessage
 from uuid import UUID
 
-from quicksand.contrast.books import ID
+from quicksand.experiments.contrast.books import ID
 from quicksand.verify.http import ask, session
 from quicksand.verify.outside import read_ledger, read_mails
 

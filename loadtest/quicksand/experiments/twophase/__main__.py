@@ -7,10 +7,10 @@ import uvloop
 from quicksand import runtime
 from quicksand.command import Parser, sentences
 from quicksand.errors import StackError
+from quicksand.experiments.twophase.run import CUSTOMERS, UNDECIDED_SECONDS, Outcome, compare
+from quicksand.experiments.twophase.workspace import PRODUCTS, addresses
 from quicksand.load.runs import alone
 from quicksand.load.statistics import percentile
-from quicksand.twophase.ground import PRODUCTS, addresses
-from quicksand.twophase.run import CUSTOMERS, UNDECIDED_SECONDS, Outcome, compare
 
 
 def main() -> None:

@@ -11,16 +11,16 @@ from quicksand import runtime
 from quicksand.bearer import Tokens
 from quicksand.bench.shop import PRICE_CENTS, Shop, Wanted
 from quicksand.command import Parser, sentences
-from quicksand.contrast import books, ground, scenario
-from quicksand.contrast.books import Count, lines
-from quicksand.contrast.orders import draw, shelf
-from quicksand.contrast.running import usual_way
+from quicksand.experiments.contrast import books, scenario, workspace
+from quicksand.experiments.contrast.books import Count, lines
+from quicksand.experiments.contrast.orders import draw, shelf
+from quicksand.experiments.contrast.running import usual_way
 from quicksand.services import SERVICES
 from quicksand.stack import Stack
 from quicksand.verify import checks
 from quicksand.verify.addresses import Addresses
+from quicksand.verify.client_record import Record
 from quicksand.verify.report import Report
-from quicksand.verify.told import Record
 
 ORDERS = 1600
 
@@ -56,7 +56,7 @@ async def _usual_way(stack: Stack, orders: list[Wanted]) -> Count:
         async with Shop(stack, usual.addresses).slow_provider():
             record = await scenario.run(usual, Tokens.load(stack.name), orders)
             usual.settle()
-        found = await books.read(stack, ground.ORDERS, usual.addresses)
+        found = await books.read(stack, workspace.ORDERS, usual.addresses)
     return books.count(record.accepted, found, shelf(orders))
 
 

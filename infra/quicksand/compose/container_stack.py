@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from quicksand import stack
-from quicksand.compose import before, docker, production
+from quicksand.compose import docker, preflight, production
 from quicksand.compose.containers import Container
 from quicksand.stack import Component, StackError
 
@@ -82,7 +82,7 @@ class Stack(stack.Stack):
 
     @property
     def secrets(self) -> Path:
-        return before.secrets_directory()
+        return preflight.secrets_directory()
 
     @property
     def own_secrets(self) -> Path:

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from multiprocessing import get_context
 from uuid import UUID, uuid4
 
+from quicksand.experiments.twophase.ways import Saga, TwoPhaseCommit, Way
+from quicksand.experiments.twophase.workspace import PRODUCTS, Databases, connected, prepared
 from quicksand.stack import StackError
-from quicksand.twophase.ground import PRODUCTS, Databases, connected, prepared
-from quicksand.twophase.ways import Saga, TwoPhaseCommit, Way
 
 CUSTOMERS = 16
 TURNS, TURN_SECONDS = 3, 3.0

@@ -9,7 +9,7 @@ import uvloop
 from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 
-from quicksand.contrast.usual.broker import Broker, Event
+from quicksand.experiments.contrast.usual.broker import Broker, Event
 
 engine = create_async_engine(os.environ["DATABASE_URL"], pool_size=20)
 sessions = async_sessionmaker(engine, expire_on_commit=False)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from quicksand.native import processes, together
+from quicksand.native import processes, reaper
 
 Start = Callable[[], "subprocess.Popen[bytes]"]
 
@@ -29,9 +29,9 @@ def start(directory: Path) -> Iterator[Start]:
     started: list[subprocess.Popen[bytes]] = []
 
     def start() -> "subprocess.Popen[bytes]":
-        words = [sys.executable, together.__file__, str(directory), "/bin/sh", "-c", patroni]
+        words = [sys.executable, reaper.__file__, str(directory), "/bin/sh", "-c", patroni]
         started.append(subprocess.Popen(words))
-        until(lambda: bool(servers := together.left_in(directory)) and serves(started[-1].pid, servers))
+        until(lambda: bool(servers := reaper.left_in(directory)) and serves(started[-1].pid, servers))
         return started[-1]
 
     def serves(pid: int, servers: list[int]) -> bool:
@@ -42,7 +42,7 @@ def start(directory: Path) -> Iterator[Start]:
         if process.poll() is None:
             processes.kill(process.pid)
         process.wait(10)
-    together.kill(together.left_in(directory))
+    reaper.kill(reaper.left_in(directory))
 
 
 def until(condition: Callable[[], bool]) -> None:
@@ -53,30 +53,30 @@ def until(condition: Callable[[], bool]) -> None:
 
 
 def test_the_server_is_below_it_and_can_be_killed_and_frozen_with_it(start: Start, directory: Path) -> None:
-    assert set(together.left_in(directory)) < set(processes.tree(start().pid))
+    assert set(reaper.left_in(directory)) < set(processes.tree(start().pid))
 
 
 def test_the_server_dies_with_a_command_that_is_killed(start: Start, directory: Path) -> None:
     process = start()
-    command = next(pid for pid in together.children_of(process.pid) if pid not in together.left_in(directory))
-    together.send([command], signal.SIGKILL)
+    command = next(pid for pid in reaper.children_of(process.pid) if pid not in reaper.left_in(directory))
+    reaper.send([command], signal.SIGKILL)
     assert process.wait(10) == 128 + signal.SIGKILL
-    assert together.left_in(directory) == []
+    assert reaper.left_in(directory) == []
 
 
 def test_a_stop_is_the_commands_to_do(start: Start, directory: Path) -> None:
     process = start()
     process.send_signal(signal.SIGTERM)
     assert process.wait(10) == 128 + signal.SIGTERM
-    assert together.left_in(directory) == []
+    assert reaper.left_in(directory) == []
 
 
 def test_what_is_left_when_it_is_killed_itself_ends_before_the_next_start(start: Start, directory: Path) -> None:
     first = start()
-    orphans = together.left_in(directory)
+    orphans = reaper.left_in(directory)
     first.send_signal(signal.SIGKILL)
     first.wait(10)
     second = start()
     assert processes.wait_gone(orphans, 10) == []
-    assert together.left_in(directory) != []
-    assert set(together.left_in(directory)) < set(processes.tree(second.pid))
+    assert reaper.left_in(directory) != []
+    assert set(reaper.left_in(directory)) < set(processes.tree(second.pid))

@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from quicksand import native, stack
 from quicksand.checkout import PYTHON
-from quicksand.contrast import ground
+from quicksand.experiments.contrast import workspace
 from quicksand.native import free_base, jobs, processes, usage
 from quicksand.stack import READY_SECONDS, StackError, probes
 from quicksand.stack.ports import ASIDE, HOST
@@ -33,7 +33,7 @@ def usual_way(beside: stack.Stack) -> Iterator["UsualWay"]:
             f"'{beside.name}' runs in containers, and the usual way needs plain processes beside it: start another"
             " stack with: make up RUNTIME=native STACK=contrast BASE_PORT=9080"
         )
-    with TemporaryDirectory(prefix="quicksand-contrast-") as data, ground.prepared(beside) as variables:
+    with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(beside) as variables:
         usual = UsualWay(beside, Path(data), variables)
         try:
             usual.start()
@@ -76,7 +76,7 @@ class UsualWay:
 
     def stock(self, pieces: Mapping[str, int], price_cents: int) -> None:
         rows = ", ".join(f"('{sku}', {price_cents}, {count})" for sku, count in pieces.items())
-        self._stack.sql(f"INSERT INTO products (sku, price_cents, available) VALUES {rows}", ground.ORDERS)  # noqa: S608  our own names
+        self._stack.sql(f"INSERT INTO products (sku, price_cents, available) VALUES {rows}", workspace.ORDERS)  # noqa: S608  our own names
 
     def kill(self, component: str) -> None:
         """SIGKILL it; it is started again at once, as a supervisor does."""
@@ -117,13 +117,13 @@ class UsualWay:
     def _waiting(self) -> bool:
         """Whether there are messages in its queues, by statistics that are a second old."""
         try:
-            queues = ground.management(self._stack).get("queues", ground.VHOST)
+            queues = workspace.management(self._stack).get("queues", workspace.VHOST)
         except ManagementError:  # the broker is not back yet
             return True
         return any(queue.get("messages") for queue in queues)
 
     def _start(self, component: str) -> None:
-        usual = "quicksand.contrast.usual"
+        usual = "quicksand.experiments.contrast.usual"
         serve = ["uvicorn", f"{usual}.order:app", "--port", str(self._ports["order"]), "--no-access-log"]
         module = {"order": serve, "payment": [f"{usual}.payment"], "notification": [f"{usual}.notification"]}
         with self._log(component).open("ab") as output:
@@ -141,7 +141,7 @@ class UsualWay:
         if component in self._ports:
             return probes.listens(self._ports[component])
         try:
-            return bool(ground.management(self._stack).get("queues", ground.VHOST, component).get("consumers"))
+            return bool(workspace.management(self._stack).get("queues", workspace.VHOST, component).get("consumers"))
         except ManagementError:  # it has not declared its queue yet
             return False
 

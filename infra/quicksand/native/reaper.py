@@ -1,4 +1,4 @@
-"""Runs a command such that nothing it ever started outlives it: together.py <directory> <command> [argument...]
+"""Runs a command such that nothing it ever started outlives it: reaper.py <directory> <command> [argument...]
 
 Patroni's postgres is not its child, and goes on without it: a primary that nobody watches, beside the one that was
 promoted meanwhile, acknowledges what will be thrown away. Here whoever loses its parent becomes this process's child

@@ -12,8 +12,8 @@ import uvloop
 
 from quicksand.bench.run import Load, own_stack, verify
 from quicksand.command import Parser, sentences
+from quicksand.experiments.scaling import loaded
 from quicksand.native import Stack
-from quicksand.scaling import loaded
 from quicksand.services import SERVICES
 from quicksand.verify.lines import Line
 

@@ -15,13 +15,13 @@ import aiohttp
 
 from quicksand.bearer import Tokens
 from quicksand.bench.shop import Wanted
-from quicksand.contrast.orders import Customers
-from quicksand.contrast.running import UsualWay
+from quicksand.experiments.contrast.orders import Customers
+from quicksand.experiments.contrast.running import UsualWay
 from quicksand.stack import Stack
+from quicksand.verify.client_record import Record
 from quicksand.verify.http import ask, session
 from quicksand.verify.lines import Fault
 from quicksand.verify.outside import PAGE
-from quicksand.verify.told import Record
 
 COMPONENTS = ("order", "payment", "rabbitmq")
 LOOK_SECONDS = 0.005
