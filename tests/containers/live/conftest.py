@@ -1,6 +1,7 @@
 """A project of the tests' own, on the official images, or on today's of infra/offline where no registry answers.
 
 IMAGE_SET=official, today or debian13 chooses one. KEEP_STACK=1 leaves it running, so that the next run starts at once.
+COMPOSE_STACK is its name, so that two runs do not meet.
 """
 
 import os
@@ -15,7 +16,7 @@ from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack, docker, engine, images
 from quicksand.native import StackError, free_base
 
-NAME = "quicksand-test"
+NAME = os.environ.get("COMPOSE_STACK", "quicksand-test")
 
 
 @pytest.fixture(scope="session")
