@@ -69,7 +69,7 @@ ROWS = {
 NAMED = {
     "kinds": ["x"],
     "types": ["x"],
-    "shards": [0, 1, 2, 3],
+    "partitions": [0, 1, 2, 3],
     "currency": "EUR",
     "room": 32,
     "batch": 100,

@@ -16,7 +16,7 @@ from typing import NamedTuple
 ROOT = Path(__file__).parents[2]
 SERVICES = ROOT / "services"
 CHASSIS = SERVICES / "chassis" / "chassis"
-MAX_NAMES = 20  # in a facade, with the former ones that released programs use
+MAX_NAMES = 20  # in a facade, without the former ones that released programs use
 
 # A package imports from floors below its own only.
 FLOORS = (
@@ -98,8 +98,8 @@ class Structure:
             if floors.get(other, 0) >= floors.get(package, 0):
                 yield f"{file.relative_to(ROOT)}: {package} imports {other}, which is not below it"
         for package, names in self.facades.items():
-            if len(names) > MAX_NAMES:
-                yield f"{package} has {len(names)} public names, and may have {MAX_NAMES}"
+            if (count := len({*names} - _former(CHASSIS / package / "__init__.py"))) > MAX_NAMES:
+                yield f"{package} has {count} public names, and may have {MAX_NAMES}"
         yield from self._inside()
         yield from _domain_words(self.modules)
 
@@ -139,6 +139,13 @@ def _public(file: Path) -> list[str]:
             names: list[str] = ast.literal_eval(node.value)
             return names
     return []
+
+
+def _former(file: Path) -> set[str]:
+    """A facade's deprecated names. It imports them only for the type checker."""
+    branches = [node for node in ast.parse(file.read_text()).body if isinstance(node, ast.If)]
+    lines = [line for branch in branches for line in branch.body if isinstance(line, ast.ImportFrom)]
+    return {alias.name for line in lines for alias in line.names}
 
 
 def _domain_words(files: Mapping[Path, str]) -> Iterator[str]:

@@ -5,8 +5,8 @@ from typing import Any
 from fastapi.routing import APIRoute
 
 from chassis.data import consistency
-from chassis.http import Admin, idempotency
-from chassis.http.routes import ANONYMOUS, KEYED, SERVED_BY_HEADER
+from chassis.http import idempotency
+from chassis.http.routes import ANONYMOUS, KEYED, SERVED_BY_HEADER, admin_of, depends_on
 
 TEXT = {"type": "string"}
 UUID = {"type": "string", "format": "uuid"}
@@ -33,7 +33,7 @@ def complete(operation: dict[str, Any], route: APIRoute) -> None:
     if "requestBody" in operation:
         operation["requestBody"] = {"description": BODY, **operation["requestBody"]}
     if not getattr(route.endpoint, ANONYMOUS, False):
-        operation["security"] = [{"bearer": ["admin"] if Admin in route.dependencies else []}]
+        operation["security"] = [{"bearer": ["admin"] if depends_on(route.dependant, admin_of) else []}]
     for parameter in operation.get("parameters", []):
         if parameter["in"] == "query" and not parameter["required"]:
             parameter["allowEmptyValue"] = True  # it counts as absent

@@ -9,6 +9,7 @@ effects      calls to the outside world
 http         routes, authentication, idempotency, problem documents
 telemetry    logs, traces, what all metrics share
 runtime      settings, loops, HTTP server, health, crash points
+values       text as people mean it, amounts with their decimals
 schema       the chassis' tables, migrations, maintenance
 
 reads        optional: queries from the replica

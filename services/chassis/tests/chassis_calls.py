@@ -53,7 +53,7 @@ class Call(Performer[Ask, str]):
         await answer.wait()
         return self.word
 
-    async def settle(self, attempt: Attempt, outcome: str, transaction: Transaction) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: str, transaction: Transaction) -> None:
         """Note the answer; 'bug' is one that cannot be applied, 'again' asks for another call."""
         if outcome == "bug":
             raise LookupError("a bug")

@@ -45,10 +45,10 @@ async def emitting(database: Database, count: int, *, partition: int = 0) -> lis
         return [make(transaction, "word", partition=partition).id for _ in range(count)]
 
 
-async def fetched(database: Database, shard: int, count: int = 100) -> Sequence[Row[Any]]:
-    """The next outbox rows of a shard, as a relay fetches them."""
+async def fetched(database: Database, partition: int, count: int = 100) -> Sequence[Row[Any]]:
+    """The next outbox rows of a partition, as a relay fetches them."""
     async with database.query("primary") as query:
-        return (await query.execute(FETCH, {"shards": [shard], "batch": count})).all()
+        return (await query.execute(FETCH, {"partitions": [partition], "batch": count})).all()
 
 
 async def pending(sql: Sql) -> int:

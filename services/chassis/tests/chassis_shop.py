@@ -19,12 +19,12 @@ from chassis.http.part import Http, create_api
 from chassis.http.problems import ProblemError
 from chassis.http.routes import (
     Admin,
+    CallerId,
     CommandId,
     CurrentChanges,
     CurrentQuery,
     CurrentTransaction,
     FreshQuery,
-    Principal,
     ServiceRoute,
     TransactionSession,
     idempotent,
@@ -110,7 +110,7 @@ Planned = Annotated[Act, Depends(planned)]
 @router.post("", status_code=201)
 @idempotent
 async def make_thing(
-    wish: Wish, customer: Principal, id_: CommandId, *, changes: CurrentChanges, act: Planned, response: Response
+    wish: Wish, customer: CallerId, id_: CommandId, *, changes: CurrentChanges, act: Planned, response: Response
 ) -> Made:
     """A command with an idempotency key."""
     make(changes, wish.word, id_=id_)
@@ -123,7 +123,7 @@ async def make_thing(
 @idempotent
 async def make_thing_alone(
     wish: Wish,
-    customer: Principal,
+    customer: CallerId,
     id_: CommandId,
     *,
     transaction: CurrentTransaction,

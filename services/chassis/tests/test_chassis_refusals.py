@@ -125,7 +125,7 @@ async def test_the_pause_of_a_blocked_order_doubles_up_to_a_cap(
 async def test_many_blocked_orders_do_not_starve_their_shard(
     database: Database, relay: Relay, broker: Broker, queue: str
 ) -> None:
-    relay.batch_per_shard = 3
+    relay.batch_per_partition = 3
     for _ in range(4):
         await emit_lost(database)
     (free,) = await emitting(database, 1)
@@ -137,7 +137,7 @@ async def test_many_blocked_orders_do_not_starve_their_shard(
 async def test_draining_goes_past_what_the_broker_refuses(
     database: Database, relay: Relay, broker: Broker, queue: str
 ) -> None:
-    relay.batch_per_shard = 3
+    relay.batch_per_partition = 3
     for _ in range(4):
         await emit_lost(database)
     (free,) = await emitting(database, 1)

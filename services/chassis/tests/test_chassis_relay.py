@@ -238,7 +238,7 @@ async def test_an_orders_events_arrive_in_order_from_concurrent_writers_and_two_
 async def test_more_than_a_batch_is_published_whole(
     database: Database, relay: Relay, broker: Broker, queue: str
 ) -> None:
-    relay.batch_per_shard = 3
+    relay.batch_per_partition = 3
     async with database.command() as transaction:
         thing = make(transaction, *"abcdefgh")
     await publish(relay)
@@ -310,7 +310,7 @@ async def _is_published(database: Database, subject: UUID) -> bool:
 async def test_draining_publishes_everything(
     database: Database, relay: Relay, broker: Broker, queue: str, sql: Sql
 ) -> None:
-    relay.batch_per_shard = 2
+    relay.batch_per_partition = 2
     await emitting(database, 7)
     await relay.drain(5)
     assert len(await broker.take(queue)) == 7

@@ -3,13 +3,15 @@
 import importlib
 
 import pytest
+from chassis_calls import Call
 from chassis_kit import Note, Noted, Sql, Thing, contract_of
 from sqlalchemy import select
 
 from chassis.data import Database, Query, Transaction
 from chassis.data.ids import uuid7
+from chassis.effects import Attempt
 from chassis.messaging import Consumer, emit
-from chassis.testing import deliver
+from chassis.testing import attempt_at, deliver
 
 
 @pytest.mark.parametrize(
@@ -19,6 +21,8 @@ from chassis.testing import deliver
         ("chassis.http", "TransactionSession", "`CurrentChanges`, or `CurrentTransaction` to run SQL"),
         ("chassis.http", "QuerySession", "`CurrentQuery`"),
         ("chassis.http", "FreshQuerySession", "`FreshQuery`"),
+        ("chassis.http", "Principal", "`CallerId`"),
+        ("chassis.messaging", "printable", "`chassis.values.printable`"),
     ],
 )
 def test_a_former_name_is_there_and_names_its_successor(module: str, name: str, successor: str) -> None:
@@ -32,7 +36,7 @@ async def test_a_handler_may_use_its_transaction_as_the_session_that_it_was(tran
 
     @consumer.on(Noted)
     async def note(event: Noted, session: Transaction) -> None:
-        thing = await session.locked_or_new(Thing, event.subject)
+        thing = await session.locked_or_draft(Thing, event.subject)
         session.add(Note(subject=event.subject, word=event.word))  # type: ignore[attr-defined]
         await session.flush()  # type: ignore[attr-defined]
         if not session.has(thing):
@@ -49,3 +53,21 @@ async def test_a_query_may_be_used_as_the_session_that_it_was(database: Database
         assert isinstance(query, Query)
         with pytest.warns(DeprecationWarning, match="`connection` of a query is deprecated: use `execute`"):
             await query.connection()  # type: ignore[attr-defined]
+
+
+async def test_locked_or_new_gives_a_draft(transaction: Transaction) -> None:
+    with pytest.warns(DeprecationWarning, match="use `locked_or_draft`"):
+        thing = await transaction.locked_or_new(Thing, uuid7(), label="new")
+    assert (thing.label, transaction.has(thing)) == ("new", False)
+
+
+async def test_a_performer_may_override_settle_and_call_that_of_its_base_class(transaction: Transaction) -> None:
+    with pytest.warns(DeprecationWarning, match="`settle` of Former is deprecated: use `apply_outcome`") as warned:
+
+        class Former(Call):
+            async def settle(self, attempt: Attempt, outcome: str, session: Transaction) -> None:
+                await super().settle(attempt, outcome.upper(), session)
+
+    assert warned[0].filename == __file__
+    await Former().apply_outcome(attempt_at(uuid7()), "ok", transaction)
+    assert [note.word for note in transaction.session.new] == ["OK"]

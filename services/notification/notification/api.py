@@ -7,7 +7,7 @@ from fastapi import APIRouter, Query
 from pydantic import BaseModel
 from sqlalchemy import select
 
-from chassis.http import CurrentQuery, Principal, ServiceRoute
+from chassis.http import CallerId, CurrentQuery, ServiceRoute
 from chassis.values import plain, typed
 from notification.models import Kind, Notification, Status
 
@@ -31,7 +31,7 @@ class Notifications(BaseModel):
 
 @router.get("")
 async def list_notifications(
-    order_id: Annotated[UUID, Query(), typed(plain)], customer: Principal, query: CurrentQuery
+    order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
 ) -> Notifications:
     """The mails about an order of the caller."""
     wanted = select(Notification).where(Notification.order_id == order_id, Notification.customer == customer)

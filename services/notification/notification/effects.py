@@ -61,9 +61,9 @@ class MailSender(Performer[SendMail, Outcome]):
             return Unanswered(_later(reply.answer), reply.seconds)
         return _outcome(reply)
 
-    async def settle(self, attempt: Attempt, outcome: Outcome, changes: Changes) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Changes) -> None:
         """sent or failed."""
-        notification = await changes.locked_or_new(Notification, attempt.aggregate_id)
+        notification = await changes.locked_or_draft(Notification, attempt.aggregate_id)
         if notification.apply(outcome, changes):
             told = NotificationSent if notification.status == "sent" else NotificationFailed
             emit(changes, notification, told.of(notification))

@@ -46,7 +46,7 @@ async def _notify(
 ) -> None:
     """Send the mail, unless there is one of this kind about this order."""
     kind, order_id = KINDS[event.type], event.subject
-    notification = await changes.locked_or_new(
+    notification = await changes.locked_or_draft(
         Notification,
         notification_id(order_id, kind),
         order_id=order_id,

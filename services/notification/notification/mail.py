@@ -12,7 +12,7 @@ from typing import Self
 import aiosmtplib
 
 from chassis.effects import RetryableError, Unanswered
-from chassis.messaging import printable
+from chassis.values import printable
 from notification.templates import ENVELOPE_SENDER, Mail
 
 TAKEN = 250

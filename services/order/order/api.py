@@ -10,11 +10,11 @@ from pydantic import BaseModel, Field, field_validator
 from sqlalchemy import select
 
 from chassis.http import (
+    CallerId,
     CommandId,
     CurrentChanges,
     CurrentQuery,
     CurrentTransaction,
-    Principal,
     ProblemError,
     ServiceRoute,
     idempotent,
@@ -142,7 +142,7 @@ class OrderPage(BaseModel):
 @idempotent(meaning=plain)
 async def place_order(
     body: PlaceOrder,
-    customer: Principal,
+    customer: CallerId,
     id_: CommandId,
     *,
     changes: CurrentChanges,
@@ -166,14 +166,14 @@ async def place_order(
 
 
 @router.get("/{order_id}")
-async def read_order(order_id: OrderId, customer: Principal, query: CurrentQuery) -> OrderOut:
+async def read_order(order_id: OrderId, customer: CallerId, query: CurrentQuery) -> OrderOut:
     """One order of the caller."""
     return OrderOut.model_validate(own(await query.get(Order, order_id), order_id, customer))
 
 
 @router.get("")
 async def list_orders(
-    customer: Principal,
+    customer: CallerId,
     query: CurrentQuery,
     status: Annotated[Status | None, typed(plain)] = None,
     cursor: Annotated[UUID | None, typed(plain)] = None,
@@ -191,7 +191,7 @@ async def list_orders(
 
 
 @router.post("/{order_id}/cancel")
-async def cancel_order(order_id: OrderId, customer: Principal, transaction: CurrentTransaction) -> OrderOut:
+async def cancel_order(order_id: OrderId, customer: CallerId, transaction: CurrentTransaction) -> OrderOut:
     """Cancel an order, paid or not; cancelling it again changes nothing."""
     order = own(await transaction.locked(Order, order_id), order_id, customer)
     if order.apply(CancelRequested(), transaction):

@@ -20,19 +20,19 @@ consumer = Consumer(CONTRACT, Order)
 
 @consumer.on(PaymentCaptured)
 async def confirm_order(event: PaymentCaptured, changes: Changes) -> None:
-    order = await changes.locked_or_new(Order, event.subject)
+    order = await changes.locked_or_draft(Order, event.subject)
     if order.apply(event, changes):
         emit(changes, order, OrderConfirmed.of(order))
 
 
 @consumer.on(PaymentDeclined)
 async def cancel_order(event: PaymentDeclined, changes: Changes) -> None:
-    order = await changes.locked_or_new(Order, event.subject)
+    order = await changes.locked_or_draft(Order, event.subject)
     if order.apply(event, changes):
         emit(changes, order, OrderCancelled.of(order))
 
 
 @consumer.on(PaymentVoided, PaymentRefunded, NotificationSent, NotificationFailed)
 async def record_fact(event: Event, changes: Changes) -> None:
-    order = await changes.locked_or_new(Order, event.subject)
+    order = await changes.locked_or_draft(Order, event.subject)
     order.apply(event, changes)

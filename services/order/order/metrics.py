@@ -1,7 +1,5 @@
 """What the shop counts, told by what was committed."""
 
-import json
-
 from prometheus_client import Counter, Gauge, Histogram
 from sqlalchemy import text
 
@@ -9,6 +7,7 @@ from chassis.data import Changes, Database, age_of
 from chassis.messaging import Emission, emitted, saga
 from chassis.telemetry import metrics
 from order.errors import REASONS
+from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 
 OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request")
 FIRST_OUTCOME = 2  # an order's version: it was placed, and now it has its outcome; what comes later undoes that
@@ -62,20 +61,20 @@ metrics.preset(saga.COMPENSATIONS_TOTAL, ("release_stock", "take_back_stock"))
 def count(changes: Changes) -> None:
     """A listener of commits: count what this commit has decided."""
     for emission in emitted(changes):
-        match emission.type:
-            case "order.placed.v1":
+        match emission.event:
+            case OrderPlaced():
                 ACCEPTED_TOTAL.inc()
-            case "order.confirmed.v1":
+            case OrderConfirmed():
                 _completed(emission, "confirmed")
-            case "order.cancelled.v1":
-                _cancelled(emission)
+            case OrderCancelled(reason=reason):
+                _cancelled(emission, reason)
 
 
-def _cancelled(emission: Emission) -> None:
+def _cancelled(emission: Emission, reason: str) -> None:
     first = emission.sequence == FIRST_OUTCOME
     saga.COMPENSATIONS_TOTAL.labels("release_stock" if first else "take_back_stock").inc()
     if first:
-        _completed(emission, json.loads(emission.data)["reason"])
+        _completed(emission, reason)
 
 
 def _completed(emission: Emission, outcome: str) -> None:

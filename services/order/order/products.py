@@ -8,7 +8,7 @@ from sqlalchemy import select, text
 
 from chassis.cache import CachedRows, CacheReader, Row, cached, invalidate
 from chassis.http import (
-    Admin,
+    AdminId,
     CurrentQuery,
     CurrentReading,
     CurrentTransaction,
@@ -107,8 +107,8 @@ async def load_skus(query: CurrentQuery) -> list[str]:
 PRODUCTS = CachedRows("products", load_product, load_skus)
 
 
-@router.put("/{sku}", dependencies=[Admin])
-async def put_product(sku: SKUInPath, body: ProductIn, transaction: CurrentTransaction) -> ProductOut:
+@router.put("/{sku}")
+async def put_product(_: AdminId, sku: SKUInPath, body: ProductIn, transaction: CurrentTransaction) -> ProductOut:
     """Create or change a product and how many were stocked; what is reserved or sold stays so."""
     version = await transaction.scalar(PUT_PRODUCT, {"sku": sku, **body.model_dump(exclude={"stocked"})})
     await invalidate(transaction, PRODUCTS.name, sku, version)

@@ -12,7 +12,7 @@ import aiohttp
 from fastapi import APIRouter, Request
 from pydantic import BaseModel
 
-from chassis.http import CurrentReading, Peer, Principal, ServiceRoute, provided
+from chassis.http import CallerId, CurrentReading, Peer, ServiceRoute, provided
 from chassis.resilience import RefusedError
 from chassis.telemetry import get_logger
 from order import metrics
@@ -52,7 +52,7 @@ class Peers(AsyncExitStack):
 async def read_timeline(
     order_id: OrderId,
     request: Request,
-    customer: Principal,
+    customer: CallerId,
     reading: CurrentReading,
     peers: Annotated[Peers, provided(Peers)],
 ) -> Timeline:

@@ -103,7 +103,7 @@ async def when(transaction: Transaction, order: Order | None, event: type, **dat
         data = {"reason": "card_declined", **data}
         assert await deliver(transaction, consumer, event.model_validate({"subject": order_id, **data})) == ["ok"]
         return
-    row = await transaction.locked_or_new(Order, order_id)
+    row = await transaction.locked_or_draft(Order, order_id)
     if row.apply(event(), transaction):
         emit(transaction, row, OrderCancelled.of(row))
     await transaction.prepare()

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field
 
-from chassis.http import CurrentQuery, Principal, ServiceRoute
+from chassis.http import CallerId, CurrentQuery, ServiceRoute
 from chassis.values import MINOR_UNIT, plain, typed
 from payment.models import Payment, Status
 
@@ -31,7 +31,7 @@ class Payments(BaseModel):
 
 @router.get("")
 async def list_payments(
-    order_id: Annotated[UUID, Query(), typed(plain)], customer: Principal, query: CurrentQuery
+    order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
 ) -> Payments:
     """The payment of an order of the caller."""
     payment = await query.get(Payment, order_id)

@@ -54,9 +54,9 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         super().__init__(guard)
         self._provider = provider
 
-    async def settle(self, attempt: Attempt, outcome: OutcomeT, changes: Changes) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Changes) -> None:
         """Tell of it, or void what was given up."""
-        payment = await changes.locked_or_new(Payment, attempt.aggregate_id)
+        payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         if not payment.apply(outcome, changes):
             return
         match payment.status:
@@ -98,7 +98,7 @@ class Charger(ProviderCall[ChargeCard, Charged]):
 
     async def give_up(self, attempt: Attempt, changes: Changes) -> None:
         """Nobody knows whether the provider took the money: make sure that nothing was or will be taken."""
-        await self.settle(attempt, ChargeGivenUp(), changes)
+        await self.apply_outcome(attempt, ChargeGivenUp(), changes)
 
 
 class Voider(ProviderCall[VoidCharge, ChargeVoided | CallRejected]):

@@ -12,7 +12,7 @@ consumer = Consumer(CONTRACT, Payment)
 
 @consumer.on(OrderPlaced)
 async def charge_order(event: OrderPlaced, changes: Changes) -> None:
-    payment = await changes.locked_or_new(
+    payment = await changes.locked_or_draft(
         Payment,
         event.subject,
         customer=event.customer,
@@ -31,7 +31,7 @@ async def charge_order(event: OrderPlaced, changes: Changes) -> None:
 
 @consumer.on(OrderCancelled)
 async def call_off_payment(event: OrderCancelled, changes: Changes) -> None:
-    payment = await changes.locked_or_new(Payment, event.subject)
+    payment = await changes.locked_or_draft(Payment, event.subject)
     if not payment.apply(event, changes):
         return
     match payment.status:

@@ -89,7 +89,7 @@ async def when(transaction: Transaction, payment: Payment | None, event: type) -
     elif event is OrderPlaced:
         await deliver(transaction, consumer, placed(id_, expires_in_seconds=60))
     elif event is DeadlinePassed:
-        (await transaction.locked_or_new(Payment, id_)).apply(DeadlinePassed(), transaction)
+        (await transaction.locked_or_draft(Payment, id_)).apply(DeadlinePassed(), transaction)
     elif event is ChargeGivenUp:
         await CHARGER.give_up(attempt_at(id_), transaction)
     else:

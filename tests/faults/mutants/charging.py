@@ -69,7 +69,7 @@ def _answered(hits: Hits, instead: Charged) -> None:
 
         return settled
 
-    around(Charger, "settle", settling)
+    around(Charger, "apply_outcome", settling)
 
 
 @SINGLES.add("payment", "declined", "gets tickets without paying", 3)

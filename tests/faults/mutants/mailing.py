@@ -59,7 +59,7 @@ def attempts_raised(hits: Hits) -> None:
 
         return settled
 
-    around(MailSender, "settle", settling)
+    around(MailSender, "apply_outcome", settling)
 
 
 @SINGLES.add("notification", "paid", "gets no mail, which is called refused though it was never offered", 5)

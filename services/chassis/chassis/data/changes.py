@@ -17,6 +17,7 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.ids import uuid7
 from chassis.data.rows import inserts, is_plain
+from chassis.data.shims import deprecated
 from chassis.data.writes import Write
 
 if TYPE_CHECKING:
@@ -90,10 +91,15 @@ class Changes:
         assert row is None or isinstance(row, model)
         return row
 
-    async def locked_or_new(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
-        """The locked row, or a new object with these fields, which is only written if `create` is called with it."""
+    async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
+        """The locked row, or a draft with these fields. Only `create` or its first transition saves a draft."""
         row = await self.locked(model, id_)
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
+
+    async def locked_or_new(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
+        """Deprecated: use `locked_or_draft`."""
+        deprecated("`locked_or_new`", "`locked_or_draft`")
+        return await self.locked_or_draft(model, id_, **fields)
 
     def create(self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, which is written just before the commit. `locked` finds it from now on."""

@@ -1,7 +1,7 @@
 """A service's database: connection pools, transactions, and which errors are worth a retry."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from typing import Any, Literal, TypeVar
 
@@ -15,7 +15,7 @@ from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_n
 
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
-from chassis.data.cluster import Cluster
+from chassis.data.cluster import TIMELINE, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of, written
 from chassis.data.errors import DRIVER_ERRORS, passes
@@ -25,12 +25,9 @@ from chassis.data.settings import DatabaseSettings
 from chassis.data.transaction import Transaction
 from chassis.data.watch import Watch
 
-__all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "patience", "transient", "unavailable"]
+__all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "retrying", "transient", "unavailable"]
 
-TOUCH = text("""
-    INSERT INTO suspects (id) VALUES ('00000000-0000-0000-0000-000000000000')
-    ON CONFLICT (id) DO UPDATE SET tried_at = now()
-""")
+HEARTBEAT = text(f"UPDATE heartbeat SET at = clock_timestamp(), timeline = {TIMELINE}")  # noqa: S608  a constant
 
 TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica"]
@@ -100,19 +97,14 @@ class Database:
                 raise
 
     def retrying(self) -> AsyncRetrying:
-        """Retries for a whole transaction, with full jitter from 50 ms to 1 s, for `retry_seconds`."""
-        return AsyncRetrying(
-            retry=retry_if_exception(transient),
-            wait=wait_random_exponential(multiplier=0.05, max=1),
-            stop=stop_after_delay(self.retry_seconds),
-            reraise=True,
-        )
+        """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for."""
+        return retrying(self.retry_seconds, when=transient)
 
     async def writable(self) -> bool:
-        """Whether the primary commits. Blocks as long as a COMMIT waits for the standby."""
+        """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""
         try:
             async with self.transaction("maintenance") as transaction:
-                await transaction.execute(TOUCH)
+                await transaction.execute(HEARTBEAT)
         except Exception as error:
             if unavailable(error):
                 return False
@@ -159,11 +151,11 @@ def unavailable(error: BaseException) -> bool:
     return transient(error) or isinstance(error, PoolTimeoutError)
 
 
-def patience(seconds: float | None = None) -> AsyncRetrying:
-    """Retries for a whole transaction until the database is available; for so many seconds, or without limit."""
+def retrying(seconds: float | None = None, *, when: Callable[[BaseException], bool] = unavailable) -> AsyncRetrying:
+    """Retries for a whole transaction, with full jitter from 50 ms to 1 s; for so many seconds, or without limit."""
     return AsyncRetrying(
-        retry=retry_if_exception(unavailable),
-        wait=wait_random_exponential(multiplier=0.05, max=2),
+        retry=retry_if_exception(when),
+        wait=wait_random_exponential(multiplier=0.05, max=1),
         stop=stop_after_delay(seconds) if seconds is not None else stop_never,
         reraise=True,
     )

@@ -30,8 +30,8 @@ class CommandTransaction(Transaction):
 
     def members(self, causes: Iterable[Cause]) -> list[Changes]:
         """Changes for commands that share this transaction. `write_members` writes them."""
-        reads = Reads(self)
-        members = [Member(reads, cause, self._state) for cause in causes]
+        loader = Loader(self)
+        members = [Member(loader, cause, self._state) for cause in causes]
         for member in members:
             member.now = self.now
         return [*members]
@@ -67,7 +67,7 @@ class CommandTransaction(Transaction):
         crash_points.reach("http.after_commit")
 
 
-class Reads:
+class Loader:
     """Combines reads by key that are asked for at the same time, after Facebook's *DataLoader*."""
 
     def __init__(self, transaction: Transaction) -> None:
@@ -94,10 +94,10 @@ class Reads:
 class Member(Changes):
     """The changes of one of several commands."""
 
-    def __init__(self, reads: Reads, cause: Cause, shared: Mapping[type, object]) -> None:
+    def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
         super().__init__(cause, shared)
-        self._reads = reads
+        self._loader = loader
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query for all commands that ask at the same time."""
-        return await self._reads.find(model, keys)
+        return await self._loader.find(model, keys)

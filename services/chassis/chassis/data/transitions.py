@@ -42,10 +42,10 @@ class StateMachine(Aggregate):
     status: Mapped[str]
 
     def apply(self, event: object, session: Changes) -> bool:
-        """Apply the table's entry for this event. Returns whether the status has changed. Creates the row if it is new.
+        """Apply the table's entry for this event. Returns whether the status has changed.
 
-        Raises `ParkError` if the event is impossible in this state. The message has the event's `reason`, if there is
-        one.
+        The first transition of a draft (`Changes.locked_or_draft`) creates its row. Raises `ParkError` if the event is
+        impossible in this state. The message has the event's `reason`, if there is one.
         """
         state = self.status if session.has(self) else None
         verdict = self.transitions[state, type(event)]

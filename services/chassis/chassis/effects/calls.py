@@ -14,11 +14,11 @@ from chassis.effects import metrics
 from chassis.effects.effect import Attempt
 from chassis.effects.performer import Performer, Unanswered
 from chassis.effects.results import Result, Results
-from chassis.messaging import printable
 from chassis.resilience import Guard, RefusedError
 from chassis.runtime import crash_points
 from chassis.telemetry import bound, get_logger, tracing
 from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
+from chassis.values import printable
 
 UNANSWERED_PER_CALL = 4  # calls that may wait for a late answer without taking a place, for each that may run
 

@@ -8,6 +8,7 @@ from typing import Any, Generic, Self, TypeAlias, TypeVar
 from pydantic import Field, model_validator
 
 from chassis.data import ParkError, Transaction
+from chassis.data.shims import deprecated
 from chassis.effects.effect import Attempt, Effect
 from chassis.resilience import BreakerPolicy, Guard, Policy
 from chassis.runtime import SettingsGroup
@@ -59,7 +60,9 @@ class Unanswered(Generic[OutcomeT]):
 
 
 class Performer(ABC, Generic[EffectT, OutcomeT]):
-    """Performs one kind of effect. `perform` makes the call, without a transaction. `settle` and `give_up` run in one.
+    """Performs one kind of effect: `perform` makes the call, and `apply_outcome` writes what came of it.
+
+    `perform` has no transaction. `apply_outcome` and `give_up` run in one.
 
     An effect is given up `give_up_seconds` after its request; `None` means never. Performers that call the same
     dependency share its `guard`.
@@ -67,6 +70,19 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
     effect: type[EffectT]
     give_up_seconds: float | None = None
+
+    def __init_subclass__(cls, **options: Any) -> None:
+        """Give a method `apply_outcome` its former name `settle`, too, and the other way round.
+
+        So a released class may override or call `settle`, also that of a base class with the new name.
+        """
+        super().__init_subclass__(**options)
+        nearest = next(names for each in cls.__mro__ if (names := vars(each)).keys() & {"apply_outcome", "settle"})
+        if "apply_outcome" not in nearest:
+            deprecated(f"`settle` of {cls.__name__}", "`apply_outcome`", depth=2)
+            cls.apply_outcome = nearest["settle"]  # type: ignore[method-assign]  # one method with two names
+        elif "settle" not in nearest:
+            cls.settle = nearest["apply_outcome"]  # type: ignore[method-assign]  # likewise
 
     def __init__(self, guard: Guard) -> None:
         self.guard = guard
@@ -88,8 +104,11 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         """
 
     @abstractmethod
-    async def settle(self, attempt: Attempt, outcome: OutcomeT, session: Transaction) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Transaction, /) -> None:
         """Apply the outcome to the aggregate, which is already locked."""
+
+    async def settle(self, attempt: Attempt, outcome: OutcomeT, session: Transaction) -> None:
+        """Deprecated: use `apply_outcome`."""
 
     async def give_up(self, attempt: Attempt, session: Transaction) -> None:
         """Handle a deadline that has passed without an outcome. Needed if there is a deadline."""

@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.database import patience
+from chassis.data.database import retrying
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
@@ -69,7 +69,7 @@ class Results:
 
     async def extend(self, attempt: Attempt, seconds: float) -> None:
         """Extend the lease of a running call."""
-        async for trial in patience():
+        async for trial in retrying():
             with trial:
                 async with self._database.transaction("effects") as transaction:
                     await extend(transaction, attempt, seconds)
@@ -117,7 +117,7 @@ class Results:
 
     async def write(self, batch: Sequence[Result]) -> None:
         """Apply results in one transaction. Repeats it while the database is unavailable."""
-        async for attempt in patience():
+        async for attempt in retrying():
             with attempt:
                 async with self._database.transaction("effects") as transaction:
                     await transaction.lock(self._aggregate, {result.attempt.aggregate_id for result in batch})
@@ -135,10 +135,10 @@ class Results:
             if attempt.expired:
                 await performer.give_up(attempt, transaction)
             else:
-                await performer.settle(attempt, result.outcome, transaction)
+                await performer.apply_outcome(attempt, result.outcome, transaction)
 
     async def _park(self, attempt: Attempt, reason: str) -> None:
-        async for trial in patience():
+        async for trial in retrying():
             with trial:
                 async with self._database.transaction("parking", attempt.cause) as transaction:
                     if await finish(transaction, [(attempt, "parked")]):

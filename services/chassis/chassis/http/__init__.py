@@ -10,13 +10,14 @@ from chassis.http.peers import Peer
 from chassis.http.problems import ProblemError
 from chassis.http.routes import (
     Admin,
+    AdminId,
+    CallerId,
     CommandId,
     CurrentChanges,
     CurrentQuery,
     CurrentReading,
     CurrentTransaction,
     FreshQuery,
-    Principal,
     ServiceRoute,
     anonymous,
     idempotent,
@@ -25,6 +26,8 @@ from chassis.http.routes import (
 
 __all__ = [
     "Admin",
+    "AdminId",
+    "CallerId",
     "CommandId",
     "CurrentChanges",
     "CurrentQuery",
@@ -46,7 +49,7 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
-    from chassis.http.routes import FreshQuerySession, QuerySession, TransactionSession
+    from chassis.http.routes import FreshQuerySession, Principal, QuerySession, TransactionSession
 else:
     __getattr__ = former_names(
         __name__,
@@ -54,5 +57,6 @@ else:
             "TransactionSession": (routes.TransactionSession, "`CurrentChanges`, or `CurrentTransaction` to run SQL"),
             "QuerySession": (routes.QuerySession, "`CurrentQuery`"),
             "FreshQuerySession": (routes.FreshQuerySession, "`FreshQuery`"),
+            "Principal": (routes.Principal, "`CallerId`"),
         },
     )

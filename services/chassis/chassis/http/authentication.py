@@ -7,13 +7,10 @@ required. PyJWT checks the token.
 import re
 import time
 from collections import OrderedDict
-from collections.abc import Awaitable, Callable
-from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
 import jwt
-from starlette.middleware import Middleware
 
 from chassis.http.keys import ALGORITHM, KeyFile, TokenSettings
 from chassis.http.problems import ProblemError
@@ -116,21 +113,3 @@ class Authenticator:
 def _unauthorized(detail: str, *, invalid: bool = True) -> ProblemError:
     error = ', error="invalid_token"' if invalid else ""
     return ProblemError(401, detail, headers={"WWW-Authenticate": f'Bearer realm="quicksand"{error}'})
-
-
-class Gates:
-    """The admission checks before any work is done. Optional parts (rate limit, load shedding) register here.
-
-    `checks` are called in sequence, with the caller and whether the request begins new work. Each may raise
-    `ProblemError` (429, 503). `places` limits the concurrent transactions of commands that begin new work.
-    """
-
-    def __init__(self) -> None:
-        self.middleware: list[Middleware] = []
-        self.checks: list[Callable[[Caller, bool], Awaitable[None]]] = []
-        self.places: AbstractAsyncContextManager[None] = nullcontext()
-
-    async def admit(self, caller: Caller, *, begins_work: bool) -> None:
-        """Run all checks. Raises the `ProblemError` of the first that refuses the request."""
-        for check in self.checks:
-            await check(caller, begins_work)

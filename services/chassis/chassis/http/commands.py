@@ -25,7 +25,7 @@ from starlette.responses import Response
 
 from chassis.data import Cause, Changes, Database, consistency
 from chassis.data.database import unavailable
-from chassis.http.authentication import Gates
+from chassis.http.admission import Admission
 from chassis.http.idempotency import Key, claim_free, release
 from chassis.http.problems import LATER, ProblemError
 from chassis.runtime import Shared
@@ -107,7 +107,7 @@ class Commands:
             while self._waiting:
                 if len(self._waiting) < BATCH:
                     await window.wait()
-                async with self._shared.get(Gates).places:
+                async with self._shared.get(Admission).places:
                     busy = await transact(self._shared.get(Database), self._take())
                 for command in busy:
                     if not command.gives_up():

@@ -9,7 +9,8 @@ from starlette.middleware import Middleware
 
 from chassis.data.metrics import QUERIES_TOTAL
 from chassis.http import metrics, problems
-from chassis.http.authentication import Authenticator, Gates
+from chassis.http.admission import Admission
+from chassis.http.authentication import Authenticator
 from chassis.http.commands import Commands
 from chassis.http.keys import TokenSettings
 from chassis.http.middleware import BodyLimit, Telemetry
@@ -28,11 +29,11 @@ class Http(Part):
         self._routers = routers
 
     def join(self, shared: Shared) -> None:
-        """Register `Gates`, where other parts add admission checks."""
+        """Register `Admission`, where other parts add admission checks."""
         self._shared = shared
         settings = shared.get(BaseProcessSettings)
         shared.put(Authenticator(shared.get(TokenSettings), production=settings.environment == "production"))
-        shared.put(Gates())
+        shared.put(Admission())
         shared.put(Commands(shared))
         _preset(self._routers)
 
@@ -56,7 +57,7 @@ def create_api(shared: Shared, routers: Sequence[APIRouter]) -> FastAPI:
         openapi_url=None,
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # chassis.http.middleware does this
-        middleware=[Middleware(Telemetry), *shared.get(Gates).middleware, Middleware(BodyLimit)],
+        middleware=[Middleware(Telemetry), *shared.get(Admission).middleware, Middleware(BodyLimit)],
     )
     for router in routers:
         api.include_router(router)

@@ -25,7 +25,8 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, Reads
 from chassis.data.shims import deprecated
 from chassis.http import authentication, metrics
-from chassis.http.authentication import Authenticator, Caller, Gates
+from chassis.http.admission import Admission
+from chassis.http.authentication import Authenticator, Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, Commands
 from chassis.http.idempotency import MEANING, Key, claim
@@ -53,7 +54,7 @@ class ServiceRoute(APIRoute):
         """Wrap the endpoint in authentication, admission, the transaction and retries."""
         endpoint = super().get_route_handler()
         keyed = getattr(self.endpoint, KEYED, False)
-        shares = keyed and not (getattr(self.endpoint, ALONE, False) or _needs_transaction(self.dependant))
+        shares = keyed and not (getattr(self.endpoint, ALONE, False) or depends_on(self.dependant, _transaction))
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
         is_query = "GET" in (self.methods or ())
         parameters = Parameters(self.dependant, self.response_model if is_query else None)
@@ -70,7 +71,7 @@ class ServiceRoute(APIRoute):
                     if key is not None and shares:
                         run = partial(_run, request, endpoint)
                         return await shared.get(Commands).answer(Command(key, cause, run))
-                    async with shared.get(Gates).places if keyed else nullcontext():
+                    async with shared.get(Admission).places if keyed else nullcontext():
                         return await _alone(request, endpoint, cause, key)
             raise AssertionError("retrying() returns or raises")
 
@@ -88,7 +89,7 @@ class ServiceRoute(APIRoute):
                 shared = shared_of(request)
                 caller = shared.get(Authenticator).caller(request.headers.get(authentication.HEADER))
                 request.state.caller = caller
-                await shared.get(Gates).admit(caller, begins_work=keyed)
+                await shared.get(Admission).admit(caller, begins_work=keyed)
             if request.scope["query_string"]:
                 request.keep(parameters.checked(request.query_params))
             return await attempts(request)
@@ -193,15 +194,17 @@ def _query_of(opened: Callable[[Reading], AbstractAsyncContextManager[Query]]) -
     return Depends(find)
 
 
-async def principal_of(request: Request) -> str:
-    """The caller's name: the subject of the token."""
+async def caller_of(request: Request) -> str:
+    """The caller's id: the subject of the token."""
     caller: Caller = request.state.caller
     return caller.principal
 
 
-async def admin_of(request: Request) -> None:
-    """Require a token with the scope `admin`. Raises `ProblemError` (403)."""
-    request.state.caller.require(authentication.ADMIN)
+async def admin_of(request: Request) -> str:
+    """The caller's id, if the token has the scope `admin`. Raises `ProblemError` (403)."""
+    caller: Caller = request.state.caller
+    caller.require(authentication.ADMIN)
+    return caller.principal
 
 
 async def _transaction(request: Request) -> Transaction:
@@ -209,8 +212,9 @@ async def _transaction(request: Request) -> Transaction:
     return transaction
 
 
-def _needs_transaction(dependant: Dependant) -> bool:
-    return dependant.call is _transaction or any(map(_needs_transaction, dependant.dependencies))
+def depends_on(dependant: Dependant, dependency: Callable[..., Any]) -> bool:
+    """Whether a route has this dependency, directly or through another one."""
+    return dependant.call is dependency or any(depends_on(each, dependency) for each in dependant.dependencies)
 
 
 CurrentChanges = Annotated[Changes, _of_request("changes")]  # of a command; it may share its transaction with others
@@ -219,10 +223,12 @@ CurrentTransaction = Annotated[Transaction, Depends(_transaction)]  # of a comma
 CurrentQuery = Annotated[Query, _query_of(Reading.session)]
 FreshQuery = Annotated[Query, _query_of(Reading.fresh)]  # on the primary, for data that must be current
 CommandId = Annotated[UUID, _of_request("command_id")]  # for what the command creates; the same in every attempt
-Principal = Annotated[str, Depends(principal_of)]
-Admin = Depends(admin_of)
+CallerId = Annotated[str, Depends(caller_of)]  # who is asking: the subject of the bearer token
+Admin = Depends(admin_of)  # for a router's `dependencies`: all its routes need the scope `admin`
+AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the scope `admin`
 
-# What released programs call them. They take a transaction that may be shared.
-TransactionSession = Annotated[Transaction, _of_request("changes")]
+# What released programs call them.
+TransactionSession = Annotated[Transaction, _of_request("changes")]  # it may be shared
 QuerySession = CurrentQuery
 FreshQuerySession = FreshQuery
+Principal = CallerId

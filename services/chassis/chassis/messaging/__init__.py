@@ -1,10 +1,13 @@
 """Events between services. Each committed event is published, and handled once or parked by every subscriber."""
 
+from typing import TYPE_CHECKING
+
+from chassis import values
+from chassis.data.shims import former_names
 from chassis.messaging import saga
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract, Envelope, Event
 from chassis.messaging.link import BrokerSettings
-from chassis.messaging.parked.parking import printable
 from chassis.messaging.part import Consumers
 from chassis.messaging.partitions.partitioning import PartitionDepths, Partitions
 from chassis.messaging.publishing.outbox import Emission, emit, emitted, first_traceparents
@@ -27,3 +30,8 @@ __all__ = [
     "printable",
     "saga",
 ]
+
+if TYPE_CHECKING:
+    from chassis.values import printable
+else:
+    __getattr__ = former_names(__name__, {"printable": (values.printable, "`chassis.values.printable`")})

@@ -4,7 +4,7 @@ import asyncio
 import socket
 
 from chassis.data import Database
-from chassis.data.database import patience
+from chassis.data.database import retrying
 from chassis.messaging import metrics, saga
 from chassis.messaging.broker import Publisher
 from chassis.messaging.consuming.handling import Consumer
@@ -95,7 +95,7 @@ class Consumers(Part):
 
     async def open(self) -> None:
         """Connect. Raises `NoBrokerError`, or `TopologyError` if a queue is missing."""
-        view: ownership.View = await patience()(ownership.read, self._database)
+        view: ownership.View = await retrying()(ownership.read, self._database)
         for receiver in self._receivers:
             await receiver.open(*map(self._consumer.contract.queue, sorted(view.leases)))
 

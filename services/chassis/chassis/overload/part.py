@@ -12,7 +12,8 @@ from starlette.middleware import Middleware
 from chassis.cache import Redis
 from chassis.data import Database
 from chassis.http import ProblemError
-from chassis.http.authentication import Caller, Gates
+from chassis.http.admission import Admission
+from chassis.http.authentication import Caller
 from chassis.http.problems import LATER
 from chassis.messaging.consuming.worker import Worker
 from chassis.overload import metrics
@@ -59,14 +60,14 @@ class RateLimit(Part):
         self._limiter = RateLimiter(redis, settings.per_second, settings.burst)
 
     def join(self, shared: Shared) -> None:
-        shared.get(Gates).checks.append(self._check)
+        shared.get(Admission).checks.append(self._check)
         metrics.REFUSED_TOTAL.labels("rate")
 
     async def close(self) -> None:
         await self._limiter.shared()
         await self._redis.close()
 
-    async def _check(self, caller: Caller, _: bool) -> None:  # noqa: FBT001  `Gates.checks`
+    async def _check(self, caller: Caller, _: bool) -> None:  # noqa: FBT001  `Admission.checks`
         if wait := self._limiter.wait_seconds(caller.principal):
             metrics.REFUSED_TOTAL.labels("rate").inc()
             raise ProblemError(
@@ -86,16 +87,16 @@ class LoadShedding(Looping):
 
     def join(self, shared: Shared) -> None:
         self._backlog_seconds: Callable[[], float] = lambda: shared.get(Maintenance).backlog_seconds
-        gates, worker = shared.get(Gates), shared.find(Worker)
-        gates.middleware.append(Middleware(Shedding, target_seconds=self._settings.target_seconds))
-        gates.checks.append(self._check)
-        gates.places = Places(lambda: worker is not None and worker.behind)
+        admission, worker = shared.get(Admission), shared.find(Worker)
+        admission.middleware.append(Middleware(Shedding, target_seconds=self._settings.target_seconds))
+        admission.checks.append(self._check)
+        admission.places = Places(lambda: worker is not None and worker.behind)
         if (queue := self._queue) is not None:
             database = shared.get(Database)
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]
         preset(metrics.REFUSED_TOTAL, ("overload", "backlog", "pending"))
 
-    async def _check(self, _: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Gates.checks`
+    async def _check(self, _: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Admission.checks`
         if begins_work and self._backlog_seconds() > self._settings.max_backlog_seconds:
             raise _refused("backlog", "events of accepted requests are not published yet; try again")
         if begins_work and self._queue is not None and self._queue.stands:

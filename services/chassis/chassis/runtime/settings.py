@@ -158,7 +158,11 @@ def _variable(cls: type[BaseSettings], path: tuple[str, ...]) -> str:
 
 
 def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
-    """Secrets from files. A variable in the environment takes precedence over a file."""
+    """Secrets from files. A variable in the environment takes precedence over a file.
+
+    pydantic-settings' `NestedSecretsSettingsSource` would not do. It keeps a file's text and forgets its path, so that
+    a password could not be replaced without a restart. It also lets a file set any field, not only a secret.
+    """
     found: dict[str, Any] = {}
     for path, info in _fields(cls):
         file = directory / "_".join(path)

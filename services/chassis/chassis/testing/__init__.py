@@ -54,7 +54,7 @@ async def settle(
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
     """Apply the outcome of an effect as if `perform` had returned it. Nothing is called."""
-    await performer.settle(attempt, outcome, session)
+    await performer.apply_outcome(attempt, outcome, session)
     await session.prepare()
 
 

@@ -1,6 +1,7 @@
 """Values that people type and read: text without look-alikes, and amounts in the units of their currency."""
 
 from chassis.values.currencies import MINOR_UNIT, MINOR_UNITS, Currency, amount, digits
+from chassis.values.foreign import printable
 from chassis.values.typed import Code, described, line, misfit, plain, typed
 
 __all__ = [
@@ -14,5 +15,6 @@ __all__ = [
     "line",
     "misfit",
     "plain",
+    "printable",
     "typed",
 ]

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from fastapi import APIRouter
 from pydantic import BaseModel, Field
 
-from chassis.http import Admin, CurrentQuery, ProblemError, ServiceRoute
+from chassis.http import AdminId, CurrentQuery, ProblemError, ServiceRoute
 from chassis.values import MINOR_UNIT, plain, typed
 from payment.settlement.books import Settlement
 
@@ -46,8 +46,8 @@ class SettlementOut(BaseModel, from_attributes=True):
     differences: list[Difference]
 
 
-@router.get("/{day}", dependencies=[Admin])
-async def read_settlement(day: Annotated[date, typed(plain)], query: CurrentQuery) -> SettlementOut:
+@router.get("/{day}")
+async def read_settlement(_: AdminId, day: Annotated[date, typed(plain)], query: CurrentQuery) -> SettlementOut:
     """What was found when the day was settled last."""
     settlement = await query.get(Settlement, day)
     if settlement is None:

@@ -10,7 +10,7 @@ from pamqp.common import FieldTable
 from pydantic_core import to_json
 
 from chassis.data import Database
-from chassis.data.database import patience
+from chassis.data.database import retrying
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, MalformedEventError
 from chassis.messaging.parked.parking import Parked, park
@@ -87,7 +87,7 @@ async def park_malformed(database: Database, vhost: str, delivery: Delivery) -> 
     body = delivery.body
     id_ = UUID(bytes=hashlib.sha256(body).digest()[:16])
     parked = Parked(id_, vhost, delivery.message.header.properties.message_type or "unknown", None, body)
-    async for attempt in patience(database.patience_seconds):
+    async for attempt in retrying(database.patience_seconds):
         with attempt:
             async with database.transaction("parking") as transaction:
                 await park(transaction, parked, delivery.malformed)

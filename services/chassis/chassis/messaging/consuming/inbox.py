@@ -72,13 +72,13 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
         raise LostPartitionError(f"other instances have taken over some of the partitions {sorted(held)}")
     fresh = {row.id for row in rows if row.seen == copies[row.id]}
     # A concurrent transaction may have parked a duplicate while this one waited for it with an older snapshot.
-    suspects = {row.subject for row in rows if row.quarantined or row.id not in fresh}
+    subjects = {row.subject for row in rows if row.quarantined or row.id not in fresh}
     transaction.now = rows[0].now
-    return Inbox(fresh, await _quarantined(transaction, suspects))
+    return Inbox(fresh, await _quarantined(transaction, subjects))
 
 
-async def _quarantined(transaction: Transaction, suspects: Iterable[UUID]) -> set[UUID]:
+async def _quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
     """Lock and return those of these subjects that are quarantined: a concurrent replay may lift a quarantine."""
-    if not suspects:
+    if not subjects:
         return set()
-    return set(await transaction.scalars(LOCK_QUARANTINE, {"subjects": list(suspects)}))
+    return set(await transaction.scalars(LOCK_QUARANTINE, {"subjects": list(subjects)}))

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Sequence
 
 from chassis.data import Database, ParkError
-from chassis.data.database import patience, unavailable
+from chassis.data.database import retrying, unavailable
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, HandlerError, handle, labels, put_aside
@@ -63,7 +63,7 @@ class Processor:
 
     async def park(self, envelope: Envelope, reason: str) -> None:
         """Write the event into the inbox and park it, in one transaction. Raises as `process` does."""
-        async for attempt in patience(self._database.patience_seconds):
+        async for attempt in retrying(self._database.patience_seconds):
             with attempt, spans.processing(self._consumer.contract, [envelope]) as batch:
                 async with self._database.transaction("consumer", envelope.cause) as transaction:
                     found = await inbox.record(transaction, [envelope])
@@ -90,7 +90,7 @@ class Processor:
 
     async def _transact(self, envelopes: Sequence[Envelope]) -> None:
         """Handle the events in one transaction, which is repeated as a whole while the database is unavailable."""
-        async for attempt in patience(self._database.patience_seconds):
+        async for attempt in retrying(self._database.patience_seconds):
             with attempt, spans.processing(self._consumer.contract, envelopes) as batch:
                 async with self._database.transaction("consumer") as transaction:
                     results = await handle(self._consumer, transaction, envelopes, batch)

@@ -15,7 +15,7 @@ from uuid import UUID
 from sqlalchemy import text
 
 from chassis.data import Database
-from chassis.data.database import patience
+from chassis.data.database import retrying
 from chassis.messaging.consuming.processing import BATCH, Processor
 from chassis.messaging.events import Envelope
 
@@ -39,14 +39,14 @@ async def try_first(processor: Processor, database: Database, envelopes: Sequenc
     It needs one more transaction with two statements. Raises only if the database is unavailable for its
     `patience_seconds`. Then the attempt is not counted, because the process has survived it.
     """
-    group: Sequence[Envelope] = await patience(database.patience_seconds)(_count_first, database, envelopes)
+    group: Sequence[Envelope] = await retrying(database.patience_seconds)(_count_first, database, envelopes)
     if not group:
         await processor.park(envelopes[0], LETHAL)
         return 1
     try:
         await processor.process(group)
     except Exception:
-        async for attempt in patience(database.patience_seconds):
+        async for attempt in retrying(database.patience_seconds):
             with attempt:
                 async with database.transaction("parking") as transaction:
                     await transaction.execute(UNCOUNT, _ids(group))

@@ -12,6 +12,7 @@ from sqlalchemy import text
 from chassis.data import Transaction
 from chassis.messaging import metrics
 from chassis.telemetry import get_logger
+from chassis.values import printable
 
 PARK = text("""
     INSERT INTO parked (id, source, type, subject, body, reason)
@@ -19,8 +20,6 @@ PARK = text("""
     ON CONFLICT (id) DO UPDATE SET reason = excluded.reason
 """)
 QUARANTINE = text("INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT DO NOTHING")
-
-MAX_TEXT = 2000
 
 BEHIND = "waits behind an earlier parked event of its subject"
 
@@ -34,11 +33,6 @@ class Parked:
     type: str
     subject: UUID | None
     body: bytes
-
-
-def printable(text: str) -> str:
-    """A foreign text in a form that Postgres accepts: valid UTF-8, without NUL, at most `MAX_TEXT` characters."""
-    return text.encode(errors="replace").decode().replace("\x00", "\N{REPLACEMENT CHARACTER}")[:MAX_TEXT]
 
 
 async def park(transaction: Transaction, parked: Parked, reason: str) -> None:

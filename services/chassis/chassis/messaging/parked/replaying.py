@@ -11,10 +11,10 @@ from uuid import UUID
 from sqlalchemy import Row, text
 
 from chassis.data import Database, ParkError, Query, Transaction
-from chassis.data.database import patience, unavailable
+from chassis.data.database import retrying, unavailable
 from chassis.messaging.consuming.handling import Consumer, HandlerError, rehandle
 from chassis.messaging.events import Envelope
-from chassis.messaging.parked.parking import printable
+from chassis.values import printable
 
 EFFECT = "effect"  # the `source` of a parked effect
 
@@ -71,7 +71,7 @@ async def replay(database: Database, consumer: Consumer, id_: UUID | None = None
         if (subject := row.subject or row.id) in stuck:
             continue
         try:
-            replayed: bool = await patience(database.patience_seconds)(_replay, database, consumer, row)
+            replayed: bool = await retrying(database.patience_seconds)(_replay, database, consumer, row)
             if replayed:
                 done.append(row.id)
         except Exception as error:  # noqa: BLE001  no error may stop the replay of other subjects

@@ -22,8 +22,8 @@ from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 BATCH = 500
 
 PUBLISHED = text("""
-    SELECT id, shard, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id, traceparent,
-           created_at, seq
+    SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
+           traceparent, created_at, seq
     FROM outbox WHERE published_at IS NOT NULL AND created_at >= :since AND type = ANY(CAST(:types AS text[]))
     ORDER BY seq
 """)
@@ -56,6 +56,6 @@ async def republish(rows: Sequence[Row[Any]], publisher: Publisher, source: str,
     Raises `DeliveryError` if the broker refuses one, and one of `BROKER_AWAY` if the broker does not answer.
     """
     for row in rows:
-        key = f"{subscriber.queue(row.shard)}.{row.type}"
+        key = f"{subscriber.queue(row.partition)}.{row.type}"
         async with asyncio.timeout(ANSWER_SECONDS):
             await publisher.publish(Message(source, [row]), mandatory=True, routing_key=key)

@@ -27,7 +27,7 @@ class Message:
     def __init__(self, source: str, rows: Sequence[Row[Any]]) -> None:
         """`source` is the service that publishes. The broker refuses a message if its user has another name."""
         first, alone = rows[0], len(rows) == 1
-        self.routing_key = f"p{first.shard:02d}.{first.type}"
+        self.routing_key = f"p{first.partition:02d}.{first.type}"
         events = ", ".join(f'{_attributes(source, row)[:-1]}, "data": {row.data}}}' for row in rows)
         self.body = (events if alone else f"[{events}]").encode()
         self.properties = Basic.Properties(
@@ -65,7 +65,7 @@ def _attributes(source: str, row: Row[Any]) -> str:
         "time": row.created_at,
         "datacontenttype": "application/json",
         "correlationid": row.correlation_id,
-        "partition": row.shard,
+        "partition": row.partition,
         "sequence": row.sequence,
     }
     if row.causation_id:

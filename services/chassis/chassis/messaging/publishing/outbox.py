@@ -36,7 +36,7 @@ BEGUN = text("""
 
 @dataclass(frozen=True)
 class Emission:
-    """A new outbox row. `shard` is the subject's partition, `sequence` the aggregate's version."""
+    """An emitted `event`, and the columns of its outbox row. `sequence` is the aggregate's version after it."""
 
     id: UUID
     shard: int
@@ -47,6 +47,12 @@ class Emission:
     correlation_id: UUID
     causation_id: UUID | None
     traceparent: str | None = None
+    event: Event | None = None
+
+    @property
+    def partition(self) -> int:
+        """The subject's partition, which the outbox stores in its column `shard`."""
+        return self.shard
 
 
 class Emissions:
@@ -81,6 +87,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             correlation_id=session.cause.correlation_id,
             causation_id=session.cause.event_id,
             traceparent=tracing.current(),
+            event=event,
         )
     )
     session.defer(_write)

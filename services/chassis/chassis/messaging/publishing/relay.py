@@ -1,11 +1,11 @@
 """The outbox relay: publishes committed events at least once, in sequence per subject.
 
-It flags a row as published only after the broker's confirm. A shard is a partition. Advisory locks, held for a
-transaction, ensure that one process at a time publishes a shard. A frozen process loses them with its connection.
+It flags a row as published only after the broker's confirm. Advisory locks, held for a transaction, ensure that one
+process at a time publishes a partition. A frozen process loses them with its connection.
 
 Within a pass, events that take the same way share a message. The events of one subject are published one after the
 other. If the broker refuses a message, its subjects are skipped for a time that grows exponentially, so that they do
-not block their shard.
+not block their partition.
 
 The relay does not use a cursor. Transactions commit out of order, so that `seq > last` would miss rows that commit
 late.
@@ -42,15 +42,15 @@ BLOCK_CAP_SECONDS = 60.0
 # The transaction does not wait for the standby. A flag that is lost in a failover causes a duplicate, which the inbox
 # ignores. It sorts nothing: the planner expects an empty outbox, and would sort the whole backlog for each batch.
 LOCK = text(f"""
-    SELECT shard, pg_try_advisory_xact_lock({LOCK_CLASS}, shard), set_config('synchronous_commit', 'off', true),
+    SELECT partition, pg_try_advisory_xact_lock({LOCK_CLASS}, partition), set_config('synchronous_commit', 'off', true),
            set_config('enable_sort', 'off', true)
-    FROM unnest(coalesce(CAST(:shards AS int[]), ARRAY(SELECT CAST(number AS int) FROM partitions))) AS shard
+    FROM unnest(coalesce(CAST(:partitions AS int[]), ARRAY(SELECT CAST(number AS int) FROM partitions))) AS partition
 """)  # noqa: S608  a constant of this module
 FETCH = text("""
-    SELECT row.* FROM unnest(CAST(:shards AS smallint[])) AS wanted (shard), LATERAL (
-        SELECT id, shard, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
-               traceparent, created_at
-        FROM outbox WHERE outbox.shard = wanted.shard AND published_at IS NULL AND NOT EXISTS (
+    SELECT row.* FROM unnest(CAST(:partitions AS smallint[])) AS wanted (partition), LATERAL (
+        SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id,
+               causation_id, traceparent, created_at
+        FROM outbox WHERE outbox.shard = wanted.partition AND published_at IS NULL AND NOT EXISTS (
             SELECT FROM outbox_blocked AS blocked
             WHERE blocked.subject = outbox.subject AND blocked.next_attempt_at > now())
         ORDER BY seq LIMIT :batch) AS row
@@ -83,7 +83,7 @@ class Pass:
 class Relay:
     """Publishes one service's outbox into its own vhost."""
 
-    batch_per_shard = 100
+    batch_per_partition = 100
     # How long a pass waits for confirms. It waits in a transaction, which Postgres ends after 10 s without a statement
     # (idle_in_transaction_session_timeout). Then nothing that was confirmed would be flagged.
     confirm_seconds = 5.0
@@ -102,9 +102,9 @@ class Relay:
         database.listeners.append(self._wake)
 
     def _wake(self, changes: Changes) -> None:
-        shards = {emission.shard for emission in emitted(changes)}
-        if shards:
-            self._woken |= shards
+        partitions = {emission.partition for emission in emitted(changes)}
+        if partitions:
+            self._woken |= partitions
             self.loop.wake()
 
     @property
@@ -122,30 +122,30 @@ class Relay:
             get_logger().warning("the outbox could not be drained", error=repr(error))
 
     async def _step(self) -> float:
-        """Publish the shards that this process has written to, or all shards if only the interval has passed."""
+        """Publish the partitions that this process has written to, or all if only the interval has passed."""
         woken, self._woken = self._woken, set()
         try:
             mine, filled = await self.publish(woken)
         finally:
             self._ended = time.monotonic()
         if busy := woken - mine:
-            # Another process is publishing these shards, and may have fetched its batch before our commit.
+            # Another process is publishing these partitions, and may have fetched its batch before our commit.
             self._woken |= busy
             self.loop.wake()
         return filled
 
-    async def publish(self, shards: Collection[int] = ()) -> tuple[set[int], float]:
-        """Run one pass over these shards, or over all.
+    async def publish(self, partitions: Collection[int] = ()) -> tuple[set[int], float]:
+        """Run one pass over these partitions, or over all.
 
-        Returns the shards that it could lock, and how full the batch was. Raises connection errors.
+        Returns the partitions that it could lock, and how full the batch was. Raises connection errors.
 
         While the broker is unavailable, it locks nothing and takes no database connection.
         """
         await self._publisher.ready()
         async with self._engine.begin() as connection:
-            locks = await connection.execute(LOCK, {"shards": list(shards) or None})
-            mine = {shard for shard, locked, *_ in locks if locked}
-            fetched = await connection.execute(FETCH, {"shards": sorted(mine), "batch": self.batch_per_shard})
+            locks = await connection.execute(LOCK, {"partitions": list(partitions) or None})
+            mine = {partition for partition, locked, *_ in locks if locked}
+            fetched = await connection.execute(FETCH, {"partitions": sorted(mine), "batch": self.batch_per_partition})
             rows = fetched.all()
             if rows:
                 crash_points.reach("relay.after_fetch")
@@ -159,7 +159,7 @@ class Relay:
                 await connection.execute(BLOCK, self._pause(subject, reason))
         if done.broken is not None:
             raise done.broken
-        return mine, 1.0 if done.cut_short else len(rows) / self.batch_per_shard
+        return mine, 1.0 if done.cut_short else len(rows) / self.batch_per_partition
 
     async def _send(self, rows: Sequence[Row[Any]]) -> Pass:
         done = Pass()
@@ -218,11 +218,11 @@ class Relay:
         else:
             done.confirmed += events
             for row in events:
-                metrics.published(self._contract.vhost, row.type, row.shard, "confirmed", row.created_at)
+                metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
 
     def _refuse(self, row: Row[Any], how: str, done: Pass) -> None:
         done.refused[row.subject] = f"{row.type} was {how} by the broker"
-        metrics.published(self._contract.vhost, row.type, row.shard, how)
+        metrics.published(self._contract.vhost, row.type, row.partition, how)
         fields = {"subject": row.subject, "event_id": row.id, "correlation_id": row.correlation_id}
         get_logger().warning("the broker refused an event", reason=done.refused[row.subject], **fields)
 
@@ -239,7 +239,7 @@ def turns(rows: Iterable[Row[Any]]) -> list[list[list[Row[Any]]]]:
     found: defaultdict[int, defaultdict[tuple[int, str], list[Row[Any]]]] = defaultdict(lambda: defaultdict(list))
     earlier: Counter[UUID] = Counter()
     for row in rows:
-        found[earlier[row.subject]][row.shard, row.type].append(row)
+        found[earlier[row.subject]][row.partition, row.type].append(row)
         earlier[row.subject] += 1
     return [list(messages.values()) for messages in found.values()]
 

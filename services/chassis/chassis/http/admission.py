@@ -1,0 +1,26 @@
+"""Admission: whether an authenticated request may begin."""
+
+from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager, nullcontext
+
+from starlette.middleware import Middleware
+
+from chassis.http.authentication import Caller
+
+
+class Admission:
+    """The checks before any work is done. Optional parts (rate limit, load shedding) register here.
+
+    `checks` are called in sequence, with the caller and whether the request begins new work. Each may raise
+    `ProblemError` (429, 503). `places` limits the concurrent transactions of commands that begin new work.
+    """
+
+    def __init__(self) -> None:
+        self.middleware: list[Middleware] = []
+        self.checks: list[Callable[[Caller, bool], Awaitable[None]]] = []
+        self.places: AbstractAsyncContextManager[None] = nullcontext()
+
+    async def admit(self, caller: Caller, *, begins_work: bool) -> None:
+        """Run all checks. Raises the `ProblemError` of the first that refuses the request."""
+        for check in self.checks:
+            await check(caller, begins_work)

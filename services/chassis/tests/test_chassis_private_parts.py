@@ -1,0 +1,140 @@
+"""Each place where the chassis relies on a private part of a library. After an upgrade, a failure names what has gone.
+
+`pyproject.toml` holds these libraries to the minor version with which these tests pass.
+"""
+
+import asyncio
+import tomllib
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack
+from importlib.metadata import version
+from pathlib import Path
+from typing import Annotated, Any
+
+import aiormq
+import asyncpg
+import pytest
+from chassis_kit import Thing, eventually
+from fastapi import Depends
+from fastapi.routing import APIRoute
+from packaging.requirements import Requirement
+from sqlalchemy import inspect, text
+from sqlalchemy.orm import make_transient_to_detached
+from starlette.datastructures import QueryParams
+from starlette.requests import Request
+from uvicorn import Server
+from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
+
+import chassis.messaging.link  # noqa: F401  it sets the size of aiormq's buffer
+from chassis.data import Database
+from chassis.data.ids import uuid7
+from chassis.data.pool import Connection, FairPool
+from chassis.http.bodies import JsonRequest
+from chassis.schema.migrations import _scripts
+
+HELD = {"aiormq", "alembic", "asyncpg", "fastapi", "sqlalchemy", "starlette", "uvicorn"}
+SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
+
+
+def test_every_library_has_bounds_that_the_tested_version_is_within() -> None:
+    project = tomllib.loads((Path(__file__).parents[1] / "pyproject.toml").read_text())["project"]
+    lists = (project["dependencies"], *project["optional-dependencies"].values())
+    for each in (Requirement(line) for lines in lists for line in lines):
+        assert {bound.operator for bound in each.specifier} == ({">=", "<"} if each.name in HELD else {">="}), each
+        assert version(each.name) in each.specifier, each
+
+
+async def test_fastapi_closes_a_functions_dependencies_with_the_scopes_fastapi_function_astack() -> None:
+    """`http/routes.py` puts a stack there for each attempt."""
+    seen = []
+
+    async def dependency() -> AsyncIterator[None]:
+        yield
+        seen.append("closed")
+
+    async def endpoint(_: Annotated[None, Depends(dependency, scope="function")]) -> None:
+        seen.append("called")
+
+    async with AsyncExitStack() as others:
+        async with AsyncExitStack() as ours:
+            stacks = {"fastapi_inner_astack": others, "fastapi_middleware_astack": others}
+            request = Request({**SCOPE, **stacks, "fastapi_function_astack": ours})
+            await APIRoute("/", endpoint).get_route_handler()(request)
+            assert seen == ["called"]
+        assert seen == ["called", "closed"]
+
+
+async def test_starlette_keeps_a_requests_json_and_parameters_in_json_and_query_params() -> None:
+    """`http/bodies.py` sets both."""
+
+    async def receive() -> dict[str, Any]:
+        return {"type": "http.request", "body": b"[1]"}
+
+    request = JsonRequest(SCOPE, receive)
+    request.keep(QueryParams("b=2"))
+    assert dict(request.query_params) == {"b": "2"}
+    assert await request.json() is await Request.json(request)
+
+
+def test_uvicorn_has_on_header_and_capture_signals() -> None:
+    """`runtime/requests.py` and `runtime/server.py` override them."""
+    assert "on_header" in vars(HttpToolsProtocol)
+    assert "capture_signals" in Server._serve.__code__.co_names + Server.serve.__code__.co_names
+
+
+def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:
+    """`schema/migrations.py` runs them without an `env.py`."""
+    steps = _scripts("order")._upgrade_revs("head", ())  # type: ignore[arg-type]  # Alembic passes the heads, too
+    assert steps[0].to_revisions == ("0001",)
+
+
+def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:
+    """`data/rows.py` writes only these."""
+    thing = Thing(id=uuid7(), partition=0, version=0, label="old")
+    make_transient_to_detached(thing)
+    thing.label = "new"
+    assert list(inspect(thing).committed_state) == ["label"]
+
+
+def test_sqlalchemy_lets_a_mappers_version_column_be_set_afterwards() -> None:
+    """`data/aggregate.py` does it for every aggregate."""
+    assert inspect(Thing)._version_id_prop.key == "version"
+
+
+async def test_sqlalchemys_pool_hands_out_by_do_get_and_takes_back_by_do_return_conn(database: Database) -> None:
+    """`data/pool.py` counts the turns there."""
+    pool: FairPool = database.engines["api"].pool
+    async with database.query("api") as query:
+        await query.driver()
+        assert pool._turns._value == pool.size() - 1
+
+    async def is_back() -> bool:
+        return pool._turns._value == pool.size()
+
+    await eventually(is_back)
+
+
+async def test_asyncpg_asks_about_types_by_introspect_types(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """`data/pool.py` shares the answers among connections."""
+    monkeypatch.setattr(Connection, "_known", {})
+    for pool in ("api", "primary"):
+        async with database.query(pool) as query:
+            assert await query.scalar(text("SELECT ARRAY[true]")) == [True]
+        assert len(Connection._known) == 1
+
+
+async def test_asyncpg_has_its_socket_in_transport(database: Database) -> None:
+    """`data/connect.py` sets the kernel's time limits on it."""
+    async with database.query("api") as query:
+        driver = await query.driver()
+        assert isinstance(driver, asyncpg.Connection)
+        assert driver._transport.get_extra_info("socket").fileno() >= 0  # type: ignore[attr-defined]  # private
+
+
+async def test_aiormq_sizes_its_buffer_by_frame_buffer_size() -> None:
+    """`messaging/link.py` enlarges it."""
+    buffer = aiormq.Connection("amqp://127.0.0.1").write_queue
+    assert isinstance(buffer, asyncio.Queue)
+    assert buffer.maxsize == 1000
