@@ -37,7 +37,7 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
         "QS_BROKER_PORT": str(ports["rabbitmq"]),
         "QS_REDIS_HOST": HOST,
         "QS_REDIS_PORT": str(ports["redis"]),
-        **SERVICES[service].variables(**addresses),
+        **SERVICES[service].variables("native", **addresses),
         **plan.settings.get(service, {}),
     }
 

@@ -15,6 +15,9 @@ from quicksand.checkout import CHECKOUT
 DECLARATION = "service.toml"
 UNIQUE = ("vhost", "database", "port_offset")
 PORT_OFFSETS = (20, 30, 40, 60, 70, 80, 90)  # of ten free ports each: quicksand.stack.ports
+# What `{host}` stands for, by runtime: the machine on which the stack was started.
+HOSTS = {"native": "127.0.0.1", "compose": "host.docker.internal", "swarm": "host.docker.internal"}
+COMPONENTS = ("edge", "provider", "mail")  # whose addresses a declaration may name
 
 
 class DeclarationError(SystemExit):
@@ -32,6 +35,9 @@ class Address(NamedTuple):
         return f"{self.host}:{self.port}"
 
 
+ANYWHERE = dict.fromkeys(COMPONENTS, Address("", 0))
+
+
 @dataclass(frozen=True, kw_only=True)
 class Service:
     """One declaration; service.toml says what each field means."""
@@ -46,10 +52,18 @@ class Service:
     memory: str
     cpus: float
     environment: dict[str, str]
+    overrides: dict[str, dict[str, str]]  # of the environment, by runtime: [environment.native]
 
-    def variables(self, **addresses: Address) -> dict[str, str]:
-        """Its environment, with the addresses put in."""
-        return {name: value.format_map(addresses) for name, value in self.environment.items()}
+    def variables(self, runtime: str = "compose", /, **addresses: Address) -> dict[str, str]:
+        """Its environment under this runtime, with the addresses put in."""
+        declared = self.environment | self.overrides.get(runtime, {})
+        return {name: value.format(host=HOSTS[runtime], **addresses) for name, value in declared.items()}
+
+    @property
+    def calls_host(self) -> bool:
+        """Whether its containers must know the host's address."""
+        values = self.variables("compose", **ANYWHERE).values()
+        return any(HOSTS["compose"] in value for value in values)
 
 
 def read(directory: Path) -> dict[str, Service]:
@@ -67,13 +81,30 @@ def _service(file: Path) -> Service:
         declared: dict[str, Any] = tomllib.loads(file.read_text())
     except tomllib.TOMLDecodeError as error:
         raise DeclarationError(f"{file} is no TOML: {error}") from None
-    wanted = {field.name for field in fields(Service)} - {"name"}
+    wanted = {field.name for field in fields(Service)} - {"name", "overrides"}
     if wrong := wanted ^ set(declared):
         raise DeclarationError(f"{file}: {', '.join(sorted(wrong))} is missing or unknown: compare with another one")
-    service = Service(name=name, **declared)
+    overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
+    declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
+    service = Service(name=name, overrides=overrides, **declared)
+    _refuse_environment(file, service)
     if service.port_offset not in PORT_OFFSETS:
         raise DeclarationError(f"{file}: port_offset must be one of {', '.join(map(str, PORT_OFFSETS))}")
     return service
+
+
+def _refuse_environment(file: Path, service: Service) -> None:
+    if unknown := sorted(service.overrides.keys() - HOSTS.keys()):
+        raise DeclarationError(f"{file}: [environment.{unknown[0]}] is no runtime: choose one of {', '.join(HOSTS)}")
+    for variables in (service.environment, *service.overrides.values()):
+        for name, value in variables.items():
+            try:
+                value.format(host="", **ANYWHERE)
+            except (AttributeError, LookupError, ValueError):
+                known = ", ".join(f"{{{each}}}" for each in ("host", *COMPONENTS))
+                raise DeclarationError(
+                    f"{file}: {name} must be a text in quotes, which may name {known}; write other braces twice"
+                ) from None
 
 
 def _refuse_shared(field: str, values: Iterable[object]) -> None:
