@@ -7,12 +7,12 @@ its name, so that two runs do not meet.
 
 import os
 from collections.abc import Iterator
-from urllib.parse import quote
 
 import pytest
 
 from outside.alone import alone
 from outside.collector import Collector
+from outside.postgres import temporary_postgres
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, free_base
 from quicksand.stack.ports import Ports
@@ -26,7 +26,7 @@ SETTINGS = {
     "payment": {**EFFECTS, "QS_CHARGE_GIVE_UP_SECONDS": "8"},
     "notification": EFFECTS,
 }
-STACKS = {"stack": "servers", "faults_stack": "faults"}
+STACKS = {"stack": "servers", "database_address": "servers", "faults_stack": "faults"}
 
 for name in [name for name in os.environ if name.startswith("PG")]:
     del os.environ[name]  # where the caller's psql goes is no concern of the tests' connections
@@ -34,7 +34,7 @@ for name in [name for name in os.environ if name.startswith("PG")]:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` chooses
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark what needs a stack, by which one it needs."""
+    """Mark what needs servers, by which ones it needs."""
     for item in items:
         for fixture, mark in STACKS.items():
             if fixture in getattr(item, "fixturenames", ()):
@@ -74,7 +74,7 @@ def tokens(stack: Stack) -> Tokens:
 if "TEST_DATABASE_URL" not in os.environ:
 
     @pytest.fixture(scope="session")
-    def database_address(stack: Stack) -> str:
-        """Where the fixtures of `chassis.fixtures` create databases: on the stack's primary, as superuser."""
-        node = "postgres-primary"
-        return f"postgresql://postgres@{quote(str(stack.layout.postgres_socket(node)), safe='')}:{stack.ports[node]}"
+    def database_address() -> Iterator[str]:
+        """Where the fixtures of `chassis.fixtures` create databases. A service's own tests start no stack."""
+        with temporary_postgres() as address:
+            yield address
