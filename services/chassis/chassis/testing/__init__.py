@@ -1,4 +1,4 @@
-"""For a service's tests: deliver an event to a handler, then see the events and effects of the transaction.
+"""For a service's tests: deliver an event to a handler or call a route, then see the events and effects.
 
 Everything runs in the fixture `transaction`, on a real database. It is rolled back (`chassis.fixtures`).
 """
@@ -14,8 +14,9 @@ from chassis.effects import Attempt, Performer
 from chassis.effects.requests import Request, Requests
 from chassis.messaging import Consumer, Envelope, Event, emitted
 from chassis.messaging.consuming.handling import HandlerError, handle
+from chassis.testing.routes import Answer, call
 
-__all__ = ["attempt_at", "deliver", "emitted", "events_of", "requests", "settle", "uuid7"]
+__all__ = ["Answer", "attempt_at", "call", "deliver", "emitted", "events_of", "requests", "settle", "uuid7"]
 
 OutcomeT = TypeVar("OutcomeT")
 

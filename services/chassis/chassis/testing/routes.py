@@ -1,0 +1,156 @@
+"""Calls a service's routes inside a test's transaction, without a server.
+
+The request takes the same way as in the service: token, idempotency key, validation, commit, problem document. Its
+commit only releases a savepoint, so the test's rollback undoes it.
+"""
+
+import asyncio
+import json as jsonlib
+import time
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+from urllib.parse import unquote
+
+import jwt
+from cryptography.hazmat.primitives.asymmetric import ec
+from fastapi import APIRouter
+from jwt.algorithms import ECAlgorithm
+from pydantic import SecretStr
+from pydantic_core import to_json
+from sqlalchemy.exc import InvalidRequestError
+from sqlalchemy.ext.asyncio import AsyncConnection
+from starlette.datastructures import Headers
+from starlette.types import ASGIApp, Message
+
+from chassis.data import Changes, Database, DatabaseSettings, Transaction
+from chassis.data.ids import uuid7
+from chassis.data.reading import Reads
+from chassis.effects.requests import Request, Requests
+from chassis.http import Http
+from chassis.http.keys import ALGORITHM, TokenSettings
+from chassis.http.part import create_api
+from chassis.messaging import Emission, Partitions, emitted
+from chassis.runtime import BaseProcessSettings, Shared
+from chassis.schema.tables import PARTITIONS
+
+AUDIENCE = "tests"
+
+
+@dataclass(frozen=True)
+class Answer:
+    """A route's response, with the events and the requests for effects that it has committed."""
+
+    status: int
+    headers: Headers
+    body: bytes
+    emitted: list[Emission]
+    requests: list[Request]
+
+    @property
+    def json(self) -> Any:
+        """The parsed body."""
+        return jsonlib.loads(self.body)
+
+
+async def call(
+    transaction: Transaction,
+    router: APIRouter,
+    method: str,
+    path: str,
+    *,
+    caller: str | None = None,
+    scope: str = "",
+    json: object = None,
+    headers: Mapping[str, str] | None = None,
+    provide: Iterable[object] = (),
+) -> Answer:
+    """Send one request to a router. The route sees what the transaction has done so far, and the other way round.
+
+    `caller` and `scope` go into a bearer token; without a caller there is none. Each call has a new `Idempotency-Key`,
+    unless `headers` has one. `provide` are the objects that routes get by `provided`, such as settings and clients.
+    A bug in the route is answered with 500, and its traceback is logged.
+    """
+    await transaction.prepare()
+    connection = await transaction.session.connection()
+    database, committed = _Inside(connection), list[Changes]()
+    database.listeners.append(committed.append)
+    with _bearer(caller, scope) as (tokens, authorization):
+        sent = {"content-type": "application/json", "idempotency-key": str(uuid7()), **authorization}
+        sent |= {name.lower(): value for name, value in (headers or {}).items()}
+        api = _api(router, database, tokens, *provide)
+        async with connection.begin_nested():  # inside a savepoint, each session of SQLAlchemy makes one of its own
+            start, *parts = await _exchange(api, method, path, sent, b"" if json is None else to_json(json))
+    await _read_again(transaction)
+    return Answer(
+        status=start["status"],
+        headers=Headers(raw=start["headers"]),
+        body=b"".join(part.get("body", b"") for part in parts),
+        emitted=[emission for changes in committed for emission in emitted(changes)],
+        requests=[request for changes in committed for request in changes.state(Requests).all],
+    )
+
+
+class _Inside(Database):
+    """A database all of whose transactions and queries use one connection."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
+        self.engines = self._queries = dict.fromkeys(self.engines, connection)
+
+
+@contextmanager
+def _bearer(caller: str | None, scope: str) -> Iterator[tuple[TokenSettings, dict[str, str]]]:
+    """Settings with a new public key, and the header with a token that fits them."""
+    key = ec.generate_private_key(ec.SECP256R1())
+    claims = {"sub": caller, "scope": scope, "aud": AUDIENCE, "exp": int(time.time()) + 3600}
+    header = {"authorization": f"Bearer {jwt.encode(claims, key, ALGORITHM, headers={'kid': AUDIENCE})}"}
+    with TemporaryDirectory() as directory:
+        keys = Path(directory, "keys.json")
+        keys.write_bytes(to_json({"keys": [ECAlgorithm.to_jwk(key.public_key(), as_dict=True) | {"kid": AUDIENCE}]}))
+        yield TokenSettings(keys_file=keys, audience=AUDIENCE), {} if caller is None else header
+
+
+async def _read_again(transaction: Transaction) -> None:
+    """The route may have changed, created or deleted rows that the transaction remembers."""
+    transaction._locked.clear()  # noqa: SLF001  outside of tests, nobody else changes a locked row
+    for row in list(transaction.session):
+        with suppress(InvalidRequestError):  # it was deleted
+            await transaction.session.refresh(row)
+
+
+def _api(router: APIRouter, database: Database, *others: object) -> ASGIApp:
+    shared = Shared()
+    for each in (BaseProcessSettings.model_construct(), Reads(database), Partitions(PARTITIONS), *others):
+        shared.put(each, *type(each).__mro__)  # a test's stand-in for a client is a subclass of it
+    shared.put(database, Database)
+    Http(router).join(shared)
+    return create_api(shared, [router])
+
+
+async def _exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
+    """The messages of the response, as ASGI has them."""
+    path, _, query = target.partition("?")
+    scope = {
+        "type": "http",
+        "http_version": "1.1",
+        "scheme": "http",
+        "method": method.upper(),
+        "root_path": "",
+        "path": unquote(path),
+        "raw_path": path.encode(),
+        "query_string": query.encode(),
+        "headers": Headers(headers).raw,
+    }
+    received: asyncio.Queue[Message] = asyncio.Queue()
+    received.put_nowait({"type": "http.request", "body": body})
+    messages: list[Message] = []
+
+    async def send(message: Message) -> None:
+        messages.append(message)
+
+    await api(scope, received.get, send)
+    return messages
