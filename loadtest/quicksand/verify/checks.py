@@ -10,6 +10,7 @@ from quicksand.verify import broker, closed, database, endings, facts, mails, me
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.client_record import Record
 from quicksand.verify.endings import COUNTED, Bounds
+from quicksand.verify.own import check_own
 from quicksand.verify.quiescence import say, take, wait
 from quicksand.verify.reads import check_reads
 from quicksand.verify.replication import check_replica
@@ -57,6 +58,7 @@ async def run(
             found = await facts.load(databases, queues, addresses, record, explained)
             results = [rest, *(check(found) for check in CHECKS), endings.check_liveness(found, bounds)]
             results.append(await check_replica(databases))
+            results += await check_own(databases.primary)
             if not rest.ok or await sampling() == sample:
                 break
             say("something moved while it was being checked: checking again")

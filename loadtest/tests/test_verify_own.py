@@ -1,0 +1,60 @@
+"""A service's own checks: found in its folder, one invariant, and a sentence where one cannot be run."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import asyncpg
+import pytest
+
+from quicksand.errors import StackError
+from quicksand.verify.database import Node
+from quicksand.verify.own import check_own
+
+CHECKS = '''
+async def check_holds(databases):
+    """Never said."""
+    return []
+
+async def check_rows(databases):
+    """A balance is negative.
+
+    More words.
+    """
+    return await databases["loyalty"].fetch("SELECT 'ann' AS customer, -1 AS points")
+'''
+
+
+@pytest.fixture
+async def databases(database_address: str) -> AsyncIterator[Node]:
+    connection = await asyncpg.connect(f"{database_address}/postgres")
+    yield {"order": connection, "loyalty": connection}
+    await connection.close()
+
+
+def write(services: Path, text: str) -> None:
+    (services / "loyalty" / "checks").mkdir(parents=True)
+    (services / "loyalty" / "checks" / "points.py").write_text(text)
+
+
+async def test_what_a_check_returns_is_named_below_its_docstring(databases: Node, tmp_path: Path) -> None:
+    write(tmp_path, CHECKS)
+    [result] = await check_own(databases, tmp_path)
+    lines = [line.strip() for line in result.lines]
+    assert lines == ["RED  17  loyalty: 2 checks", "A balance is negative:", "customer ann, points -1"]
+
+
+@pytest.mark.parametrize(
+    ("text", "sentence"),
+    [
+        (CHECKS.replace("-1 AS", "nothing AS"), "check_rows in .*points.py could not be run: UndefinedColumnError"),
+        (CHECKS.replace("return []", "pass"), "check_holds in .*points.py could not be run: TypeError"),
+        ("def (", "points.py could not be run: SyntaxError"),
+    ],
+    ids=["wrong SQL", "no result", "wrong Python"],
+)
+async def test_a_check_that_cannot_be_run_is_not_green(
+    databases: Node, tmp_path: Path, text: str, sentence: str
+) -> None:
+    write(tmp_path, text)
+    with pytest.raises(StackError, match=sentence):
+        await check_own(databases, tmp_path)
