@@ -64,7 +64,7 @@ async def verify(
     process = await asyncio.create_subprocess_exec(
         *(str(PYTHON), "-m", "quicksand.verify", *options),
         cwd=CHECKOUT,
-        env={name: os.environ[name] for name in ("PATH", "SECRETS") if name in os.environ},
+        env={name: os.environ[name] for name in ("PATH", "SECRETS", "QUICKSAND_STATE") if name in os.environ},
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.PIPE,
     )
