@@ -1,10 +1,11 @@
-# Quicksand from the command line. `make help` is the map; every target is one line and calls a tool that has its own --help.
+# The command `quicksand` (docs/command.md) for those who type make, and the checks. `make help` lists the targets.
 #   make up STACK=mine BASE_PORT=9080 REPLICAS=2    a second stack beside the first
 #   make kill C=payment                             acts on the last one that this clone has started, or on STACK=
 
 MINUTES ?= 15
 C ?=
 PY := .venv/bin/python
+Q = QUICKSAND_MAKE=1 $(PY) -m quicksand
 export STACK BASE_PORT
 unexport PYTHONHOME PYTHONPATH PYTHONINSPECT  # a shell has them for another Python
 
@@ -21,66 +22,66 @@ DELETE := --volumes
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest
-.PHONY: drill drills drills-all drill-list fault chaos new-service remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-grafana lint types compatibility generate lock tools dev
+.PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest test-installed test-installed-all
+.PHONY: drill drills drills-all drill-list fault chaos new-service remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-grafana lint types compatibility generate lock tools dev grafana-components
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 up: tools  ## start everything, wait until it is ready (RUNTIME=compose|native, REPLICAS=2, STACK=, BASE_PORT=)
-	@$(PY) -m quicksand.runtime up $(call option,--replicas,REPLICAS)
+	@$(Q) up $(call option,--replicas,REPLICAS)
 down:  ## stop everything, leave no process; VOLUMES=1 deletes the data too
-	@$(PY) -m quicksand.runtime down $(DELETE)
+	@$(Q) down $(DELETE)
 status:  ## what runs, since when, on which ports
-	@$(PY) -m quicksand.runtime status
+	@$(Q) status
 logs:  ## follow the logs, of one component with C=order
-	@$(PY) -m quicksand.runtime logs --follow $(call names,C)
+	@$(Q) logs --follow $(call names,C)
 demo:  ## orders that end in every way an order can, then verify
-	@$(PY) -m quicksand.demo
+	@$(Q) demo
 verify:  ## check every invariant; names what breaks them
-	@$(PY) -m quicksand.verify
+	@$(Q) verify
 bench:  ## orders per second and CPU per order, beside the usual way and the same SQL alone
-	@$(PY) -m quicksand.bench
+	@$(Q) bench
 contrast:  ## the same orders and kills for Quicksand and the usual way, and what each lost (SEED=)
-	@$(PY) -m quicksand.contrast $(call option,--seed,SEED)
+	@$(Q) contrast $(call option,--seed,SEED)
 replication: dev  ## lose the primary with synchronous and with asynchronous replication, and count the lost orders (SEED=)
-	@$(PY) -m quicksand.contrast.replication $(call option,--seed,SEED)
+	@$(Q) replication $(call option,--seed,SEED)
 two-phase:  ## an order as a two-phase commit and as a saga: how fast, and who waits when its process dies
-	@$(PY) -m quicksand.twophase
-load: dev  ## visitors who wait for nobody, then verify and a report: make load PROFILE=surge (RATE=, DURATION=, SEED=, ID=)
-	@$(PY) -m quicksand.load run $(call typed,PROFILE,smoke) $(call option,--rate,RATE) $(call option,--duration,DURATION) $(call option,--seed,SEED) $(call option,--id,ID)
-compare: dev  ## two runs, or sets of repeats, beside each other: make compare A=run1,run2,run3 B=run4,run5,run6
-	@$(PY) -m quicksand.load compare $(call needed,A,which runs? make compare A=.. B=..) $(call needed,B,and which others? make compare A=.. B=..)
-capacity: dev  ## cores, disk, connections for a day's orders, from a measured run: make capacity ORDERS_PER_DAY=1e6 (PEAK_FACTOR=4, RUN=)
-	@$(PY) -m quicksand.load capacity --orders-per-day $(call needed,ORDERS_PER_DAY,how many? make capacity ORDERS_PER_DAY=1000000) $(call option,--peak-factor,PEAK_FACTOR) $(call option,--run,RUN)
-drill: dev  ## break something under load, and see what was said before: make drill NAME=provider-down (RATE=, WITHOUT=1)
-	@$(PY) -m quicksand.drill $(if $(WITHOUT),without,run) $(or $(call names,NAME),$(error which one? make drill NAME=provider-down; make drill-list has them all)) $(call option,--rate,RATE)
-drills drills-all: dev  ## the short set of drills in one go, or all of them
-	@$(PY) -m quicksand.drill $(if $(filter drills,$@),short,all) $(call option,--rate,RATE)
-fault: dev  ## only break what a drill breaks, for so long: make fault NAME=broker-cut SECONDS=60
-	@$(PY) -m quicksand.drill fault $(call needed,NAME,which one? make fault NAME=broker-cut; make drill-list has them all) $(call option,--seconds,SECONDS)
-drill-list: dev  ## which drills there are
-	@$(PY) -m quicksand.drill list
-chaos: dev  ## random faults while orders flow, then verify: make chaos SEED=7 ORDERS=10000 (RATE=)
-	@$(PY) -m quicksand.drill chaos $(call option,--seed,SEED) $(call option,--orders,ORDERS) $(call option,--rate,RATE)
+	@$(Q) two-phase
+load: tools  ## visitors who wait for nobody, then verify and a report: make load PROFILE=surge (RATE=, DURATION=, SEED=, ID=)
+	@$(Q) load $(call typed,PROFILE,smoke) $(call option,--rate,RATE) $(call option,--duration,DURATION) $(call option,--seed,SEED) $(call option,--id,ID)
+compare: tools  ## two runs, or sets of repeats, beside each other: make compare A=run1,run2,run3 B=run4,run5,run6
+	@$(Q) compare $(call needed,A,which runs? make compare A=.. B=..) $(call needed,B,and which others? make compare A=.. B=..)
+capacity: tools  ## cores, disk, connections for a day's orders, from a measured run: make capacity ORDERS_PER_DAY=1e6 (PEAK_FACTOR=4, RUN=)
+	@$(Q) capacity --orders-per-day $(call needed,ORDERS_PER_DAY,how many? make capacity ORDERS_PER_DAY=1000000) $(call option,--peak-factor,PEAK_FACTOR) $(call option,--run,RUN)
+drill: tools  ## break something under load, and see what was said before: make drill NAME=provider-down (RATE=, WITHOUT=1)
+	@$(Q) drill $(if $(WITHOUT),without) $(or $(call names,NAME),$(error which one? make drill NAME=provider-down; make drill-list has them all)) $(call option,--rate,RATE)
+drills drills-all: tools  ## the short set of drills in one go, or all of them
+	@$(Q) drill $(if $(filter drills,$@),short,all) $(call option,--rate,RATE)
+fault: tools  ## only break what a drill breaks, for so long: make fault NAME=broker-cut SECONDS=60
+	@$(Q) fault $(call needed,NAME,which one? make fault NAME=broker-cut; make drill-list has them all) $(call option,--seconds,SECONDS)
+drill-list: tools  ## which drills there are
+	@$(Q) drill list
+chaos: tools  ## random faults while orders flow, then verify: make chaos SEED=7 ORDERS=10000 (RATE=)
+	@$(Q) chaos $(call option,--seed,SEED) $(call option,--orders,ORDERS) $(call option,--rate,RATE)
 kill lose freeze resume restart stop start:  ## break one component, shown on the dashboards: make kill C=payment
-	@$(PY) -m quicksand.runtime $@ $(call needed,C,which component? make $@ C=payment; make status lists them)
+	@$(Q) $@ $(call needed,C,which component? make $@ C=payment; make status lists them)
 swarm: dev  ## three machines on this one, with Docker Swarm, and the stack on them (docs/swarm.md)
-	@RUNTIME=swarm $(PY) -m quicksand.runtime up
+	@$(Q) swarm up
 swarm-down:  ## stop it and leave nothing that runs; VOLUMES=1 deletes the data and images too
-	@RUNTIME=swarm $(PY) -m quicksand.runtime down $(DELETE)
-swarm-update: dev  ## another image for one service, instance by instance: make swarm-update C=order IMAGE=order:next
-	@$(PY) -m quicksand.swarm.update $(call needed,C,which service? make swarm-update C=order IMAGE=order:next) $(call needed,IMAGE,which image? make swarm-update C=order IMAGE=order:next)
-swarm-replace: dev  ## an empty machine may take the place of a lost one: make swarm-replace NUMBER=2 (MANAGER=ssh://root@10.0.0.1)
-	@$(PY) -m quicksand.swarm.replacement $(call needed,NUMBER,which machine? make swarm-replace NUMBER=2) $(call option,--manager,MANAGER)
-swarm-deploy: dev  ## the same on machines of your own: make swarm-deploy REGISTRY=registry.example/quicksand (MANAGER=ssh://root@10.0.0.1, ENCRYPTED=1)
-	@$(PY) -m quicksand.swarm $(call needed,REGISTRY,from which registry? make swarm-deploy REGISTRY=registry.example/quicksand) $(call option,--manager,MANAGER) $(if $(filter 1,$(ENCRYPTED)),--encrypted)
+	@$(Q) swarm down $(DELETE)
+swarm-update: tools  ## another image for one service, instance by instance: make swarm-update C=order IMAGE=order:next
+	@$(Q) swarm update $(call needed,C,which service? make swarm-update C=order IMAGE=order:next) $(call needed,IMAGE,which image? make swarm-update C=order IMAGE=order:next)
+swarm-replace: tools  ## an empty machine may take the place of a lost one: make swarm-replace NUMBER=2 (MANAGER=ssh://root@10.0.0.1)
+	@$(Q) swarm replace $(call needed,NUMBER,which machine? make swarm-replace NUMBER=2) $(call option,--manager,MANAGER)
+swarm-deploy: tools  ## the same on machines of your own: make swarm-deploy REGISTRY=registry.example/quicksand (MANAGER=ssh://root@10.0.0.1, ENCRYPTED=1)
+	@$(Q) swarm deploy $(call needed,REGISTRY,from which registry? make swarm-deploy REGISTRY=registry.example/quicksand) $(call option,--manager,MANAGER) $(if $(filter 1,$(ENCRYPTED)),--encrypted)
 test-swarm: dev  ## three machines on this one, which are lost, cut off and drained while orders flow
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
 test-swarm-all: dev  ## and one that is replaced by an empty one
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
 failover:  ## let the other Postgres node lead, while orders flow
-	@$(PY) -m quicksand.runtime failover
+	@$(Q) failover
 test: dev  ## the tests, on real servers in a stack of their own, with the core of the fault suite
 	@tests/run
 test-faults: dev  ## the long part of the fault suite: crash points, kills, freezes, random faults (FAULTS_SEED=)
@@ -91,39 +92,38 @@ test-compose: dev  ## the Compose stack from its images to its end, on today's s
 	@infra/offline/engine start && $(PY) -m pytest tests/containers
 test-compose-oldest: dev  ## the same on the oldest servers that it promises to run on, those of Debian 13
 	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
+test-installed: dev  ## the command as pip and uvx install it, from an empty directory: in containers, and as plain processes
+	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/installed
+test-installed-all: dev  ## and a drill on both, and pipx
+	@infra/offline/engine start && $(PY) -m pytest tests/installed
 token:  ## a bearer token for curl: make token SUBJECT=me, or SCOPE=admin for the shop itself
-	@$(PY) -m quicksand.bearer $(call typed,SUBJECT,$(or $(value SCOPE),me)) $(call option,--scope,SCOPE)
-new-service: dev  ## a service of your own: make new-service NAME=shipping (LISTENS_TO=, EMITS=, EFFECT=, DRY_RUN=1)
-	@$(PY) -m quicksand.scaffold new $(call needed,NAME,what is it called? make new-service NAME=shipping) $(call option,--listens-to,LISTENS_TO) $(call option,--emits,EMITS) $(call option,--effect,EFFECT) $(if $(filter 1,$(DRY_RUN)),--dry-run)
-remove-service: dev  ## take a service away again: make remove-service NAME=shipping (DRY_RUN=1)
-	@$(PY) -m quicksand.scaffold remove $(call needed,NAME,which one? make remove-service NAME=shipping) $(if $(filter 1,$(DRY_RUN)),--dry-run)
+	@$(Q) token $(call typed,SUBJECT,$(or $(value SCOPE),me)) $(call option,--scope,SCOPE)
+new-service: tools  ## a service of your own: make new-service NAME=shipping (LISTENS_TO=, EMITS=, EFFECT=, DRY_RUN=1)
+	@$(Q) new-service $(call needed,NAME,what is it called? make new-service NAME=shipping) $(call option,--listens-to,LISTENS_TO) $(call option,--emits,EMITS) $(call option,--effect,EFFECT) $(if $(filter 1,$(DRY_RUN)),--dry-run)
+remove-service: tools  ## take a service away again: make remove-service NAME=shipping (DRY_RUN=1)
+	@$(Q) remove-service $(call needed,NAME,which one? make remove-service NAME=shipping) $(if $(filter 1,$(DRY_RUN)),--dry-run)
 retire-service:  ## what a service that was taken away has left in the running stack: see it, and remove it (VOLUMES=1: its database, too)
-	@$(PY) -m quicksand.scaffold retire $(call needed,NAME,which one? make retire-service NAME=shipping) $(DELETE)
-export-service: dev  ## a service as a repository of its own: make export-service NAME=payment DEST=../payment
-	@$(PY) -m quicksand.scaffold export $(call needed,NAME,which one? make export-service NAME=payment DEST=../payment) $(call needed,DEST,where to? make export-service NAME=payment DEST=../payment)
+	@$(Q) retire-service $(call needed,NAME,which one? make retire-service NAME=shipping) $(DELETE)
+export-service: tools  ## a service as a repository of its own: make export-service NAME=payment DEST=../payment
+	@$(Q) export-service $(call needed,NAME,which one? make export-service NAME=payment DEST=../payment) $(call needed,DEST,where to? make export-service NAME=payment DEST=../payment)
 secrets: tools  ## passwords and a key of your own, for ENVIRONMENT=production under Compose: make secrets DIR=~/quicksand-secrets
-	@$(PY) -m quicksand.runtime secrets $(call needed,DIR,where? make secrets DIR=~/quicksand-secrets)
+	@$(Q) secrets $(call needed,DIR,where? make secrets DIR=~/quicksand-secrets)
 test-front:  ## the pages for people in a headless browser, which this installs, and 10,000 requests made from openapi.json (SEED=)
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front -s
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s
 test-upgrade: dev  ## the last release's services: their tests with today's chassis, and beside today's while orders flow
 	@$(PY) -m pytest tests/test_released_services.py tests/faults/test_upgrades.py
-dashboards: dev  ## the dashboards without Grafana, as a page and PNGs of the last MINUTES=15; GRAFANA=1 has them drawn by its own components
-ifeq ($(GRAFANA),1)
-	@infra/native/bootstrap node && infra/native/bootstrap browser && grafana/install pictures
-	@$(PY) -m quicksand.observe.pictures $(call option,--minutes,MINUTES)
-else
-	@$(PY) -m quicksand.observe.preview $(call option,--minutes,MINUTES)
-endif
+dashboards: dev $(if $(filter 1,$(GRAFANA)),grafana-components)  ## the dashboards without Grafana, as a page and PNGs of the last MINUTES=15; GRAFANA=1 has them drawn by its own components
+	@$(Q) dashboards $(if $(filter 1,$(GRAFANA)),grafana) $(call option,--minutes,MINUTES)
 test-dashboards: dev  ## the short set of drills on a stack of its own, and no panel is empty
 	@$(PY) -m pytest tests/panels
 test-grafana:  ## Grafana's own packages, which this installs, know everything that the dashboards say
 	@infra/native/bootstrap node && grafana/install checks && node --test --test-reporter spec grafana/checks/dashboards.test.js
 partitions:  ## who consumes which partition, and what waits there; COUNT=5 changes their number while orders flow
-	@$(PY) -m quicksand.partitions $(call option,--count,COUNT)
+	@$(Q) partitions $(call option,--count,COUNT)
 doctor:  ## overdue orders, and which step each waits for
-	@$(PY) -m quicksand.doctor
+	@$(Q) doctor
 lint: dev  ## ruff: rules and formatting
 	@$(PY) -m ruff check .
 	@$(PY) -m ruff format --check . || { echo "to format them: $(PY) -m ruff format ." >&2; exit 1; }
@@ -132,11 +132,11 @@ types: dev  ## mypy, strict
 compatibility: dev  ## what would break a program written against the last release (RELEASE=)
 	@$(PY) -m quicksand.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
 generate: dev  ## write every generated file: from the services' declarations and events, the metrics, the dashboards
-	@$(PY) -m quicksand.generate
+	@$(Q) generate
 lock: dev  ## make all requirement files anew from the pyproject.toml files; UPGRADE=1 takes the newest versions
 	@infra/native/lock $(if $(filter 1,$(UPGRADE)),--upgrade)
 
-# Everything but up, test, lint, types, generate and lock uses what those have made.
+# These look at a stack, so whoever has started it has made the environment.
 down status logs demo verify partitions bench contrast two-phase doctor token kill lose freeze resume restart stop start failover swarm-down retire-service: | $(PY)
 $(PY):
 	@echo "there is no Python environment yet: make up" >&2; exit 1
@@ -145,3 +145,5 @@ tools:
 	@infra/native/bootstrap tools
 dev:
 	@infra/native/bootstrap dev
+grafana-components:
+	@infra/native/bootstrap node && infra/native/bootstrap browser && grafana/install pictures

@@ -45,6 +45,17 @@ CHANGES = (
         ("GET /payments: 200.payments[].reason is gone",),
     ),
     ("Makefile", "\ndoctor:", "\nphysician:", ("make doctor: is gone",)),
+    ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
+    (
+        "infra/quicksand/cli/commands.toml",
+        '"quicksand.demo", container = true',
+        '"quicksand.generate", needs = ["Linux"]',
+        (
+            "quicksand demo: needs Linux",
+            "quicksand demo: --stack is gone",
+            "docker compose run tools demo: is gone",
+        ),
+    ),
     ("Makefile", "PROFILE", "KIND", ("make .. PROFILE=: is gone",)),
     (
         "loadtest/quicksand/verify/__main__.py",

@@ -10,6 +10,7 @@ from pkgutil import resolve_name
 import pytest
 
 from quicksand.checkout import CHECKOUT
+from quicksand.cli import commands
 from quicksand.settings.declared import of_processes, of_stack
 from quicksand.stack.ports import Ports
 from quicksand.swarm import nodes
@@ -34,6 +35,7 @@ VARIABLE = re.compile(r"\bmake [^`#;|&]*?\b([A-Z_]+)=")
 COMPONENT = re.compile(r"\bC=([a-z][a-z0-9-]*)")
 MODULE = re.compile(r"python -m ([\w.]+)")
 OPTIONS = re.compile(r"python -m ([\w.]+)([^`#;|&]*)")
+SUBCOMMAND = re.compile(r"(?:^|&& |\$\(|bin/|--rm )(?:quicksand|tools) ([a-z][^`#;|&)>]*)")
 NAME = re.compile(r"\bchassis(?:\.\w+)+")
 SETTING = re.compile(r"\bQS_[A-Z_]+[A-Z]\b")
 
@@ -151,6 +153,16 @@ def test_make_has_the_targets(page: Path) -> None:
     assert used - known == set()
 
 
+def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
+    lines = [line for piece in code(page) for line in piece.replace("\\\n", " ").splitlines()]
+    for words in (typed.split() for line in lines for typed in SUBCOMMAND.findall(line)):
+        if words[0] != "help":
+            command, rest = commands.find(words)
+            text = sources("chassis" if command.name in ("parked", "outbox") else command.module)
+            options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}
+            assert [option for option in options if f'"{option}"' not in text] == [], words
+
+
 def test_components_exist(page: Path) -> None:
     for name in set(COMPONENT.findall(page.read_text())) - TUTORIAL - set(nodes.NAMES):
         assert Ports()[name], name
@@ -175,7 +187,7 @@ def test_modules_and_names_exist(page: Path) -> None:
 
 
 def test_settings_exist(page: Path) -> None:
-    known = {setting.name for setting in of_processes()} | {"QS_SECRETS_DIR"}
+    known = {setting.name for setting in of_processes()} | {"QS_SECRETS_DIR", "QS_CARRIER_URL"}  # and of the tutorial
     assert set(SETTING.findall(page.read_text())) - known == set()
 
 

@@ -4,7 +4,6 @@ A package of `quicksand` takes part by its module `generated`: `files()` has the
 below the repository, and `PATTERNS` says where nothing else may be.
 """
 
-import argparse
 import difflib
 import importlib.util
 import pkgutil
@@ -13,6 +12,7 @@ from pathlib import Path
 
 import quicksand
 from quicksand.checkout import CHECKOUT
+from quicksand.cli.parser import Parser
 
 COMMAND = "make generate"
 SHOWN_LINES = 20
@@ -20,7 +20,7 @@ SHOWN_LINES = 20
 
 def main() -> None:
     """Write or compare; exit status 1 where something is out of date."""
-    parser = argparse.ArgumentParser(prog="python -m quicksand.generate", description=__doc__)
+    parser = Parser(prog="python -m quicksand.generate", description=__doc__)
     parser.add_argument("--check", action="store_true", help="write nothing, and say what differs")
     if parser.parse_args().check:
         if lines := list(drift()):

@@ -5,14 +5,14 @@ import signal
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import NoReturn
 
 import asyncpg
 
+from quicksand.cli.parser import CANNOT, Parser
 from quicksand.errors import StackError
 from quicksand.topology.management import ManagementError
 
-CANNOT = 2
+__all__ = ["CANNOT", "Parser", "positive", "sentences"]
 
 
 @contextmanager
@@ -38,13 +38,6 @@ def sentences() -> Iterator[None]:
             signal.signal(number, handler)
     print(words, file=sys.stderr)
     sys.exit(CANNOT)
-
-
-class Parser(argparse.ArgumentParser):
-    """A mistake is one sentence, without the list of all options before it."""
-
-    def error(self, message: str) -> NoReturn:
-        self.exit(CANNOT, f"{message}: see {self.prog} --help\n")
 
 
 def positive(text: str) -> float:

@@ -37,8 +37,10 @@ def test_without_a_command_all_are_listed() -> None:
 @pytest.mark.parametrize(
     ("words", "sentence"),
     [
-        ("dmeo", "there is no 'dmeo': choose one of demo, verify"),
-        ("verify", "RUNTIME=remote needs EDGE_URL: python -m quicksand.runtime env prints it"),
+        ("dmeo", "there is no command 'dmeo': did you mean 'demo'?"),
+        ("status", "'status' cannot be done from this container: on its machine, use docker compose ps"),
+        ("demo --stak x", "(did you mean --stack?): see docker compose run --rm tools demo --help"),
+        ("verify", "RUNTIME=remote needs EDGE_URL: quicksand env prints it"),
         ("report no-such-run", "there is no report of no-such-run yet"),
     ],
 )

@@ -80,11 +80,10 @@ def test_make_help_shows_every_target() -> None:
         assert f"make {target}" in shown
 
 
-def test_on_a_machine_that_is_no_linux_make_points_to_docker_alone(tmp_path: Path) -> None:
-    for program in ("bash", "dirname", "mktemp", "rm"):
+def test_on_a_machine_that_is_no_linux_make_installs_no_servers(tmp_path: Path) -> None:
+    """It has neither flock nor any server on its path."""
+    for program in ("dirname", "mktemp", "rm"):
         (tmp_path / program).symlink_to(f"/usr/bin/{program}")
-    command = [str(CHECKOUT / "infra/native/bootstrap"), "tools"]
+    command = [str(CHECKOUT / "infra/native/bootstrap"), "dev"]
     done = subprocess.run(command, env={"PATH": str(tmp_path)}, capture_output=True, text=True, check=False)
-    assert done.returncode == 1
-    assert done.stderr.startswith("make needs Linux, ")
-    assert done.stderr.endswith("docker compose up --wait\n")
+    assert (done.returncode, done.stdout, done.stderr) == (0, "", "")

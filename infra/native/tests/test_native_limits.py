@@ -70,5 +70,5 @@ def test_data_goes_only_where_volumes_1_is_typed(
         environment["VOLUMES"] = exported
     command = ["make", "--dry-run", "down", *words]
     said = subprocess.run(command, cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=True).stdout
-    assert said.split()[1:4] == ["-m", "quicksand.runtime", "down"]
+    assert "-m quicksand down" in said
     assert ("--volumes" in said.split()) is deletes

@@ -50,6 +50,7 @@ def needed(names: list[str], found: set[str]) -> set[str]:
 
 def test_what_is_installed_from_a_lock_is_exactly_what_the_lock_names() -> None:
     files = [CHECKOUT / "infra/native/bootstrap", *CHECKOUT.glob("*/Dockerfile"), *CHECKOUT.glob("*/*/Dockerfile")]
+    files.append(CHECKOUT / "infra/quicksand/cli/environment.py")
     installs = {str(file): found for file in files for found in INSTALL.findall(file.read_text())}
     assert len(installs) >= 4
     # Some releases of pip look for the newest version of what another package asks for with an extra, and refuse it.

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import zipfile
 from base64 import urlsafe_b64encode
@@ -16,14 +17,14 @@ from quicksand.checkout import CHECKOUT
 TYPED = """O'Brien's "big"  $HOME $(id) `id` * \\ #1"""
 RECIPES = re.findall(r"^([a-z][a-z -]*):.*##.*\n((?:\t.*\n)+)", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
 VARIABLE = re.compile(r"\b[A-Z][A-Z_]*\b(?!=)")  # not what a recipe sets
-OURS = {"PY", "DELETE"}
-SWITCHES = {"WITHOUT", "DRY_RUN", "UPGRADE"}  # on or off: what they hold goes nowhere
+OURS = {"PY", "Q", "DELETE"}
+SWITCHES = {"WITHOUT", "DRY_RUN", "UPGRADE", "GRAFANA"}  # on or off: what they hold goes nowhere
 SEVERAL = {("drill", "NAME"), ("logs", "C")}  # names, a word each
 TAKERS = {
     target: found
     for targets, recipe in RECIPES
     for target in targets.split()
-    if "$(PY)" in recipe and (found := set(VARIABLE.findall(recipe)) - OURS - SWITCHES)
+    if re.search(r"\$\((PY|Q)\)", recipe) and (found := set(VARIABLE.findall(recipe)) - OURS - SWITCHES)
 }
 SCRIPTS = [
     file
@@ -114,6 +115,7 @@ def test_packages_are_installed_here_whatever_pip_is_told_elsewhere(tmp_path: Pa
         (tmp_path / place).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / place).write_text(lock)
     (tmp_path / "infra" / "native").symlink_to(CHECKOUT / "infra" / "native")
+    shutil.copytree(CHECKOUT / "infra" / "quicksand", tmp_path / "infra" / "quicksand")
     elsewhere = "".join(f"{place} = {tmp_path / 'elsewhere'}\n" for place in ("target", "prefix", "root"))
     (tmp_path / "pip.conf").write_text(f"[install]\nuser = true\n{elsewhere}")
     pip = {"PIP_CONFIG_FILE": str(tmp_path / "pip.conf"), "PIP_FIND_LINKS": str(tmp_path), "PIP_NO_INDEX": "1"}

@@ -7,8 +7,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from quicksand.cli import commands
+
 SOURCES = ("infra", "grafana", "loadtest", "services/chassis", "services/payment")
-TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # `docker compose run --rm tools COMMAND`; its help lists them
+TABLE = Path("infra/quicksand/cli/commands.toml")
+TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in releases without that table, its help lists the container's
 EXPERIMENTS = ".experiments."  # they are run without this part of their name
 OPTIONAL = ("?", "*")
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
@@ -28,9 +31,35 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
     for what, pattern in (("make {}", TARGET), ("make .. {}=", VARIABLE)):
         gone = _make(old, pattern) - _make(new, pattern)
         yield from (f"{what.format(name)}: is gone" for name in sorted(gone))
-    tools = re.compile(r"^([a-z]+) .*  ", re.MULTILINE)
-    gone = {*tools.findall((old / TOOLS).read_text())} - {*tools.findall((new / TOOLS).read_text())}
-    yield from (f"docker compose run tools {name}: is gone" for name in sorted(gone))
+    yield from _subcommands(old, new, before, now)
+    yield from (f"docker compose run tools {name}: is gone" for name in sorted(_tools(old) - _tools(new)))
+
+
+def _subcommands(old: Path, new: Path, before: "dict[str, Words]", now: "dict[str, Words]") -> Iterator[str]:
+    """Those of `quicksand`. Their options are their modules', so they are compared only where the module is another."""
+    known = _table(new)
+    for name, was in _table(old).items():
+        if name not in known:
+            yield f"quicksand {name}: is gone"
+            continue
+        yield from (f"quicksand {name}: needs {need}" for need in known[name].needs if need not in was.needs)
+        if known[name].module != was.module:
+            had, has = (
+                words.get(f"python -m {each.module}", Words()).all
+                for words, each in ((before, was), (now, known[name]))
+            )
+            yield from (f"quicksand {name}: {word} is gone" for word in sorted(had - has) if word.startswith("-"))
+
+
+def _table(tree: Path) -> dict[str, commands.Command]:
+    return commands.read(tree / TABLE) if (tree / TABLE).exists() else {}
+
+
+def _tools(tree: Path) -> set[str]:
+    """What `docker compose run --rm tools` does."""
+    if table := _table(tree):
+        return {name for name, command in table.items() if command.container}
+    return {*re.findall(r"^([a-z]+) .*  ", (tree / TOOLS).read_text(), re.MULTILINE)}
 
 
 @dataclass
@@ -56,8 +85,9 @@ def _commands(tree: Path) -> dict[str, Words]:
 
 
 def _module(source: Path, file: Path) -> str:
-    """The nearest package around the file that can be run, or the file itself."""
-    for package in file.parents:
+    """The file itself if it can be run, else the nearest package around it that can."""
+    alone = file.stem != "__main__" and '__name__ == "__main__"' in file.read_text()
+    for package in () if alone else file.parents:
         if (package / "__main__.py").exists():
             return ".".join(package.relative_to(source).parts)
         if package == source:

@@ -10,9 +10,9 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
-from quicksand.compose.production import make_secrets
+from quicksand.cli.parser import Parser
 from quicksand.runtime import faults
-from quicksand.runtime.choice import RUNTIMES, for_down, for_up, running
+from quicksand.runtime.choice import RUNTIMES, for_down, for_up, implementation, running
 from quicksand.stack import Component, StackError, addresses, remembered, rotation
 from quicksand.stack.ports import BLOCK, parse_base
 from quicksand.stack.rotation import KINDS, TOKENS
@@ -26,6 +26,9 @@ _say = partial(print, flush=True)
 def main() -> None:
     """Run one command; a mistake of the user's is one sentence and exit status 1."""
     arguments = _parser().parse_args()
+    for name in ("runtime", "confirm"):  # those who act on them read the environment
+        if value := getattr(arguments, name, None):
+            os.environ[name.upper()] = value
     try:
         COMMANDS.get(arguments.command, _fault)(arguments)
     except StackError as error:
@@ -37,24 +40,26 @@ def main() -> None:
         sys.exit("interrupted: what was started keeps running; end it with: make down")
 
 
-def _parser() -> argparse.ArgumentParser:
-    shared = argparse.ArgumentParser(add_help=False)
+def _parser() -> Parser:
+    shared = Parser(add_help=False)
     shared.add_argument("--stack", help="its name (env STACK; or the last one that this clone has started)")
-    root = argparse.ArgumentParser(
+    shared.add_argument("--runtime", choices=RUNTIMES, help="how it runs (env RUNTIME; or as it does, or as it can)")
+    root = Parser(
         prog="python -m quicksand.runtime", description="The whole deployment, in containers or as plain processes."
     )
     commands = root.add_subparsers(dest="command", required=True, metavar="command")
 
-    def command(name: str, text: str) -> argparse.ArgumentParser:
+    def command(name: str, text: str) -> Parser:
         return commands.add_parser(name, parents=[shared], help=text, description=text)
 
-    up = command("up", "start what does not run and wait until all of it serves (env RUNTIME)")
+    up = command("up", "start what does not run and wait until all of it serves")
     base = os.environ.get("BASE_PORT") or None
     up.add_argument("--base-port", default=base, help=f"the edge's port; {BLOCK - 1} more follow (env BASE_PORT)")
     up.add_argument("--replicas", type=int, help="instances of each service (as it declares)")
     up.add_argument("--set", action="append", default=[], metavar="SERVICE.QS_X=VALUE", help="a setting of a service")
     down = command("down", "stop everything; the data stays")
-    down.add_argument("--volumes", action="store_true", help="delete the data too (in production: env CONFIRM)")
+    down.add_argument("--volumes", action="store_true", help="delete the data too")
+    down.add_argument("--confirm", metavar="STACK", help="its name again, to delete production's data (env CONFIRM)")
     command("status", "what runs, since when, on which ports")
     logs = command("logs", "the last lines of one log, or of all")
     logs.add_argument("component", nargs="?")
@@ -81,7 +86,7 @@ def _up(arguments: argparse.Namespace) -> None:
     print(f"{runtime}: {why}", flush=True)
     if base_port is None and "EDGE_PORT" not in os.environ:
         base_port = remembered.base_port(name)
-    stack = RUNTIMES[runtime](name, base_port=base_port, report=_say)
+    stack = implementation(runtime)(name, base_port=base_port, report=_say)
     stack.prepare()
     try:
         if not stack.up(replicas=arguments.replicas, settings=settings):
@@ -96,7 +101,7 @@ def _down(arguments: argparse.Namespace) -> None:
     runtime = for_down(arguments.stack)
     name = arguments.stack or remembered.name_or_default()
     faults.forget(name)
-    stack = RUNTIMES[runtime](name, report=_say)
+    stack = implementation(runtime)(name, report=_say)
     stack.down(volumes=arguments.volumes)
     if arguments.volumes:
         remembered.deleted(name, named=bool(arguments.stack or os.environ.get("STACK")))
@@ -154,6 +159,8 @@ def _rotate(arguments: argparse.Namespace) -> None:
 
 
 def _secrets(arguments: argparse.Namespace) -> None:
+    from quicksand.compose.production import make_secrets  # noqa: PLC0415  `status` starts without it
+
     directory = arguments.directory.expanduser()  # not every shell does that in DIR=~/secrets
     print(f"{make_secrets(directory)} secrets made in {directory}, which nobody else can enter; what was there stays")
 

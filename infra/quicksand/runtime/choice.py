@@ -1,19 +1,27 @@
 """Finding the stack that runs under a name, and choosing how to start one."""
 
 import os
-from collections.abc import Mapping
+import sys
+from importlib import import_module
 
-from quicksand import compose, native, reached, remote, swarm
 from quicksand.checkout import CHECKOUT
 from quicksand.stack import DEFAULT_STACK, Report, Stack, StackError, remembered
 
-# The first that this machine can run starts a new stack.
-RUNTIMES: Mapping[str, type[Stack]] = {"compose": compose.Stack, "swarm": swarm.Stack, "native": native.Stack}
+# Each is a module of `quicksand` with a class `Stack`. The first that this machine can run starts a new stack.
+RUNTIMES = ("compose", "swarm", "native")
+ELSEWHERE = ("remote", "reached")  # stacks that others have started
+PORTABLE = ("compose",)  # all others need Linux
 PLACES = {"compose": "containers", "native": "plain processes"}  # swarm: three engines start where RUNTIME says so
 
 
 class ForeignError(StackError):
     """What runs under the usual name is another clone's."""
+
+
+def implementation(runtime: str) -> type[Stack]:
+    """Its stacks. A runtime is imported only when it is asked for: that takes time, and two cannot be without Linux."""
+    found: type[Stack] = import_module(f"quicksand.{runtime}").Stack
+    return found
 
 
 def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
@@ -24,7 +32,7 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
     named = name or remembered.name()
     name = named or DEFAULT_STACK
     for runtime in reversed(_allowed()):  # the engine of containers takes longest to ask
-        if (stack := runtime(name, report=report)).running:
+        if (stack := implementation(runtime)(name, report=report)).running:
             if not named and stack.checkout not in {None, CHECKOUT}:
                 raise ForeignError(
                     f"'{name}' runs from another clone, {stack.checkout}: start one of your own, as in"
@@ -37,7 +45,7 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 def for_up(name: str) -> tuple[str, str]:
     """How to bring this stack up, and why: as RUNTIME says, as it runs already, where its data is, or as can be."""
     if len(allowed := _allowed()) == 1:
-        return allowed[0].runtime, "RUNTIME says so"
+        return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else "plain processes need Linux"
     try:
         return running(name).runtime, "it runs that way already"
     except StackError:
@@ -47,7 +55,7 @@ def for_up(name: str) -> tuple[str, str]:
         return holders[0], "".join(["its data is there", *others])
     for runtime in PLACES:
         try:
-            return runtime, "; ".join([*reasons, RUNTIMES[runtime](name).fitness()])
+            return runtime, "; ".join([*reasons, implementation(runtime)(name).fitness()])
         except StackError as error:
             reasons.append(str(error))
     raise StackError("; ".join(reasons))
@@ -63,7 +71,7 @@ def for_down(name: str | None) -> str:
         name, allowed = name or remembered.name_or_default(), _allowed()
     if len(allowed) > 1 and (holders := _holders(name)):
         return holders[0]
-    return next((runtime.runtime for runtime in allowed if runtime(name).exists), allowed[-1].runtime)
+    return next((runtime for runtime in allowed if implementation(runtime)(name).exists), allowed[-1])
 
 
 def _holders(name: str) -> list[str]:
@@ -71,7 +79,7 @@ def _holders(name: str) -> list[str]:
     last, found = remembered.runtime(name), []
     for runtime, place in PLACES.items():
         try:
-            if RUNTIMES[runtime](name).has_data:
+            if implementation(runtime)(name).has_data:
                 found.append(runtime)
         except StackError as error:
             if runtime == last:
@@ -82,14 +90,14 @@ def _holders(name: str) -> list[str]:
     return sorted(found, key=lambda runtime: runtime != last)
 
 
-def _allowed() -> list[type[Stack]]:
-    """All, or the one in RUNTIME. Raises `StackError` if there is none of that name."""
+def _allowed() -> tuple[str, ...]:
+    """All that this system has, or the one in RUNTIME. Raises `StackError` if that one cannot be."""
+    here = RUNTIMES if sys.platform == "linux" else PORTABLE
     forced = os.environ.get("RUNTIME")
     if not forced:
-        return list(RUNTIMES.values())
-    for known in (remote.Stack, reached.Stack):
-        if forced == known.runtime:
-            return [known]
-    if forced not in RUNTIMES:
-        raise StackError(f"RUNTIME={forced} cannot be: choose one of {', '.join(RUNTIMES)}")
-    return [RUNTIMES[forced]]
+        return here
+    if forced in (*here, *ELSEWHERE):
+        return (forced,)
+    if forced in RUNTIMES:
+        raise StackError(f"RUNTIME={forced} needs Linux: leave it out, and the stack runs in containers")
+    raise StackError(f"RUNTIME={forced} cannot be: choose one of {', '.join(RUNTIMES)}")

@@ -7,7 +7,6 @@ kill, restart, failover     last until the component serves again, and for a scr
 import sys
 import time
 
-from quicksand.meters import faults
 from quicksand.runtime.choice import running
 from quicksand.stack import Stack, StackError
 
@@ -25,6 +24,8 @@ SHOWN_SECONDS = 6  # Prometheus asks every five: what is shorter might never be 
 
 
 def perform(stack: Stack, command: str, component: str) -> None:
+    from quicksand.meters import faults  # noqa: PLC0415  `quicksand status` starts without it
+
     gateway = _gateway(stack)
     if command in LASTING:
         getattr(stack, command)(component)
@@ -49,6 +50,8 @@ def perform(stack: Stack, command: str, component: str) -> None:
 
 def forget(name: str) -> None:
     """Whatever was at work in this stack is over: it goes down, or comes up anew. Nothing, where it does not run."""
+    from quicksand.meters import faults  # noqa: PLC0415  likewise
+
     try:
         faults.end_all(_gateway(running(name)))
     except StackError:
@@ -56,6 +59,8 @@ def forget(name: str) -> None:
 
 
 def _over(gateway: str, component: str) -> bool:
+    from quicksand.meters import faults  # noqa: PLC0415  likewise
+
     return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  each of them, whatever the first one says
 
 

@@ -7,21 +7,20 @@ the machines' clocks say. Its last day is RFC 5280's for "no end".
 from collections.abc import Iterable
 from datetime import UTC, datetime
 
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
-from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
-
 BEGINNING = datetime(2000, 1, 1, tzinfo=UTC)
 NO_END = datetime(9999, 12, 31, 23, 59, 59, tzinfo=UTC)
 
 
 def new_pair(cluster: str, hosts: Iterable[str]) -> tuple[str, str]:
     """The key and the certificate, in PEM. With these both sides of a connection prove who they are."""
+    from cryptography import x509  # noqa: PLC0415  `quicksand status` starts without it
+    from cryptography.hazmat.primitives import hashes, serialization  # noqa: PLC0415  likewise
+    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  likewise
+    from cryptography.x509 import oid  # noqa: PLC0415  likewise
+
     key = ec.generate_private_key(ec.SECP256R1())
-    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, cluster)])
-    both_sides = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
+    name = x509.Name([x509.NameAttribute(oid.NameOID.COMMON_NAME, cluster)])
+    both_sides = x509.ExtendedKeyUsage([oid.ExtendedKeyUsageOID.SERVER_AUTH, oid.ExtendedKeyUsageOID.CLIENT_AUTH])
     certificate = (
         x509.CertificateBuilder()
         .subject_name(name)
@@ -34,5 +33,6 @@ def new_pair(cluster: str, hosts: Iterable[str]) -> tuple[str, str]:
         .add_extension(both_sides, critical=False)
         .sign(key, hashes.SHA256())
     )
-    private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    return private.decode(), certificate.public_bytes(Encoding.PEM).decode()
+    pem = serialization.Encoding.PEM
+    private = key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+    return private.decode(), certificate.public_bytes(pem).decode()

@@ -7,9 +7,6 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
-from cryptography.hazmat.primitives.asymmetric import ec
-from jwt.algorithms import ECAlgorithm
-
 Jwk = dict[str, Any]
 
 SEEN_SECONDS = 2.0  # until every service has looked at a new file
@@ -17,6 +14,9 @@ SEEN_SECONDS = 2.0  # until every service has looked at a new file
 
 def new_key() -> Jwk:
     """A private key, at random."""
+    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  `quicksand status` starts without it
+    from jwt.algorithms import ECAlgorithm  # noqa: PLC0415  likewise
+
     key: Jwk = ECAlgorithm.to_jwk(ec.generate_private_key(ec.SECP256R1()), as_dict=True)
     return {**key, "kid": secrets.token_hex(4), "alg": "ES256", "use": "sig"}
 

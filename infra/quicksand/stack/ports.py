@@ -2,6 +2,7 @@
 
 import errno
 import socket
+import sys
 from collections.abc import Iterable
 
 from quicksand.errors import StackError
@@ -107,7 +108,8 @@ def taken(port: int) -> bool:
 def _taken(host: str, port: int) -> bool:
     try:
         with socket.socket(LOOPBACKS[host]) as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            if sys.platform != "win32":  # there it would share a port that is taken
+                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             probe.bind((host, port))
     except OSError as error:
         return error.errno not in ABSENT
@@ -117,7 +119,7 @@ def _taken(host: str, port: int) -> bool:
 def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
     """The first base from `start` on whose whole block is free, below the ports that clients are given (32768).
 
-    It is this process' until that ends: two that look for one at the same moment find two.
+    On Linux it is this process' until that ends: two that look for one at the same moment find two.
     """
     for base in range(start, 32768 - BLOCK, BLOCK):
         if not any(taken(port) for port in range(base, base + BLOCK)) and _reserve(base):
@@ -127,11 +129,12 @@ def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
 
 def _reserve(base: int) -> bool:
     """Whether nobody has this block yet. A name in the kernel says so, which goes with the process."""
-    name = socket.socket(socket.AF_UNIX)
-    try:
-        name.bind(f"\0quicksand-ports-{base}")
-    except OSError:
-        name.close()
-        return False
-    name.detach()  # stays open
+    if sys.platform == "linux":  # no other kernel has such names
+        name = socket.socket(socket.AF_UNIX)
+        try:
+            name.bind(f"\0quicksand-ports-{base}")
+        except OSError:
+            name.close()
+            return False
+        name.detach()  # stays open
     return True

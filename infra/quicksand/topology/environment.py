@@ -3,8 +3,8 @@
 import os
 from pathlib import Path
 
-from chassis.runtime.settings import DEV_SECRET_MARK, secrets_directory
-
+# The chassis' own. It is not imported: the command line asks `flaw`, on systems where the chassis does not run.
+DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
 KNOWN = {"QS_SECRETS_DIR", "QS_MANAGEMENT_URL"}
 
 
@@ -16,6 +16,8 @@ def refuse_unknown() -> None:
 
 
 def secret(user: str) -> str:
+    from chassis.runtime.settings import secrets_directory  # noqa: PLC0415  see DEV_SECRET_MARK
+
     return read_secret(secrets_directory() / f"{user}_password")
 
 

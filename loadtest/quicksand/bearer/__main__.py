@@ -1,14 +1,14 @@
 """`python -m quicksand.bearer me --scope admin`: a bearer token, for curl and the like."""
 
-import argparse
 import sys
 
 from quicksand.bearer.tokens import LIFETIME_SECONDS, Tokens
+from quicksand.cli.parser import Parser
 from quicksand.errors import StackError
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python -m quicksand.bearer", description=__doc__)
+    parser = Parser(prog="python -m quicksand.bearer", description=__doc__)
     parser.add_argument("subject", help="who is asking: the customer")
     parser.add_argument("--scope", default="", help="what they may do besides: admin")
     parser.add_argument("--seconds", type=float, default=LIFETIME_SECONDS, help=f"how long ({LIFETIME_SECONDS})")

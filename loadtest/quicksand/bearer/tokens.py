@@ -7,8 +7,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Self
 
-import jwt
-
 from quicksand.errors import StackError
 
 ALGORITHM = "ES256"
@@ -23,6 +21,8 @@ class Tokens:
 
     def __init__(self, key_file: Path, *, production: bool = False) -> None:
         """Raises `StackError`; in production also for the committed key, with which everybody can sign."""
+        import jwt  # noqa: PLC0415  `quicksand status` starts without it
+
         try:
             key = json.loads(key_file.read_text())
             self._key, self._kid = jwt.PyJWK(key, ALGORITHM), key["kid"]
@@ -56,6 +56,8 @@ class Tokens:
 
     def sign(self, claims: Mapping[str, Any], lifetime_seconds: float = LIFETIME_SECONDS) -> str:
         """Any claims; they come before those that are always there."""
+        import jwt  # noqa: PLC0415  likewise
+
         now = time.time()
         always = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
         return jwt.encode({**always, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})

@@ -9,7 +9,6 @@ from pathlib import Path
 from quicksand.services import SERVICES
 
 PROC = Path("/proc")
-TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 GENERATOR, ELSEWHERE = "generator", "others on the machine"
 OUTSIDE = ("provider", "mailsink", "edge", GENERATOR)  # what no version of the services makes dearer or cheaper
 SHOWN = (*SERVICES, "postgres", "rabbitmq", *OUTSIDE)
@@ -46,4 +45,4 @@ def _machine_seconds() -> float:
     if not (PROC / "stat").exists():  # the engine is in a machine of its own
         return 0.0
     user, nice, system, _, __, irq, soft_irq = map(int, (PROC / "stat").read_text().split()[1:8])
-    return (user + nice + system + irq + soft_irq) / TICKS_PER_SECOND
+    return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")

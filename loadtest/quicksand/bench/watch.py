@@ -13,8 +13,8 @@ from uuid import UUID
 
 import aiohttp
 import asyncpg
+from uuid_utils.compat import uuid7
 
-from chassis.data.ids import uuid7
 from quicksand.errors import StackError
 from quicksand.services import SERVICES
 from quicksand.stack import Stack

@@ -106,7 +106,7 @@ def _parser() -> Parser:
     parser = Parser(prog="python -m quicksand.load", description="Load tests: docs/load-testing.md.")
     commands = parser.add_subparsers(dest="command", required=True, metavar="command")
     runs = commands.add_parser("run", help="one run of a profile")
-    runs.add_argument("profile", choices=PROFILES)
+    runs.add_argument("profile", nargs="?", default="smoke", choices=PROFILES, help="who comes, and when (smoke)")
     runs.add_argument(
         "--rate", type=positive, help="orders a second to begin with (a share of what is measured before)"
     )

@@ -8,6 +8,8 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
+import psutil
+
 from quicksand.checkout import CHECKOUT
 from quicksand.load.plan import Plan
 from quicksand.stack import Stack
@@ -29,10 +31,10 @@ def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]
         "versions": {"python": platform.python_version(), **{name: version(name) for name in PACKAGES}},
         "machine": {
             "cores": os.cpu_count(),
-            "memory_bytes": os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES"),
+            "memory_bytes": psutil.virtual_memory().total,
             "system": f"{platform.system()} {platform.release()}",
             "processor": _processor(),
-            "load_average": os.getloadavg(),
+            "load_average": psutil.getloadavg(),
         },
         "stack": {
             "name": stack.name,

@@ -3,7 +3,6 @@
 import asyncio
 import json
 import os
-import resource
 import sys
 import time
 from asyncio.subprocess import Process
@@ -13,10 +12,10 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import asyncpg
 
-from chassis.data.ids import uuid7
 from quicksand.bench import cpu
 from quicksand.bench.watch import PATIENCE_SECONDS, Watch
 from quicksand.load import calibrate, record, resources, results, series
@@ -109,7 +108,7 @@ async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Ve
 
 
 async def _capacity(target: Target, profile: Profile) -> float:
-    print("measuring what the stack carries now (RATE= spares this)", flush=True)
+    print("measuring what the stack carries now (not needed where a rate is given)", flush=True)
     capacity = await calibrate.orders_per_second(target, profile.mix)
     print(f"{capacity:.1f} orders a second go all the way, with the looks that go with each", flush=True)
     return capacity
@@ -117,7 +116,7 @@ async def _capacity(target: Target, profile: Profile) -> float:
 
 async def _plan(target: Target, wish: Wish, capacity: float) -> tuple[Plan, list[ProductPut]]:
     profile = fitted(wish.profile, capacity, wish.seconds)
-    run_id = f"{wish.directory.name}-{uuid7().hex[-6:]}"  # keys of an earlier run of the same name are not this one's
+    run_id = f"{wish.directory.name}-{uuid4().hex[-6:]}"  # keys of an earlier run of the same name are not this one's
     expected = sum(phase.per_second * phase.seconds for phase in profile.phases)
     shelved = await target.shelve(profile.shelf.stock(run_id, expected))
     plan = Plan(
@@ -173,9 +172,12 @@ async def _beside(act: Act, plan: Plan, process: Process) -> list[Check]:
 
 
 def _allow_files(number: int) -> None:
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    if soft < number <= hard:
-        resource.setrlimit(resource.RLIMIT_NOFILE, (number, hard))
+    if sys.platform != "win32":  # which has no such limit
+        import resource  # noqa: PLC0415  and no such module
+
+        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        if soft < number <= hard:
+            resource.setrlimit(resource.RLIMIT_NOFILE, (number, hard))
 
 
 async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
@@ -215,8 +217,7 @@ async def _verify(target: Target, directory: Path, gates: Gates) -> dict[str, An
 
 def _used(before: Sample, samples: list[Sample]) -> dict[str, Any]:
     after = samples[-1]
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    generator = usage.ru_utime + usage.ru_stime
+    generator = os.times().children_user + os.times().children_system  # 0 on Windows
     spent = cpu.difference(before.cpu, after.cpu)
     spent |= {cpu.GENERATOR: generator, cpu.ELSEWHERE: max(0.0, spent[cpu.ELSEWHERE] - generator)}
     flushes = None if before.flushes is None or after.flushes is None else after.flushes - before.flushes

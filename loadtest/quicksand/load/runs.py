@@ -1,6 +1,5 @@
 """Runs of load tests and drills: where each one leaves its files, and that it has the stack for itself."""
 
-import fcntl
 import os
 import re
 import tempfile
@@ -11,6 +10,7 @@ from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
 from quicksand.errors import StackError
+from quicksand.locks import try_lock
 
 RUNS = CHECKOUT / "loadtest" / "runs"
 
@@ -28,9 +28,8 @@ def new_directory(wanted: str | None, profile: str) -> Path:
 @contextmanager
 def alone(stack: str) -> Iterator[None]:
     """Inside, no other process of this user loads this stack. Raises `StackError` where somebody does already."""
-    with (Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{os.getuid()}.lock").open("w") as file:
-        try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except OSError:
-            raise StackError(f"another load test of '{stack}' is under way: wait until it has ended") from None
+    user = os.getuid() if os.name == "posix" else ""  # Windows has a temporary directory for each user
+    with try_lock(Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{user}.lock") as held:
+        if not held:
+            raise StackError(f"another load test of '{stack}' is under way: wait until it has ended")
         yield

@@ -1,1 +1,1 @@
-"""The command line's tools in one container, for machines that have Docker and nothing else."""
+"""The container `tools`, for machines that have Docker and nothing else. `report`, `parked` and `outbox` are here."""

@@ -1,0 +1,86 @@
+"""Prints the script with which a shell completes commands, options, drills, services and components."""
+
+import io
+import re
+from collections.abc import Iterable, Sequence
+from contextlib import redirect_stdout, suppress
+
+from quicksand.checkout import CHECKOUT
+from quicksand.cli import commands, environment
+from quicksand.cli.commands import Command
+from quicksand.cli.parser import OPTION, Parser
+from quicksand.cli.program import COMPLETE, run_module
+from quicksand.errors import StackError
+
+SCRIPTS = {
+    "bash": f"""_quicksand() {{
+    COMPREPLY=($(quicksand {COMPLETE} "${{COMP_WORDS[@]:1:COMP_CWORD}}" 2> /dev/null))
+}}
+complete -o default -F _quicksand quicksand""",
+    "zsh": f"""_quicksand() {{
+    compadd -- $(quicksand {COMPLETE} "${{(@)words[2,CURRENT]}}" 2> /dev/null) || _files
+}}
+compdef _quicksand quicksand""",
+    "fish": f"""function __quicksand
+    set -l begun (commandline -ct)
+    quicksand {COMPLETE} (commandline -opc)[2..] "$begun" 2> /dev/null
+end
+complete -c quicksand -f -a '(__quicksand)'""",
+}
+CHOICES = re.compile(r"^  \{([\w,-]+)\}", re.MULTILINE)  # of an argument, as its help shows them
+
+
+def main() -> None:
+    parser = Parser(prog="python -m quicksand.cli.completion", description=__doc__)
+    parser.add_argument("shell", choices=SCRIPTS)
+    print(SCRIPTS[parser.parse_args().shell])
+
+
+def candidates(words: Sequence[str]) -> list[str]:
+    """What the last of these words may become. Installs nothing: without the libraries it knows fewer."""
+    *before, begun = words or [""]
+    found = commands.next_words(before)
+    if before:
+        with suppress(StackError):
+            found += _of_command(*commands.find(before), begun)
+    return sorted({word for word in found if word.startswith(begun)})
+
+
+def _of_command(command: Command, typed: Sequence[str], begun: str) -> Iterable[str]:
+    if begun.startswith("-"):
+        return ["--help", *OPTION.findall(_help(command).partition("\n\n")[0])]
+    takes = [word.strip("[]") for word in command.takes.split()]
+    if len(typed) >= len(takes):
+        return ()
+    if takes[len(typed)] == "DRILL":
+        return [file.stem for file in CHECKOUT.glob("loadtest/drills/*.yml")]
+    if takes[len(typed)] == "SERVICE":
+        return [file.parent.name for file in CHECKOUT.glob("services/*/service.toml")]
+    if takes[len(typed)] == "COMPONENT":
+        return _components()
+    return [choice for choices in CHOICES.findall(_help(command)) for choice in choices.split(",")]
+
+
+def _components() -> list[str]:
+    """Those of the stack that runs."""
+    if not environment.is_installed("any"):
+        return []
+    environment.enter("any")
+    from quicksand.runtime import running  # noqa: PLC0415  it needs that environment
+
+    return running().names()
+
+
+def _help(command: Command) -> str:
+    """The options stand in the command's module only, so its help is asked."""
+    command.refuse_unfit()
+    if not environment.is_installed(command.libraries):
+        return ""
+    environment.enter(command.libraries)
+    with redirect_stdout(io.StringIO()) as said, suppress(SystemExit):
+        run_module(command, ["--help"])
+    return said.getvalue()
+
+
+if __name__ == "__main__":
+    main()

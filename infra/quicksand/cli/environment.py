@@ -1,0 +1,172 @@
+"""The checkout's Python environment, `.venv`: the libraries of a hashed lock, and the way to the repository's packages.
+
+`python -m quicksand.cli.environment tools|dev` makes it, and does nothing where it is up to date.
+"""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from hashlib import sha256
+from importlib.util import find_spec
+from pathlib import Path
+from typing import NoReturn
+
+from quicksand.checkout import CHECKOUT, PYTHON, VENV
+from quicksand.errors import StackError
+from quicksand.locks import try_lock
+
+# The first lock is installed, and holds the others.
+LOCKS = {"tools": ("requirements.txt",), "dev": ("requirements-dev.txt", "requirements.txt")}
+# Into this environment and nowhere else, whatever a pip.conf or PIP_USER says.
+INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
+FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell has them for another Python
+TEST_HELPERS = ("tests", "services/chassis/tests", "loadtest/tests")
+SCRIPT = f"""#!/bin/sh
+unset {" ".join(FOREIGN)}
+exec "$(dirname "$0")/python" -P -m quicksand "$@"
+"""
+TURN = VENV / "lock"
+SHOWN_LINES = 5
+
+
+def enter(libraries: str) -> None:
+    """Go on in the environment, with these libraries: from another Python, the command line is run anew in it.
+
+    Raises `StackError` where they cannot be installed.
+    """
+    if libraries == "none":
+        return
+    make(libraries)
+    if Path(sys.prefix).resolve() != VENV.resolve():
+        _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
+
+
+def is_installed(libraries: str) -> bool:
+    """Whether it has `tools` or `dev` as they are locked now, or `any` that were locked once."""
+    if libraries == "any":
+        return PYTHON.exists() and _stamp("requirements.txt").exists()
+    return libraries == "none" or (PYTHON.exists() and all(map(_is_current, LOCKS[libraries])))
+
+
+def make(libraries: str) -> None:
+    """Install what is missing. Raises `StackError`."""
+    try:
+        if not is_installed(libraries):
+            with _alone():
+                if not is_installed(libraries):  # by whoever was waited for
+                    _install(LOCKS.get(libraries, LOCKS["tools"]))
+        find_packages()
+    except OSError as error:
+        raise StackError(f"{VENV} cannot be made ({error}): call this as the owner of {CHECKOUT}") from None
+
+
+def find_packages() -> None:
+    """Let the environment find `quicksand` and the services that there are now, where they are being edited.
+
+    The paths are relative: Python reads them in the locale's encoding, which the checkout's own path may not fit.
+    """
+    services = sorted(f"services/{file.parent.name}" for file in CHECKOUT.glob("services/*/pyproject.toml"))
+    for site in _sites():
+        up = "../" * len(site.relative_to(CHECKOUT).parts)
+        _write(
+            site / "quicksand.pth",
+            "".join(f"{up}{path}\n" for path in (*services, "infra", "loadtest", "grafana", *TEST_HELPERS)),
+        )
+    if os.name == "posix":
+        _write(PYTHON.with_name("quicksand"), SCRIPT, 0o755)
+
+
+def _install(locks: tuple[str, ...]) -> None:
+    started = time.monotonic()
+    print(f"installing the Python environment {VENV} from {locks[0]}", file=sys.stderr, flush=True)
+    if not (PYTHON.exists() and any((site / "pip").exists() for site in _sites())):
+        _create()
+    command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
+    done = subprocess.run(  # noqa: S603  words, not a shell's line
+        [*command, "-r", CHECKOUT / locks[0]], env=_variables(), capture_output=True, errors="replace", check=False
+    )
+    if done.returncode:
+        said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
+        raise StackError(f"{said}\npip could not install {locks[0]}: correct what it says, or check the network")
+    for lock in locks:
+        _stamp(lock).write_text(f"{_hash(lock)}\n")
+    print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
+
+
+def _create() -> None:
+    """An environment with nothing but pip. It is of the machine's own Python, so it outlives the one that makes it."""
+    import venv  # noqa: PLC0415  once, and not at every start
+
+    for left in set(VENV.iterdir()) - {TURN}:  # of a Python that is gone, or a creation that was interrupted
+        if left.is_dir() and not left.is_symlink():
+            shutil.rmtree(left)
+        else:
+            left.unlink()
+    own = find_spec("pip") if find_spec("ensurepip") is None else None  # Debian's Python comes without ensurepip
+    try:
+        venv.create(VENV, symlinks=os.name == "posix", with_pip=own is None)
+    except (subprocess.CalledProcessError, SystemExit):
+        raise StackError(f"{sys.executable} cannot make an environment: install python3-venv") from None
+    if own and own.origin:
+        shutil.copytree(Path(own.origin).parent, _sites()[0] / "pip")
+
+
+@contextmanager
+def _alone() -> Iterator[None]:
+    """Two at once would install into the same directory."""
+    VENV.mkdir(exist_ok=True)
+    while True:
+        with try_lock(TURN) as held:
+            if held:
+                yield
+                return
+        time.sleep(0.2)
+
+
+def _become(command: list[str]) -> NoReturn:
+    variables = _variables() | {"PYTHONUTF8": "1"}  # our files are UTF-8, which Windows does not assume
+    if os.name == "posix":
+        os.execve(command[0], command, variables)  # noqa: S606  needs no shell
+    signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches both, and the command has to clean up
+    sys.exit(subprocess.run(command, env=variables, check=False).returncode)  # noqa: S603  likewise
+
+
+def _variables() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if name not in FOREIGN}
+
+
+def _sites() -> list[Path]:
+    return sorted(VENV.glob("lib/python*/site-packages" if os.name == "posix" else "Lib/site-packages"))
+
+
+def _stamp(lock: str) -> Path:
+    return VENV / f"installed-{lock}"
+
+
+def _hash(lock: str) -> str:
+    return sha256((CHECKOUT / lock).read_bytes()).hexdigest()
+
+
+def _is_current(lock: str) -> bool:
+    return _stamp(lock).exists() and _stamp(lock).read_text().strip() == _hash(lock)
+
+
+def _write(file: Path, text: str, mode: int = 0o644) -> None:
+    """Only what differs, and whole: another Python may be starting."""
+    if not file.exists() or file.read_text() != text:
+        fresh = file.with_name(f"{file.name}.{os.getpid()}")
+        fresh.write_text(text)
+        fresh.chmod(mode)
+        fresh.replace(file)
+
+
+if __name__ == "__main__":
+    try:
+        make(sys.argv[1])
+    except StackError as error:
+        sys.exit(str(error))

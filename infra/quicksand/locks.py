@@ -1,0 +1,31 @@
+"""A lock between processes, on every system. It ends with the process that holds it."""
+
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+if sys.platform == "win32":
+    import msvcrt
+
+    def _lock(descriptor: int) -> None:
+        msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
+
+else:
+    import fcntl
+
+    def _lock(descriptor: int) -> None:
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+
+
+@contextmanager
+def try_lock(file: Path) -> Iterator[bool]:
+    """Gives whether this process holds the file's lock inside the block. Does not wait for it."""
+    with file.open("a") as opened:
+        try:
+            _lock(opened.fileno())
+        except (BlockingIOError, PermissionError):
+            held = False
+        else:
+            held = True
+        yield held

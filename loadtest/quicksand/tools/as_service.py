@@ -1,0 +1,43 @@
+"""`parked` and `outbox`: the chassis' own commands, with the settings that the service has in the running stack."""
+
+import argparse
+import os
+import runpy
+import sys
+from pathlib import Path
+
+from chassis import cli
+from quicksand import compose, runtime
+from quicksand.cli.parser import Parser
+from quicksand.command import sentences
+from quicksand.compose import docker
+from quicksand.errors import StackError
+from quicksand.services import SERVICES
+from quicksand.services.compose import ADDRESSES
+
+
+def main() -> None:
+    service = _arguments().service
+    with sentences():
+        if service not in SERVICES:
+            raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
+        if os.environ.get("RUNTIME") == "remote":  # in the container
+            os.environ["QS_SECRETS_DIR"] = str(Path(os.environ["QUICKSAND_SECRETS"]) / service)
+            os.environ.update(SERVICES[service].variables(**ADDRESSES))
+        elif isinstance(stack := runtime.running(), compose.Stack):
+            words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
+            sys.exit(docker.show(*words, *sys.argv[1:], environment=stack.environment()))
+        else:
+            os.environ.update(stack.variables(service))
+    runpy.run_module("chassis", run_name="__main__", alter_sys=True)
+
+
+def _arguments() -> argparse.Namespace:
+    """Read here, too: the help and a mistake need no stack."""
+    parser = Parser(prog="python -m quicksand.tools.as_service", description=__doc__)
+    cli.add_commands(parser.add_subparsers(required=True))
+    return parser.parse_args()
+
+
+if __name__ == "__main__":
+    main()

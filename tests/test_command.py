@@ -1,0 +1,179 @@
+"""The command `quicksand`: its help, its mistakes, its advice, its completion, and what it imports."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from importlib.metadata import packages_distributions
+from pathlib import Path
+
+import pytest
+from packaging.utils import canonicalize_name
+
+from chassis.runtime.settings import DEV_SECRET_MARK
+from outside import as_on_windows
+from quicksand.checkout import CHECKOUT, PYTHON
+from quicksand.cli import advice, environment
+from quicksand.cli.commands import COMMANDS, Command
+from quicksand.topology import environment as topology
+
+PROGRAM = PYTHON.with_name("quicksand")
+SLOW = {"aiohttp", "asyncpg", "chassis", "cryptography", "jwt", "prometheus_client", "pydantic", "sqlalchemy", "yaml"}
+# Prints the help of each command that is named, all in one process.
+HELP_OF_EACH = """
+import contextlib, sys
+from quicksand.cli import program
+for name in sys.argv[1:]:
+    sys.argv, streams = ["quicksand", *name.split(), "--help"], (sys.stdout, sys.stderr)
+    with contextlib.suppress(SystemExit):
+        program.main()
+    sys.stdout, sys.stderr = streams
+"""
+
+
+def run(*command: str | Path, **variables: str) -> subprocess.CompletedProcess[str]:
+    """Outside the checkout, and where no stack runs."""
+    own = {"PATH": f"{PROGRAM.parent}:{os.environ['PATH']}", "STACK": "there-is-none", **variables}
+    return subprocess.run(command, cwd="/", env=own, capture_output=True, text=True, check=False)
+
+
+def helped(commands: list[Command], *, before: str, **variables: str) -> None:
+    """Fails unless each of these shows its own help, in a Python that has run the code `before`."""
+    done = run(PYTHON, "-c", before + HELP_OF_EACH, *(command.name for command in commands), **variables)
+    assert not done.stderr, done.stderr
+    usages = re.findall(r"^usage: (.*?) \[-h\]", done.stdout, re.MULTILINE)
+    assert usages == [f"quicksand {command.name}" for command in commands]
+
+
+def test_the_first_help_fits_a_screen_and_has_no_experiment() -> None:
+    first, everything = run(PROGRAM).stdout, run(PROGRAM, "help", "--all").stdout
+    assert re.findall(r"^\w+ (?:on )?it$", first, re.MULTILINE) == [
+        *("Run it", "Watch it", "Break it", "Build on it", "Measure it")
+    ]
+    assert len(first.splitlines()) <= 40
+    assert max(map(len, first.splitlines())) <= 100
+    assert "two-phase" not in first
+    assert [name for name in COMMANDS if f"\n  {name} " not in everything] == []
+
+
+@pytest.mark.parametrize("libraries", ["tools", "dev"])
+def test_each_command_has_its_help_with_the_libraries_that_it_declares(libraries: str) -> None:
+    lock = (CHECKOUT / environment.LOCKS[libraries][0]).read_text()
+    locked = {canonicalize_name(name) for name in re.findall(r"^([\w.-]+)==", lock, re.MULTILINE)}
+    others = [
+        name for name, owners in packages_distributions().items() if not locked & {*map(canonicalize_name, owners)}
+    ]
+    commands = [command for command in COMMANDS.values() if (command.libraries == "dev") == (libraries == "dev")]
+    helped(commands, before=f"import sys; sys.modules.update(dict.fromkeys({others}))")  # importing None fails
+
+
+def test_what_does_not_say_that_it_needs_linux_starts_without_it() -> None:
+    before = f"import {as_on_windows.__name__} as windows; windows.pretend(); import quicksand.compose"
+    helped([command for command in COMMANDS.values() if not command.needs], before=before)
+
+
+@pytest.mark.parametrize(
+    ("words", "sentence"),
+    [
+        ("bench", "quicksand bench needs Linux: use WSL"),
+        ("parked list order", "quicksand parked needs Linux or macOS: use docker compose run --rm tools parked"),
+        ("up --runtime native", "RUNTIME=native needs Linux: leave it out, and the stack runs in containers"),
+    ],
+)
+def test_what_needs_linux_says_so(words: str, sentence: str) -> None:
+    program = f"import {as_on_windows.__name__} as w; w.pretend(); from quicksand.cli import program; program.main()"
+    done = run(PYTHON, "-c", program, *words.split())
+    assert done.returncode != 0
+    assert done.stderr == f"{sentence}\n"
+
+
+@pytest.mark.parametrize(
+    ("words", "status", "sentence"),
+    [
+        ("stauts", 2, "there is no command 'stauts': did you mean 'status'?"),
+        ("drill-list", 2, "there is no command 'drill-list': did you mean 'drill list'?"),
+        ("xyzzy", 2, "there is no command 'xyzzy': quicksand help --all lists them"),
+        ("swarm", 2, "quicksand swarm needs one of up, down, update, deploy, replace after it"),
+        ("down --volums", 2, "unrecognized arguments: --volums (did you mean --volumes?): see quicksand down --help"),
+        ("kill", 2, "the following arguments are required: component: see quicksand kill --help"),
+        (
+            "status --runtime native",
+            1,
+            "'there-is-none' does not run: start it with: quicksand up --stack there-is-none",
+        ),
+    ],
+)
+def test_a_mistake_is_one_sentence(words: str, status: int, sentence: str) -> None:
+    done = run(PROGRAM, *words.split())
+    assert (done.returncode, done.stdout, done.stderr) == (status, "", f"{sentence}\n")
+
+
+def test_whoever_has_called_make_is_advised_to_call_make() -> None:
+    done = run("make", "-C", CHECKOUT, "status", RUNTIME="native")
+    assert "start it with: make up STACK=there-is-none\n" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("written", "read"),
+    [
+        ("as in: make up STACK=mine BASE_PORT=9080, or", "as in: quicksand up --stack mine --base-port 9080, or"),
+        ("make down VOLUMES=1 CONFIRM=shop", "quicksand down --volumes --confirm shop"),
+        ("see make status, and make logs C=postgres-1", "see quicksand status, and quicksand logs postgres-1"),
+        ("(make secrets DIR='/my secrets' makes them)", "(quicksand secrets '/my secrets' makes them)"),
+        ("make swarm-down STACK=a VOLUMES=1 deletes them", "quicksand swarm down --stack a --volumes deletes them"),
+        ("try python -m quicksand.doctor.", "try quicksand doctor."),
+        ("(python -m chassis parked list ..)", "(quicksand parked list ..)"),
+        ("make room, then make secrets of your own", "make room, then make secrets of your own"),
+        ("python -m quicksand.drill.steered", "python -m quicksand.drill.steered"),
+    ],
+)
+def test_advice_is_in_the_words_of_the_command(written: str, read: str) -> None:
+    assert advice.reworded(written) == read
+
+
+def test_advice_in_the_container_needs_docker_alone() -> None:
+    said = advice.reworded("see make status, then make verify", in_container=True)
+    assert said == "see docker compose ps, then docker compose run --rm tools verify"
+
+
+def test_make_and_the_table_have_the_same_commands() -> None:
+    recipes = re.findall(r"^([a-z][a-z -]*):.*\n\t@\$\(Q\) ", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
+    assert {target for targets in recipes for target in targets.split()} == {*advice.TARGETS}
+
+
+@pytest.mark.parametrize(
+    ("line", "offered"),
+    [
+        ("quicksand st", "start status stop strategies"),
+        ("quicksand swarm u", "up update"),
+        ("quicksand drill provider-d", "provider-down"),
+        ("quicksand down --v", "--volumes"),
+        ("quicksand export-service pay", "payment"),
+        ("quicksand completion ", "bash fish zsh"),
+        ("quicksand kill ", ""),
+    ],
+)
+def test_bash_completes(line: str, offered: str) -> None:
+    words = " ".join(map(json.dumps, line.split(" ")))
+    script = f"""eval "$(quicksand completion bash)"; COMP_WORDS=({words}); COMP_CWORD={line.count(" ")}
+    $(complete -p quicksand | grep -o '_quicksand'); echo "${{COMPREPLY[@]}}" """
+    assert run("bash", "-c", script, RUNTIME="native").stdout.strip() == offered
+
+
+def imported(*words: str) -> set[str]:
+    """The packages that the command imports, but for the standard library."""
+    said = run(PYTHON, "-X", "importtime", "-m", "quicksand", *words).stderr
+    after_start = said.partition("| site\n")[2]
+    return {*re.findall(r"^import time:.*\| +(\w+)", after_start, re.MULTILINE)} - sys.stdlib_module_names
+
+
+def test_help_and_status_import_nothing_that_they_do_not_need() -> None:
+    """`status` asks every runtime, because this stack runs on none."""
+    assert imported("--help") == {"quicksand"}
+    assert "supervisor" in (of_status := imported("status"))
+    assert of_status & SLOW == set()
+
+
+def test_the_command_line_knows_development_secrets_as_the_services_do() -> None:
+    assert topology.DEV_SECRET_MARK == DEV_SECRET_MARK
