@@ -3,7 +3,6 @@
 This is how the pictures in docs/dashboards are made. The page that draws them is grafana/pictures.
 """
 
-import argparse
 import json
 import math
 import os
@@ -17,6 +16,7 @@ from typing import Any
 
 from quicksand import runtime
 from quicksand.checkout import CHECKOUT
+from quicksand.cli.parser import Parser
 from quicksand.observe.preview import boards, png
 from quicksand.observe.prometheus import Prometheus, Series, Window
 from quicksand.stack import StackError
@@ -31,7 +31,7 @@ LOADERS = [f"--loader:.{kind}=dataurl" for kind in ("ttf", "woff", "woff2")]
 def main() -> None:
     """Exit status 2 where a picture could not be drawn."""
     names = [board["uid"] for board in boards()]
-    parser = argparse.ArgumentParser(prog="python -m quicksand.observe.pictures", description=__doc__)
+    parser = Parser(prog="python -m quicksand.observe.pictures", description=__doc__)
     parser.add_argument("boards", nargs="*", metavar="board", help=f"one or more of {', '.join(names)} (all)")
     parser.add_argument("--prometheus", metavar="URL", help="(env PROMETHEUS_URL, or the stack named by STACK)")
     parser.add_argument("--minutes", type=float, default=15, help="how much time they show (15)")

@@ -1,10 +1,10 @@
 """`python -m quicksand.swarm <registry>`: the stack on machines of your own. docs/swarm.md has the whole way there."""
 
-import argparse
 import os
 import sys
 from collections.abc import Callable
 
+from quicksand.cli.parser import Parser
 from quicksand.compose import docker, engine, preflight
 from quicksand.stack import DEFAULT_STACK, StackError
 from quicksand.stack.ports import parse_base
@@ -17,7 +17,7 @@ LABEL = '{{index .Spec.Labels "quicksand"}}'
 
 def main() -> None:
     """Build, push and deploy; a mistake of the user's is one sentence and exit status 1."""
-    parser = argparse.ArgumentParser(
+    parser = Parser(
         prog="python -m quicksand.swarm", description="Deploy the stack, or update it, on the machines of a swarm."
     )
     parser.add_argument("registry", help="where the machines get their images, such as registry.example/quicksand")

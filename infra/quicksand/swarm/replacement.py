@@ -4,11 +4,11 @@ etcd and RabbitMQ remember the member that was there, and refuse an empty one of
 expect a new one. A Postgres node needs nothing: Patroni copies the data of the one that leads.
 """
 
-import argparse
 import os
 import sys
 from collections.abc import Callable
 
+from quicksand.cli.parser import Parser
 from quicksand.compose import docker
 from quicksand.stack import DEFAULT_STACK, StackError
 from quicksand.swarm.clusters import MEMBERS, PEERS
@@ -19,7 +19,7 @@ SECONDS = 300.0  # until RabbitMQ has forgotten a member: for each queue it look
 
 def main() -> None:
     """A mistake of the user's is one sentence and exit status 1."""
-    parser = argparse.ArgumentParser(prog="python -m quicksand.swarm.replacement", description=__doc__)
+    parser = Parser(prog="python -m quicksand.swarm.replacement", description=__doc__)
     parser.add_argument("number", type=int, choices=MEMBERS, help="the label of the machine that is lost")
     parser.add_argument("--manager", default="", help="one of the others, such as ssh://root@10.0.0.1 (this machine)")
     parser.add_argument("--stack", default=os.environ.get("STACK") or DEFAULT_STACK, help="its name (env STACK)")

@@ -1,12 +1,12 @@
 """`python -m quicksand.observe.preview`: draw the dashboards without Grafana, one HTML page and a PNG for each."""
 
-import argparse
 import os
 import sys
 from pathlib import Path
 
 from quicksand import runtime
 from quicksand.checkout import CHECKOUT
+from quicksand.cli.parser import Parser
 from quicksand.observe.preview import boards, draw_all
 from quicksand.observe.prometheus import Prometheus
 from quicksand.stack import StackError
@@ -14,7 +14,7 @@ from quicksand.stack import StackError
 
 def main() -> None:
     """Exit status 1 where a panel is empty, 2 where it could not be drawn."""
-    parser = argparse.ArgumentParser(prog="python -m quicksand.observe.preview", description=__doc__)
+    parser = Parser(prog="python -m quicksand.observe.preview", description=__doc__)
     parser.add_argument("--prometheus", metavar="URL", help="(env PROMETHEUS_URL, or the stack named by STACK)")
     parser.add_argument("--minutes", type=float, default=15, help="how far back (15)")
     parser.add_argument(
