@@ -69,10 +69,15 @@ CHANGES = (
         "order_life_seconds",
         ("order: the setting QS_ORDER_TTL_SECONDS is gone",),
     ),
-    ("docker-compose.yml", ":6379", ":6380", ("docker-compose.yml: redis has no port ${REDIS_PORT}:6379",)),
-    ("docker-compose.yml", "\n  tempo-data:", "\n  traces:", ("docker-compose.yml: volume tempo-data is gone",)),
+    ("infra/compose/servers.yml", ":6379", ":6380", ("docker-compose.yml: redis has no port ${REDIS_PORT}:6379",)),
     (
-        "docker-compose.yml",
+        "infra/compose/monitoring.yml",
+        "\n  tempo-data:",
+        "\n  traces:",
+        ("docker-compose.yml: volume tempo-data is gone",),
+    ),
+    (
+        "infra/compose/monitoring.yml",
         "\n  redis-exporter:\n",
         "\n  redis-meter:\n",
         ("docker-compose.yml: service redis-exporter is gone",),

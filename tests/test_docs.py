@@ -9,6 +9,7 @@ from pkgutil import resolve_name
 
 import pytest
 
+from quicksand import compose_files
 from quicksand.checkout import CHECKOUT
 from quicksand.cli import commands
 from quicksand.settings.declared import of_processes, of_stack
@@ -173,7 +174,7 @@ def test_options_and_variables_of_commands_exist(page: Path) -> None:
     options = {(module, word) for line in lines for module, rest in OPTIONS.findall(line) for word in rest.split()}
     ours = {(module, word, text) for module, word in options if word.startswith("--") and (text := sources(module))}
     assert [(module, word) for module, word, text in ours if word != "--help" and f'"{word}"' not in text] == []
-    known = "".join((CHECKOUT / name).read_text() for name in ("Makefile", "docker-compose.yml"))
+    known = "".join([(CHECKOUT / "Makefile").read_text(), *compose_files.texts().values()])
     known += sources("quicksand.runtime")
     assert {name for line in lines for name in VARIABLE.findall(line) if name not in known} == set()
 

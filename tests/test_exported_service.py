@@ -9,16 +9,16 @@ import sys
 import tomllib
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
 from chassis.service.metrics import VERSION
 from outside.checkout import run
 from outside.waiting import eventually
 from quicksand.checkout import CHECKOUT
+from quicksand.compose_files import below, merged, texts
 from quicksand.native import Stack
+from quicksand.plain_yaml import dump
 from quicksand.services import SERVICES
 from quicksand.stack import probes
 from simulator.testing import free_port
@@ -46,12 +46,12 @@ def python(repository: Path) -> str:
 
 
 def test_everything_that_its_containers_need_is_there(repository: Path) -> None:
-    text = (repository / "docker-compose.yml").read_text()
-    document: dict[str, Any] = yaml.safe_load(text)
+    document, written = merged(below(repository)), "".join(texts(below(repository)).values())
+    text = dump(document)
     assert {"payment", "provider", "rabbitmq", "postgres-1", "postgres-2", "redis"} < set(document["services"])
     assert not {"order", "notification", "edge", "prometheus"} & set(document["services"])
     variables = dict(line.split("=", 1) for line in (repository / ".env").read_text().splitlines() if "=" in line)
-    assert set(re.findall(r"\$\{(\w+)\}", text)) - set(variables) == {"COMPOSE_PROJECT_NAME"}
+    assert set(re.findall(r"\$\{(\w+)\}", written)) - set(variables) == {"COMPOSE_PROJECT_NAME"}
 
     files = {*re.findall(r"(?<!\w)\./([^:\"]+):", text), *re.findall(r"(?:dockerfile|env_file): ([\w./-]+)", text)}
     files |= {f"infra/compose/secrets/{file}" for file in re.findall(r"\$\{SECRETS\}/([\w./-]+)", text)}

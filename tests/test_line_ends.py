@@ -10,7 +10,8 @@ from threading import Thread
 import pytest
 import yaml
 
-from quicksand.checkout import CHECKOUT, INFRA
+from quicksand import compose_files
+from quicksand.checkout import INFRA
 from quicksand.native import Stack, jobs, postgres
 
 SECRET = "it's \\my: own"
@@ -64,7 +65,7 @@ def test_the_health_check_leaves_them_out(secrets: Path) -> None:
 
 
 def test_no_container_reads_one_otherwise() -> None:
-    text = (CHECKOUT / "docker-compose.yml").read_text()
+    text = "".join(compose_files.texts().values())
     assert "cat /run/secrets" not in text
     assert "__FILE: " not in text  # Grafana's own script, which takes a file as it is
     assert text.count("tr -d") >= 3

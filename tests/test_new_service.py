@@ -5,13 +5,12 @@ import re
 import tomllib
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
 from outside.checkout import copied, python, run
 from quicksand.checkout import CHECKOUT
+from quicksand.compose_files import below, merged
 from quicksand.services import DeclarationError, read
 
 ORDER = CHECKOUT / "services" / "order" / "service.toml"
@@ -63,7 +62,7 @@ def changed(text: str) -> str:
 
 
 def test_compose_runs_it_with_all_that_it_declares(copy: Path) -> None:
-    document: dict[str, Any] = yaml.safe_load((copy / "docker-compose.yml").read_text())
+    document = merged(below(copy))
     service = document["services"]["shipping"]
     assert service["environment"]["QS_LABELS_URL"] == "http://edge:8080/labels"
     assert service["environment"]["QS_BROKER_HOST"] == "rabbitmq"
@@ -74,7 +73,7 @@ def test_compose_runs_it_with_all_that_it_declares(copy: Path) -> None:
 
 
 def test_every_server_knows_its_users_and_their_passwords(copy: Path) -> None:
-    document: dict[str, Any] = yaml.safe_load((copy / "docker-compose.yml").read_text())
+    document = merged(below(copy))
     own = {"postgres-shipping_app", "postgres-shipping_owner", "rabbitmq-shipping", "redis-shipping"}
     for name in own:
         file = copy / document["secrets"][name]["file"].replace("${SECRETS}", "infra/compose/secrets")

@@ -13,6 +13,7 @@ from quicksand.compose.containers import JOBS
 from quicksand.compose.preflight import SIGNING_KEY, TOKEN_KEYS
 from quicksand.compose.production import COMMITTED
 from quicksand.compose.reconfigure import override, overriding
+from quicksand.compose_files import merged
 from quicksand.services import SERVICES
 from quicksand.stack.ports import HOST
 
@@ -48,8 +49,7 @@ def test_the_offline_images_go_into_the_same_file_without_a_warning(chosen: str,
 def test_every_service_that_stays_is_asked_whether_it_does_its_job(services: dict[str, Document]) -> None:
     without = {name for name, service in services.items() if not service.get("healthcheck")}
     assert without == set(JOBS)
-    job = (CHECKOUT / "docker-compose.yml").read_text().partition("\nx-job: ")[2].partition("\n\n")[0]
-    assert "x-no-healthcheck: " in job  # the reason; the JSON leaves extensions out
+    assert without == {name for name, one in merged()["services"].items() if "x-no-healthcheck" in one}  # the reason
 
 
 def test_memory_processors_and_processes_are_limited(services: dict[str, Document]) -> None:

@@ -126,7 +126,7 @@ def test_too_little_memory(docker: Path) -> None:
         engine.refuse_unfit()
 
 
-@pytest.mark.parametrize(("version", "words"), [("2.17.3", "Compose 2.17.3 is too old"), (None, "no Compose plugin")])
+@pytest.mark.parametrize(("version", "words"), [("2.24.7", "Compose 2.24.7 is too old"), (None, "no Compose plugin")])
 def test_an_old_or_missing_compose(docker: Path, version: str | None, words: str) -> None:
     (docker / "compose-version").unlink()
     if version:

@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+from quicksand.compose_files import texts
+
 ROOT = Path(__file__).parents[3]
 OFFLINE = ROOT / "infra" / "offline"
 LEFT_OUT = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # no Debian package: the profiles that stay off
@@ -23,7 +25,7 @@ def test_every_official_image_has_one_in_its_place_or_is_left_out_with_its_profi
 
 
 def test_compose_takes_images_from_variables_only() -> None:
-    compose = (ROOT / "docker-compose.yml").read_text()
+    compose = "".join(texts().values())
     used = set(re.findall(r"\$\{(IMAGE_[A-Z_]+)\}", compose))
     assert used == IMAGES.keys() | LEFT_OUT.keys()
     named = re.findall(r"^\s+image: (.+)$", compose, re.MULTILINE)

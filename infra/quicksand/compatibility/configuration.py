@@ -8,9 +8,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from quicksand.checkout import PYTHON
+from quicksand.compose_files import below, merged
 from quicksand.errors import StackError
 
 VARIABLES = Path(__file__).with_name("variables.py")
@@ -21,7 +20,7 @@ METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
 def breaks(old: Path, new: Path) -> Iterator[str]:
     """What a file, a script or a dashboard of one's own does not find any more."""
     yield from _settings(_variables(old), _variables(new))
-    yield from _compose(*(yaml.safe_load((tree / "docker-compose.yml").read_text()) for tree in (old, new)))
+    yield from _compose(merged(below(old)), merged(below(new)))
     before, now = ({name: rest for name, *rest in METRIC.findall(_metrics(tree))} for tree in (old, new))
     for name, (kind, labels) in before.items():
         if name not in now:

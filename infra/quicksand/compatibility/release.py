@@ -13,6 +13,7 @@ OFFERED = (
     "docker-compose.yml",
     "docs",
     "grafana/quicksand",
+    "infra/compose",
     "infra/quicksand",
     "loadtest/quicksand",
     "services",

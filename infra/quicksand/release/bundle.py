@@ -7,10 +7,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from quicksand.checkout import CHECKOUT
 from quicksand.compose.images import OFFICIAL
+from quicksand.compose_files import merged
 from quicksand.plain_yaml import dump
 from quicksand.release.images import version
 
@@ -23,7 +22,7 @@ HEAD = """\
 """
 MADE = ("compose.yaml", ".env")
 ALWAYS = ("LICENSE", "infra/compose")  # passwords, and what every container's environment has
-UNWANTED = ":(exclude)*/tests/*"
+UNWANTED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml has all that these say
 
 
 def write(image: Callable[[str], str]) -> Path:
@@ -32,7 +31,7 @@ def write(image: Callable[[str], str]) -> Path:
     `image` says what is pulled for each image that docker-compose.yml names.
     """
     name = f"quicksand-{version()}"
-    document = yaml.safe_load((CHECKOUT / "docker-compose.yml").read_text())
+    document = merged()
     with tempfile.TemporaryDirectory() as made, tarfile.open(file := Path(f"{name}.tar.gz"), "w:gz") as archive:
         Path(made, "compose.yaml").write_text(HEAD.format(version()) + dump(released(document, image)))
         Path(made, ".env").write_text(settings())
@@ -52,8 +51,7 @@ def released(document: Document, image: Callable[[str], str]) -> Document:
     }
     used = {secret["source"] for one in services.values() for secret in one.get("secrets", ())}
     secrets = {name: one for name, one in document["secrets"].items() if name in used}
-    kept = {key: value for key, value in document.items() if not key.startswith("x-")}
-    return kept | {"services": services, "secrets": secrets}
+    return document | {"services": services, "secrets": secrets}
 
 
 def settings() -> str:
@@ -65,7 +63,7 @@ def settings() -> str:
 
 def mounted(document: Document) -> list[str]:
     """The files of the checkout that containers see."""
-    paths = [*ALWAYS, *_sources(document), UNWANTED]
+    paths = [*ALWAYS, *_sources(document), *UNWANTED]
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths]
     done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True)  # noqa: S603  words
     return done.stdout.split("\0")[:-1]

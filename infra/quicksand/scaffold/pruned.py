@@ -1,13 +1,12 @@
-"""The Compose file and the broker's topology, without what one service does not need. What is left reads as before."""
+"""The Compose files and the broker's topology, without what one service does not need. The rest reads as before."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from quicksand.checkout import CHECKOUT
+from quicksand.compose_files import COMMON, HERE, ROOT, merged, texts
 from quicksand.topology.files import Definitions, Row
 
 OPERATORS = ("monitor", "topology")  # the broker's users beside the services
@@ -18,37 +17,56 @@ ENVIRONMENT = "# What `docker compose` reads by itself; a variable in the shell 
 REMARK = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
 ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # with the remarks above it
-ANCHOR = re.compile(r"^x-[\w-]+: &([\w-]+)", re.MULTILINE)
-MOUNTED = re.compile(r'^ +- "?\./([^:"]+):.*\n', re.MULTILINE)
+MOUNTED = re.compile(r"^ +- (\.[^:]+):.*\n", re.MULTILINE)
+INCLUDED = re.compile(r"^ +- (\S+\.yml) .*\n", re.MULTILINE)
+EXTENDED = re.compile(r"extends: .*service: (\w+)")
 
 
-def compose(text: str, name: str, out: Path) -> str:
-    """Our file with this service, which gets a port on the host, and whatever that needs. `out` has the files."""
+def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
+    """Write our Compose files and .env with this service, which gets a port on the host, and whatever that needs.
+
+    `generated` has the files that differ from the checkout's. `out` has everything that containers mount.
+    """
     image = "${COMPOSE_PROJECT_NAME}-"  # the jobs run in that of a service
-    text = REMARK.sub("", text.replace(f"{image}order", f"{image}{name}"))
-    services: dict[str, Any] = yaml.safe_load(text)["services"]
+    ours = texts(lambda path: (generated.get(path) or HERE(path)).replace(f"{image}order", f"{image}{name}"))
+    services: dict[str, Any] = merged(ours.__getitem__)["services"]
     kept = needed(services, name) | needed(services, "redis")
-    sections = {found[1]: found[0] for found in SECTION.finditer(text)}
-    sections["name"] = f"name: {name}\n\n"
-    sections["services"] = entries(sections["services"], kept.__contains__)
-    sections["services"] = entries(sections["services"], lambda _: True, {name: PORTS})
-    left = MOUNTED.sub(lambda line: line[0] if (out / line[1]).exists() else "", sections["services"])
-    joined = {network for each in kept for network in services[each].get("networks", [])}
-    sections["services"] = left
-    sections["networks"] = entries(sections["networks"], joined.__contains__)
-    sections["volumes"] = entries(sections["volumes"], lambda each: f"{each}:/" in left or f"source: {each}" in left)
-    return HEAD + "".join(section for section in sections.values() if is_used(section, sections))
+    networks = {network for each in kept for network in services[each].get("networks", [])}
+    volumes = {source(volume) for each in kept for volume in services[each].get("volumes", [])}
+    common = ours.pop(COMMON)
+    files = {}
+    for path, text in ours.items():
+        left = keeping(REMARK.sub("", text), services=kept, networks=networks, volumes=volumes)
+        if ENTRY.search(left):
+            files[path] = without_missing(MOUNTED, left, (out / path).parent)
+        else:
+            (out / path).unlink(missing_ok=True)
+    files[COMMON] = keeping(common, services=set(EXTENDED.findall("".join([common, *files.values()]))))
+    included = without_missing(INCLUDED, files[ROOT].partition("\nname: quicksand\n")[2], out)
+    files[ROOT] = f"{HEAD}name: {name}\n" + ENTRY.sub(lambda one: one[0] + PORTS * (one[1] == name), included)
+    for path, text in files.items():
+        (out / path).write_text(text)
+    (out / ".env").write_text(environment("".join(files.values())))
 
 
-def is_used(section: str, sections: dict[str, str]) -> bool:
-    """Whether it is no shared part, or one to which something refers."""
-    anchor = ANCHOR.search(section)
-    return anchor is None or any(f"*{anchor[1]}" in other for other in sections.values())
+def keeping(text: str, **kept: set[str]) -> str:
+    """The file with only these entries in the sections that are named."""
+    return SECTION.sub(lambda one: entries(one[0], kept[one[1]].__contains__) if one[1] in kept else one[0], text)
 
 
-def entries(section: str, keep: Callable[[str], bool], more: dict[str, str] | None = None) -> str:
-    """The section with these entries only, and `more` at the end of some."""
-    return ENTRY.sub(lambda entry: entry[0] + (more or {}).get(entry[1], "") if keep(entry[1]) else "", section)
+def entries(section: str, keep: Callable[[str], bool]) -> str:
+    """The section with these entries only."""
+    return ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
+
+
+def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:
+    """The text without the lines of this kind whose path is not in the directory."""
+    return line.sub(lambda found: found[0] if (directory / found[1]).exists() else "", text)
+
+
+def source(volume: str | Row) -> str:
+    """What is mounted, in the short or the long form."""
+    return volume.partition(":")[0] if isinstance(volume, str) else str(volume["source"])
 
 
 def needed(services: dict[str, Any], name: str) -> set[str]:
@@ -57,7 +75,7 @@ def needed(services: dict[str, Any], name: str) -> set[str]:
 
 
 def environment(text: str) -> str:
-    """The lines of .env that this Compose file reads."""
+    """The lines of .env that these Compose files read."""
     read = set(re.findall(r"\$\{(\w+)\}", text))
     lines = [line for line in (CHECKOUT / ".env").read_text().splitlines() if line.partition("=")[0] in read]
     return ENVIRONMENT + "\n".join([*lines, "HTTP_PORT=8080\n"])

@@ -44,9 +44,7 @@ def main() -> None:
     for path, text in files.items():
         if path.startswith("infra/") and (out / path).parent.is_dir():
             (out / path).write_text(text)
-        elif path == "docker-compose.yml":
-            (out / path).write_text(compose := pruned.compose(text, name, out))
-            (out / ".env").write_text(pruned.environment(compose))
+    pruned.write_compose(files, name, out)
     made = {out / path for path in files}
     for stale in {file for pattern in generated.PATTERNS for file in out.glob(pattern)} - made:
         stale.unlink()

@@ -9,6 +9,7 @@ import pytest
 import yaml
 
 from quicksand.checkout import CHECKOUT
+from quicksand.compose_files import merged
 from quicksand.services import SERVICES
 from quicksand.stack import StackError
 from quicksand.swarm import Stack
@@ -18,7 +19,7 @@ from quicksand.swarm.translate import is_job, service
 
 Row = dict[str, Any]
 
-COMPOSE: Row = yaml.safe_load((CHECKOUT / "docker-compose.yml").read_text())
+COMPOSE = merged()
 FILE = CHECKOUT / PATH
 STACK: Row = yaml.safe_load(FILE.read_text())
 UNASKED = {name for name, one in COMPOSE["services"].items() if "profiles" not in one}

@@ -16,6 +16,7 @@ from containers.live.conftest import NAME, have_images
 from outside.checkout import run
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.compose import docker, images, ports
+from quicksand.compose_files import texts
 from quicksand.native import free_base
 from quicksand.release.images import version
 from quicksand.stack import probes
@@ -61,7 +62,7 @@ def forget(registry: str) -> None:
 
 def official(registry: str) -> dict[str, str]:
     """The variables of .env that name other publishers' images. This registry has them, too."""
-    used = set(USED.findall((CHECKOUT / "docker-compose.yml").read_text())) - set(images.OPTIONAL)
+    used = set(USED.findall("".join(texts().values()))) - set(images.OPTIONAL)
     variables = images.SETS[os.environ["IMAGE_SET"]].variables
     here = named((variables[name] for name in used), {})
     with ThreadPoolExecutor() as pool:
