@@ -122,7 +122,7 @@ class Api:
             raise
 
     async def _record(self, request: Request, asked: Asked, step: Step) -> Response:
-        loses = self._mishaps.loses_answer()
+        loses = self._mishaps.loses_answer(asked.payment_token, asked.key)
         if loses:
             asked = replace(asked, fault="lost_answer_rate")
         outcome = await self._ledger.record(asked.key, step, asked)

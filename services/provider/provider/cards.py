@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 TOK_SLOW = "tok_slow"
 TOK_DOWN_ONCE = "tok_down_once"
+TOK_ANSWER_LOST = "tok_answer_lost"
 SLOW_SECONDS = 3.0  # longer than the 2 s a caller waits
 
 DECLINE_REASONS: Mapping[str, str | None] = {
@@ -13,6 +14,7 @@ DECLINE_REASONS: Mapping[str, str | None] = {
     "tok_expired_card": "expired_card",
     TOK_SLOW: None,
     TOK_DOWN_ONCE: None,
+    TOK_ANSWER_LOST: None,
 }
 
 

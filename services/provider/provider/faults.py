@@ -12,7 +12,7 @@ from typing import Annotated
 from prometheus_client import CollectorRegistry, Gauge
 from pydantic import BaseModel, ConfigDict, Field
 
-from provider.cards import SLOW_SECONDS, TOK_DOWN_ONCE, TOK_SLOW
+from provider.cards import SLOW_SECONDS, TOK_ANSWER_LOST, TOK_DOWN_ONCE, TOK_SLOW
 from provider.problems import Problem
 
 Delay = Annotated[int, Field(ge=0, le=60_000)]
@@ -84,8 +84,11 @@ class Mishaps:
         """Whether this charge's card is declined out of hand."""
         return _happens(self.faults.decline_rate)
 
-    def loses_answer(self) -> bool:
-        """Whether this answer is lost, now that the money has moved."""
+    def loses_answer(self, payment_token: str | None, key: str) -> bool:
+        """Whether this answer is lost, now that the money has moved. One test token loses its first."""
+        if payment_token == TOK_ANSWER_LOST and (TOK_ANSWER_LOST, key) not in self._met:
+            self._met.add((TOK_ANSWER_LOST, key))
+            return True
         return _happens(self.faults.lost_answer_rate)
 
     async def _delay(self, seconds: float) -> None:

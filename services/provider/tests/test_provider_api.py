@@ -11,7 +11,7 @@ from uuid import uuid4
 import aiohttp
 import pytest
 
-from provider.cards import DECLINE_REASONS, TOK_DOWN_ONCE, TOK_SLOW
+from provider.cards import DECLINE_REASONS, TOK_ANSWER_LOST, TOK_DOWN_ONCE, TOK_SLOW
 from provider.testing import RunningProvider
 
 BODY = {"amount_cents": 1250, "currency": "EUR", "payment_token": "tok_ok"}
@@ -72,7 +72,9 @@ async def test_concurrent_charges_with_one_key_take_the_money_once(client: aioht
     assert await entries(client, key) == [("capture", 1250)]
 
 
-@pytest.mark.parametrize("token", sorted({*DECLINE_REASONS, "tok_made_up"} - {TOK_SLOW, TOK_DOWN_ONCE}))
+@pytest.mark.parametrize(
+    "token", sorted({*DECLINE_REASONS, "tok_made_up"} - {TOK_SLOW, TOK_DOWN_ONCE, TOK_ANSWER_LOST})
+)
 async def test_each_test_token_ends_as_documented(client: aiohttp.ClientSession, key: str, token: str) -> None:
     reason = DECLINE_REASONS.get(token, "invalid_token")
 

@@ -160,6 +160,13 @@ async def test_tok_down_once_fails_the_first_attempt_only(client: aiohttp.Client
     assert [(await charge(client, key, "tok_down_once"))[0] for _ in range(3)] == [503, 201, 200]
 
 
+async def test_tok_answer_lost_pays_and_loses_the_first_answer_only(client: aiohttp.ClientSession, key: str) -> None:
+    with pytest.raises(aiohttp.ClientError):
+        await charge(client, key, "tok_answer_lost")
+    status, answer = await charge(client, key, "tok_answer_lost")
+    assert (status, answer["status"]) == (200, "captured")
+
+
 async def test_a_void_overtakes_a_slow_charge_for_good(client: aiohttp.ClientSession, key: str) -> None:
     started = time.monotonic()
     slow = asyncio.create_task(charge(client, key, "tok_slow"))
