@@ -6,15 +6,21 @@ import json
 import os
 import subprocess
 import sys
+import time
 from typing import Any
 
 import aiohttp
 import pytest
 
+from quicksand.drill.declared import drills
+from quicksand.drill.offers import offers
 from quicksand.native import Stack
+from quicksand.observe.prometheus import Prometheus
 from quicksand.room import edge
+from quicksand.room.books import Verdict
+from quicksand.room.drills import Run
 from quicksand.room.rules import RULES
-from quicksand.room.seen import Flow, Instance, Node, Outside, Seen
+from quicksand.room.seen import Alert, Fault, Flow, Instance, Lane, Node, Outside, Seen
 from quicksand.room.sentence import sentence
 from quicksand.verify import checks
 
@@ -43,36 +49,49 @@ def gone(service: str) -> dict[str, list[Instance]]:
     return {**well().services, service: [Instance(service, "gone"), Instance(f"{service}-2", "gone")]}
 
 
+def queued(orders: int) -> Flow:
+    return Flow(pending=orders, lanes={"order>payment": Lane([orders], [])})
+
+
 @pytest.mark.parametrize(
     ("seen", "said"),
     [
         (well(), "Everything works. An order takes 0.2 s."),
         (well(flow=Flow()), "Everything works. Order a ticket, and watch it travel."),
         (Seen(), "The stack does not answer. This page goes on as soon as it does."),
-        (well(services=gone("payment"), flow=Flow(pending=80)), "Payment is down. 80 orders wait safely in its queue."),
-        (well(services=gone("payment"), flow=Flow(pending=1)), "Payment is down. 1 order waits safely in its queue."),
-        (well(services=gone("payment"), broker=Outside("gone")), "Payment is down. No order waits yet."),
+        (well(services=gone("payment"), flow=queued(80)), "Payment is down. 80 orders wait safely in its queue."),
+        (well(services=gone("payment"), flow=queued(1)), "Payment is down. 1 order waits safely in its queue."),
+        (well(services=gone("payment"), broker=Outside("gone")), "RabbitMQ is down. No order waits yet."),
         (
-            well(services={**well().services, "order": [Instance("order", "silent"), Instance("order-2", "ready")]}),
-            "order does not answer. Another instance of order does its work.",
+            well(services=gone("payment"), broker=Outside("gone"), starting=True),
+            "The shop is starting. It waits for RabbitMQ and payment.",
         ),
         (
-            well(provider=Outside("ready", "is down"), flow=Flow(pending=1200)),
+            well(fault=Fault("Cut", [("order", "broker")]), flow=Flow(pending=9)),
+            "Order is cut off from RabbitMQ. 9 orders wait safely in Postgres.",
+        ),
+        (well(fault=Fault("Somebody has locked a table")), "Somebody has locked a table."),
+        (
+            well(services={**well().services, "order": [Instance("order", "silent"), Instance("order-2", "ready")]}),
+            "One instance of order hangs. Another one does its work.",
+        ),
+        (
+            well(provider=Outside("ready", "is down"), flow=Flow(todo={"charge": 1200})),
             "The card provider is down. 1,200 orders wait safely at payment.",
         ),
         (
             well(mails=Outside("ready", "refuses mails"), flow=Flow(todo={"mail": 2}, lanes={})),
-            "The mail server refuses mails. 2 mails wait safely at notification.",
+            "The mail server refuses mails. 2 mails wait safely for it.",
         ),
         (
             well(nodes=[Node("postgres-1", "gone"), Node("postgres-2", "ready")]),
-            "No Postgres node leads. Nobody can order until one does.",
+            "postgres-1 is down. Orders pause until postgres-2 takes over.",
         ),
         (
-            well(nodes=[Node("postgres-1", "gone"), Node("postgres-2", "ready", leads=True)]),
-            "postgres-1 is down. The other node leads, and orders go on.",
+            well(nodes=[Node("postgres-1", "gone"), Node("postgres-2", "ready", leads=True, took_over=True)]),
+            "postgres-1 is down. postgres-2 has taken over, and orders go on.",
         ),
-        (well(redis=Outside("silent")), "Redis does not answer. Reads go to Postgres."),
+        (well(redis=Outside("silent")), "Redis hangs. Reads go to Postgres, and orders go on."),
     ],
 )
 def test_one_sentence_says_how_things_are(seen: Seen, said: str) -> None:
@@ -82,7 +101,27 @@ def test_one_sentence_says_how_things_are(seen: Seen, said: str) -> None:
 def test_a_broken_rule_is_said_before_everything_else() -> None:
     found = sentence(well(services=gone("payment")), [RULES[3].broken, RULES[5].broken])
     assert found.bad == "Money was taken that should not be, or twice."
-    assert "1 more rules" in found.soft
+    assert found.soft == "2 rules do not hold."
+
+
+def test_a_drill_shows_the_alerts_that_its_fault_has_caused_until_they_end() -> None:
+    run = Run("payment-gone", facts=[{"what": "fault in", "at": 100.0}])
+    others = [Alert("RedisAway", 99.0), Alert("OrdersLatencyBurning (lab)", 110.0)]
+    run.hear(
+        [*others, Alert("TargetDown", 105.0), Alert("SagasInTimeBurning (lab)", 110.0)], ["SagasInTimeBurning (lab)"]
+    )
+    run.over, run.verdict = True, Verdict()
+    run.hear([*others, Alert("TargetDown", 105.0), Alert("LoadShed", 150.0)], [])
+    assert (list(run.alerts), run.alerts_ended is None) == (["SagasInTimeBurning (lab)", "TargetDown"], True)
+    run.hear(others, [])
+    assert run.alerts_ended
+
+
+def test_every_drill_has_a_curve_that_prometheus_can_draw(stack: Stack) -> None:
+    curves = {offer.name: offer.curve for offer in offers(stack) if offer.curve}
+    assert curves.keys() == drills().keys()
+    for curve in set(curves.values()):
+        assert len(Prometheus(stack.url("prometheus")).at(curve, time.time())) <= 1
 
 
 def test_every_rule_of_verify_has_its_words() -> None:
@@ -149,6 +188,10 @@ async def test_what_it_does_not_know_is_refused(stack: Stack, session: aiohttp.C
         ("PUT", "/visitors", {"card": "tok_ok"}, 422),
         ("POST", "/drills/storm", None, 409),
         ("DELETE", "/drill", None, 409),
+        ("GET", "/files/docs/verify.md", None, 200),
+        ("GET", "/files/docs/nothing.md", None, 409),
+        ("GET", "/files/infra/compose/secrets/patroni/api", None, 409),
+        ("GET", "/files/docs%2F..%2Fdocker-compose.yml", None, 409),
         ("GET", "/orders/00000000-0000-7000-8000-000000000000", None, 409),
     ):
         async with session.request(method, url + path, json=body) as answer:

@@ -1,35 +1,51 @@
 """A stack whose parts are reached over the network, with the rights that development gives: RUNTIME=reached.
 
-It is `remote`, and can break what breaks itself when it is asked to: services end or freeze, Redis takes a setting. The
-control room breaks a stack of containers in this way, without their engine.
+It is `remote`, and can break what breaks itself when it is asked to: services and Redis end or freeze, and Patroni
+restarts a Postgres node or lets the other one lead. The control room breaks containers in this way, without their
+engine.
 """
 
+import base64
 import json
 import os
 import socket
-import urllib.error
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager, suppress
+from threading import Event, Thread
 from urllib.parse import urlsplit
 
 from quicksand import remote
 from quicksand.bearer import ADMIN, Tokens
+from quicksand.failover import FailoverError, Node, switch_over
 from quicksand.services import SERVICES
-from quicksand.stack import Component, StackError
+from quicksand.stack import DEFAULT_STACK, Component, Report, StackError
 from quicksand.stack.addresses import URLS
 from quicksand.stack.ports import instance, split_instance
 
 INTERNAL_PORT = 8081  # of every service's container
-ANSWER_SECONDS = 2.0
-REDIS = "redis"
+PATRONI_PORT = 8008
+ANSWER_SECONDS = 3.0
+RESTART_SECONDS = 120.0
+PAUSE_MS = "1000"  # Redis cannot be woken from a pause, so it is frozen by many short ones
+REDIS, NODES = "redis", ("postgres-1", "postgres-2")
+OTHERS = ("rabbitmq", "provider", "mail", "edge")  # they offer nothing of this kind
+ACTIONS = {
+    **dict.fromkeys(SERVICES, frozenset({"kill", "freeze"})),
+    **dict.fromkeys(NODES, frozenset({"restart", "failover"})),
+    REDIS: frozenset({"kill", "freeze", "control"}),
+}
 
 
 class Stack(remote.Stack):
     runtime = "reached"
 
-    def __init__(self, *arguments: object, **options: object) -> None:
-        super().__init__(*arguments, **options)  # type: ignore[arg-type]  # passed on as they are
-        self._thaw: dict[str, tuple[str, int]] = {}  # where a frozen component is woken
+    def __init__(
+        self, name: str = DEFAULT_STACK, *, base_port: int | None = None, report: Report = lambda _: None
+    ) -> None:
+        super().__init__(name, base_port=base_port, report=report)
+        self._hosts: dict[str, str] = {}  # of the instances, when they were named last
+        self._thaw: dict[str, Callable[[], None]] = {}  # what wakes a frozen component
 
     @property
     def places(self) -> dict[str, str]:
@@ -41,82 +57,140 @@ class Stack(remote.Stack):
     def published(self) -> dict[str, int]:
         return {name: int(place.rpartition(":")[2]) for name, place in self.places.items()}
 
+    @property
+    def nodes(self) -> tuple[str, str]:
+        first, second = NODES
+        return (second, first) if _patroni(second).leads() else (first, second)
+
     def names(self) -> list[str]:
-        """Of those that can be broken."""
-        return [*(name for service in SERVICES for name in self.instances(service)), REDIS]
+        return [*(name for service in SERVICES for name in self.instances(service)), REDIS, *NODES, *OTHERS]
 
     def components(self) -> list[Component]:
-        return [Component(name, "ready" if self.is_ready(name) else "away", 0, 0.0, ()) for name in self.names()]
+        """Those that can be asked."""
+        names = [name for name in self.names() if name not in OTHERS]
+        return [Component(name, "ready" if self.is_ready(name) else "away", 0, 0.0, ()) for name in names]
 
     def instances(self, service: str) -> list[str]:
-        return [instance(service, number + 1) for number in range(len(_hosts(service)))]
+        found = _instances(service)
+        self._hosts |= found  # when one of them is killed, the others keep their names
+        return list(found)
 
     def check(self, component: str) -> Callable[[], bool]:
-        if component == REDIS:
-            return lambda: self.control(REDIS, "PING") == "PONG"
-        return lambda: _ask(component, "GET", "/readyz") is not None
+        if component in NODES:
+            return lambda: _patroni(component).leads() or _patroni(component).follows_synchronously()
+
+        def serves() -> bool:
+            with suppress(OSError, KeyError, StackError):
+                if component == REDIS:
+                    return self.control(REDIS, "PING") == "PONG"
+                host = _instances(split_instance(component)[0])[component]
+                return bool(_ask("GET", f"{host}:{INTERNAL_PORT}/readyz"))
+            return False
+
+        return serves
 
     def actions(self, component: str) -> frozenset[str]:
-        return frozenset() if component == REDIS else frozenset({"kill", "freeze"})
+        return ACTIONS.get(component) or ACTIONS.get(split_instance(component)[0], frozenset())
 
     def kill(self, component: str) -> None:
-        self._harm(component, "/kill")
+        if component == REDIS:
+            self.control(REDIS, "SHUTDOWN", "NOSAVE")
+        else:
+            self._harm(component, "/kill")
 
     def freeze(self, component: str) -> None:
-        answer = self._harm(component, "/freeze")
-        self._thaw[component] = _host(component), json.loads(answer)["port"]
+        if component == REDIS:
+            over = Event()
+            Thread(target=self._pause_redis, args=(over,), daemon=True).start()
+            self._thaw[component] = over.set
+        else:
+            place = self._hosts[component], json.loads(self._harm(component, "/freeze"))["port"]
+            self._thaw[component] = lambda: socket.create_connection(place, ANSWER_SECONDS).close()
 
     def resume(self, component: str) -> None:
-        if place := self._thaw.pop(component, None):
-            socket.create_connection(place, ANSWER_SECONDS).close()
+        if thaw := self._thaw.pop(component, None):
+            with suppress(ConnectionRefusedError):  # it has woken by itself
+                thaw()
+
+    def restart(self, component: str) -> None:
+        """A Postgres node's server, by its Patroni."""
+        login = base64.b64encode(f"patroni:{self.secret('patroni')}".encode()).decode()
+        try:
+            _ask("POST", f"{component}:{PATRONI_PORT}/restart", f"Basic {login}", RESTART_SECONDS)
+        except OSError as error:
+            raise StackError(f"Patroni has not restarted {component} ({error}): see its log") from None
+        self.wait_ready(component)
+
+    def failover(self) -> None:
+        try:
+            switch_over([_patroni(node) for node in NODES], self.secret("patroni"), self._report)
+        except FailoverError as error:
+            raise StackError(str(error)) from None
+
+    def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
+        raise StackError(f"only the container engine can cut {instance} off: use the profile hands, or make")
+
+    def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
+        raise StackError(f"{service} needs new containers for other settings: use make drill")
 
     def control(self, server: str, *words: str) -> str:
-        """What Redis answers; other servers take orders from their own machine only."""
+        """What Redis answers; other servers take commands inside their containers only."""
         if server != REDIS:
-            raise StackError(f"{server} takes such orders from its own machine only: use make drill there")
+            raise StackError(f"{server} takes such commands inside its container only: use make drill")
+        with self._redis() as ask:
+            return ask(*words)
+
+    @contextmanager
+    def _redis(self) -> Iterator[Callable[..., str]]:
+        """A connection, as a function from a command to the first line of its answer."""
         host, _, port = os.environ["REDIS_ADDRESS"].rpartition(":")
         with socket.create_connection((host, int(port)), ANSWER_SECONDS) as connection, connection.makefile() as lines:
-            for command in (("AUTH", self.secret("redis")), words):
-                text = "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in command)
-                connection.sendall(f"*{len(command)}\r\n{text}".encode())
+
+            def ask(*words: str) -> str:
+                text = "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in words)
+                connection.sendall(f"*{len(words)}\r\n{text}".encode())
                 answer = lines.readline().strip()
                 if answer.startswith("-"):
-                    raise StackError(f"Redis refused {command[0]}: {answer[1:]}")
-        return answer[1:]
+                    raise StackError(f"Redis refused {words[0]}: {answer[1:]}")
+                return answer[1:]
+
+            ask("AUTH", self.secret("redis"))
+            yield ask
+
+    def _pause_redis(self, over: Event) -> None:
+        """Each command waits for the end of the pause before it, and is the first to be served then."""
+        with self._redis() as ask:
+            while not over.is_set():
+                ask("CLIENT", "PAUSE", PAUSE_MS)
 
     def _harm(self, component: str, path: str) -> bytes:
         token = Tokens(self.signing_key).of(ADMIN, ADMIN)
-        answer = _ask(component, "POST", path, Authorization=f"Bearer {token}")
-        if answer is None:
-            raise StackError(f"{component} does not let itself be broken: it does so with ENVIRONMENT=development only")
-        return answer
+        try:
+            return _ask("POST", f"{self._hosts[component]}:{INTERNAL_PORT}{path}", f"Bearer {token}")
+        except OSError as error:
+            raise StackError(
+                f"{component} does not let itself be broken ({error}): it does so with ENVIRONMENT=development only"
+            ) from None
 
 
-def _hosts(service: str) -> list[str]:
-    """The addresses of a service's instances, as the network knows them."""
+def _instances(service: str) -> dict[str, str]:
+    """The addresses of a service's instances by their names, as the network knows them now."""
     try:
         found = socket.getaddrinfo(service, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
     except OSError:
-        return []
-    return sorted({str(place[4][0]) for place in found})
+        return {}
+    hosts = sorted({str(place[4][0]) for place in found})
+    return {instance(service, number): host for number, host in enumerate(hosts, start=1)}
 
 
-def _host(component: str) -> str:
-    service, number = split_instance(component)
-    hosts = _hosts(service)
-    if len(hosts) < number:
-        raise StackError(f"there is no {component} now: it may be starting")
-    return hosts[number - 1]
+def _patroni(node: str) -> Node:
+    return Node(f"http://{node}:{PATRONI_PORT}")
 
 
-def _ask(component: str, method: str, path: str, **headers: str) -> bytes | None:
-    """What an instance answers on its internal port; `None` where that is no success, or nothing."""
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    try:
-        url = f"http://{_host(component)}:{INTERNAL_PORT}{path}"
-        request = urllib.request.Request(url, method=method, headers=headers)
-        with opener.open(request, timeout=ANSWER_SECONDS) as answer:
-            found: bytes = answer.read()
-            return found
-    except (OSError, StackError):
-        return None
+def _ask(method: str, place: str, authorization: str = "", seconds: float = ANSWER_SECONDS) -> bytes:
+    """What is answered there, past any proxy. Raises `OSError` where that is no success, or nothing."""
+    headers = {"Authorization": authorization} if authorization else {}
+    request = urllib.request.Request(f"http://{place}", method=method, headers=headers)
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=seconds) as answer:
+        found: bytes = answer.read()
+        return found

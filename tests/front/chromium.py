@@ -53,7 +53,7 @@ class Page:
         """Click it, once it is there and can be clicked."""
         element = f"document.querySelector({json.dumps(selector)})"
         await self.until(f"{element} && !{element}.disabled")
-        await self.run(f"{element}.click()")
+        await self.run(f"{element}.dispatchEvent(new MouseEvent('click', {{bubbles: true, cancelable: true}}))")
 
     async def press(self, key: str) -> None:
         """Press a key, as somebody without a mouse does."""
@@ -65,22 +65,25 @@ class Page:
 
     async def until(self, condition: str, seconds: float = PATIENCE_SECONDS) -> None:
         """Wait until the script comes to something true."""
-
-        async def look() -> Any:
-            return [await self.run(f"Boolean({condition})"), condition, await self.run("document.body?.innerText")]
-
-        await eventually(look, lambda seen: seen[0], seconds=seconds)
+        try:
+            await eventually(lambda: self.run(f"Boolean({condition})"), bool, seconds=seconds, poll_seconds=0.2)
+        except AssertionError as error:
+            raise AssertionError(f"{condition}: {error}\n{await self.run('document.body?.innerText')}") from None
 
     async def picture(self, size: tuple[int, int], *, dark: bool = False, whole: bool = False) -> bytes:
         """The page as it is now on a screen of this size, as a PNG; or the `whole` of it, however long."""
+        await self.screen(size, dark=dark)
+        found = await self.tell("Page.captureScreenshot", format="png", captureBeyondViewport=whole)
+        return base64.b64decode(found["data"])
+
+    async def screen(self, size: tuple[int, int], *, dark: bool = False) -> None:
+        """Show the page on a screen of this size from now on."""
         width, height = size
         scheme = {"name": "prefers-color-scheme", "value": "dark" if dark else "light"}
         await self.tell("Emulation.setEmulatedMedia", features=[scheme])
         await self.tell(
             "Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 500
         )
-        found = await self.tell("Page.captureScreenshot", format="png", captureBeyondViewport=whole)
-        return base64.b64decode(found["data"])
 
     async def tell(self, method: str, **parameters: Any) -> Any:
         """One command of the protocol, and its result."""

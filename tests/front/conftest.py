@@ -1,13 +1,16 @@
-"""A browser, and a place for its pictures."""
+"""A browser, a place for its pictures, and a stack for the control room to break."""
 
 import os
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
 
 from front.chromium import Page, chromium
+from front.room import Room
+from outside.alone import alone
+from quicksand.native import Stack, free_base
 
 Keep = Callable[[str, bytes], None]
 PHONE, DESK = (390, 844), (1000, 760)
@@ -20,6 +23,28 @@ async def page(tmp_path: Path) -> AsyncIterator[Page]:
         yield page
         assert {urlsplit(url).hostname for url in page.asked} <= {"127.0.0.1", None}
         assert page.complaints == []
+
+
+@pytest.fixture(scope="session")
+def room_stack() -> Iterator[Stack]:
+    """As `make up REPLICAS=2` starts one. ROOM_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
+    stack, keep = Stack(os.environ.get("ROOM_STACK", "room")), "KEEP_STACK" in os.environ
+    with alone(stack, "ROOM_STACK"):
+        if not keep:
+            stack.down(volumes=True)  # what a run that was broken off has left
+        if not stack.running:
+            stack = Stack(stack.name, base_port=free_base())
+        stack.up(replicas=2)
+        yield stack
+        if not keep:
+            stack.down(volumes=True)
+
+
+@pytest.fixture
+async def room(room_stack: Stack, page: Page) -> AsyncIterator[Room]:
+    """Its control room, open, with everything working."""
+    async with Room.opened(page, room_stack.url("edge")) as room:
+        yield room
 
 
 @pytest.fixture

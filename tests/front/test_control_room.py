@@ -1,67 +1,82 @@
-"""The control room in a real browser: an order travels, payment is broken with a click, and the books are right."""
+"""The control room in a real browser: an order travels, three parts are broken with a click, and nothing is lost.
 
+PICTURES=docs/control-room makes the manual's pictures and its film on the way.
+"""
+
+import asyncio
 import os
+from pathlib import Path
 
-import pytest
+from front.film import Film, smaller
+from front.room import DESK, Room
 
-from front.chromium import Page
-from front.conftest import Keep
-from quicksand.native import Stack
-
-SIZES = {"phone": (360, 800), "laptop": (1280, 800), "desk": (1440, 900), "wall": (2560, 1440)}
-DRILL_SECONDS = 300.0  # on a busy machine no order is ever as fast as usual, which is waited for
-
-SENTENCE = "(document.getElementById('now')?.innerText ?? '')"
-MAILED = "[...document.querySelectorAll('#orders tbody tr')].some((row) => row.cells[6]?.classList.contains('at'))"
+SIZES = {"phone": (360, 780), "desk": DESK, "wall": (2560, 1540)}
+FILM_BYTES = 3_000_000
+SETTLE_SECONDS = 0.7  # the page draws its curve anew when it is sent something
 
 
-async def pictures(page: Page, keep: Keep, name: str) -> None:
-    """Of all of it, at every size, in light and dark; where nobody keeps them, of the smallest alone."""
-    kept = "PICTURES" in os.environ
-    for size, (width, height) in SIZES.items() if kept else [("phone", SIZES["phone"])]:
-        for dark in (False, True) if kept else [False]:
-            picture = await page.picture((width, height), dark=dark, whole=True)
-            keep(f"{name}-{size}-{'dark' if dark else 'light'}", picture)
-            assert await page.run("document.documentElement.scrollWidth <= innerWidth"), f"{name}: wider than {size}"
+class Camera:
+    """Does next to nothing unless somebody keeps the pictures."""
+
+    def __init__(self, room: Room) -> None:
+        self._page = room.page
+        self._film = Film(room.page)
+        self._directory = Path(os.environ["PICTURES"]) if os.environ.get("PICTURES") else None
+
+    async def picture(self, name: str, size: str = "desk", *, dark: bool = False) -> None:
+        """On no screen is the page wider than that."""
+        await self._page.screen(SIZES[size], dark=dark)
+        await self._page.until("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+        if self._directory:
+            await asyncio.sleep(SETTLE_SECONDS)
+            picture = await self._page.picture(SIZES[size], dark=dark)
+            (self._directory / f"{name}.png").write_bytes(await asyncio.to_thread(smaller, picture))
+        await self._page.screen(DESK)
+
+    async def scene(self, seconds: float) -> None:
+        if self._directory:
+            await self._film.take(seconds)
+
+    async def keep_film(self) -> None:
+        if self._directory:
+            assert (self._directory / "film.gif").write_bytes(await asyncio.to_thread(self._film.gif)) < FILM_BYTES
 
 
-async def test_an_order_travels_and_payment_is_stopped_and_repaired_and_the_books_are_right(
-    stack: Stack, page: Page, keep: Keep
-) -> None:
-    await page.open(stack.url("edge"))
-    await page.until(f"{SENTENCE}.startsWith('Everything works.')")
+async def test_payment_the_broker_and_the_leading_database_are_broken_and_nothing_is_lost(room: Room) -> None:
+    camera = Camera(room)
+    await room.order()
+    await room.page.click("[data-rate='4']")
+    await room.page.until("document.querySelectorAll('#orders [data-id]').length === 8")
+    await camera.scene(3)
 
-    await page.click("#one")
-    await page.until(MAILED)
-    await page.click("[data-rate='4']")
-    await pictures(page, keep, "calm")
+    await room.play("payment-gone")
+    await room.says(r"^Payment is down")
+    await camera.scene(7)
+    await room.says(r"^Payment is down\. \d\d+ orders wait safely in its queue")
+    await room.step("Alert: ")
+    await camera.scene(2)
+    for size in SIZES:
+        await camera.picture(f"{size}-light", size)
+        await camera.picture(f"{size}-dark", size, dark=True)
+    await room.repair()
+    await room.says("^Everything works|^One instance")
+    await camera.scene(5)
+    await room.ends_well()
+    await camera.scene(3)
+    await camera.picture("verdict")
+    await camera.keep_film()
 
-    await page.until("document.querySelector('[data-drill]')")
-    await page.click("[data-drill='payment-gone']")
-    await page.until(f"/Payment is down. \\d\\d+ orders wait safely/.test({SENTENCE})", DRILL_SECONDS)
-    await pictures(page, keep, "broken")
-    await page.click("#repair")
-    await page.until("document.querySelector('.verdict')", DRILL_SECONDS)
-    assert await page.run("document.querySelector('.verdict').innerText") == "✓ Every rule held."
-    await pictures(page, keep, "over")
+    await room.play("broker-gone")
+    await room.says(r"^RabbitMQ is down\. \d\d+ orders wait safely in Postgres")
+    await room.step("Alert: ")
+    await camera.picture("broker")
+    await room.repair()
+    await room.ends_well()
 
-
-async def test_a_story_is_told_by_a_click_and_by_the_keyboard(stack: Stack, page: Page, keep: Keep) -> None:
-    await page.open(stack.url("edge"))
-    await page.click("#one")
-    await page.until(MAILED)
-    await page.run("document.querySelector('#orders tbody button').focus()")
-    await page.press("Enter")
-    await page.until("document.querySelector('#story[open] .steps li:nth-child(4)')")
-    keep("story", await page.picture(SIZES["desk"]))
-    await page.press("Escape")
-    await page.until("!document.querySelector('#story[open]')")
-
-
-@pytest.mark.parametrize("card", ["declined", "fails once"])
-async def test_every_card_ends_as_it_should(stack: Stack, page: Page, card: str) -> None:
-    ended = {"declined": "cancelled", "fails once": "Everything works."}[card]
-    await page.open(stack.url("edge"))
-    await page.click(f"[name=card][value='{card}']")
-    await page.click("#one")
-    await page.until(f"document.body.innerText.includes('{ended}')")
+    await room.play("primary-lost")
+    await room.has_said(r"^postgres-\d is down\. Orders pause until postgres-\d takes over")
+    await room.step("Alert: NoPrimary")
+    await room.has_said("has taken over")
+    await camera.picture("failover", dark=True)
+    await room.repair()
+    await room.ends_well()

@@ -9,6 +9,8 @@ from quicksand.meters.gateway import push
 
 Phase = Literal["over", "broken", "recovering", "alerts ending"]
 PHASES: tuple[Phase, ...] = ("over", "broken", "recovering", "alerts ending")
+# The drill whose fault is at work, whoever has started it. A drill that was killed leaves its phase behind.
+AT_WORK = "drill_phase == 1 and on () faults_active == 1"
 
 
 def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None) -> CollectorRegistry:

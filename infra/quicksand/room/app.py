@@ -1,5 +1,6 @@
 """The room over HTTP: its page, one stream of all that is seen, and what the page's buttons ask for."""
 
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -7,12 +8,13 @@ from typing import Annotated, Any
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, FastAPI, Request
-from fastapi.responses import FileResponse, JSONResponse, Response, StreamingResponse
+from fastapi.responses import FileResponse, JSONResponse, PlainTextResponse, Response, StreamingResponse
 from fastapi.staticfiles import StaticFiles
 from pydantic import BaseModel, Field
 from starlette.middleware import Middleware
 from starlette.types import Scope
 
+from quicksand.checkout import CHECKOUT
 from quicksand.errors import StackError
 from quicksand.room.guard import Guard
 from quicksand.room.room import Room
@@ -22,12 +24,13 @@ from quicksand.room.visitors import Card
 
 PAGE = Path(__file__).with_name("page")
 MOST_A_SECOND = 50
+READABLE = re.compile(r"(docs|services|loadtest/drills)(/[\w-]+)+\.(md|py|yml)")  # no secret is among these
 HEADERS = {
     "Cache-Control": "no-store",
     "X-Content-Type-Options": "nosniff",
     # Nothing from elsewhere. Charts set the styles of what they have made, which this permits.
     "Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
-    " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+    " font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 }
 
 
@@ -82,6 +85,14 @@ async def offer(room: TheRoom) -> dict[str, Any]:
     return {"drills": list(room.drills.offered.values()), "rules": rules}
 
 
+@router.get("/room/files/{path:path}")
+def read_file(path: str) -> Response:
+    """A page of the manual, a service's code, or a drill's declaration, as text."""
+    if not READABLE.fullmatch(path) or not (CHECKOUT / path).is_file():
+        raise StackError(f"{path} cannot be read here: open it in the repository")
+    return PlainTextResponse((CHECKOUT / path).read_bytes(), headers=HEADERS)
+
+
 @router.post("/room/orders")
 async def place_order(wish: Wish, room: TheRoom) -> dict[str, str]:
     return {"id": await room.order(wish.card)}
@@ -104,12 +115,12 @@ async def break_something(name: str, room: TheRoom) -> None:
 
 @router.delete("/room/drill", status_code=202)
 async def repair(room: TheRoom) -> None:
-    await room.drills.repair()
+    await room.repair()
 
 
 @router.post("/room/books", status_code=202)
 async def check_books(room: TheRoom) -> None:
-    room.soon(room.check())
+    room.check_soon()
 
 
 async def _refuse(_: Request, error: Exception) -> Response:

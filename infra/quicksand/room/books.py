@@ -8,7 +8,7 @@ from typing import Any
 from quicksand.errors import StackError
 from quicksand.room.children import document
 
-WAIT_SECONDS = "30"
+WAIT_SECONDS = "90"
 NAMES_SHOWN = 5
 REST = 0  # the rule without which no other can be judged
 

@@ -15,6 +15,7 @@ from quicksand.services import SERVICES
 ROLE = "verifier"
 ANSWER_SECONDS = 1.0
 RATE_LOOKS = 20  # the servers count commits in bursts
+NEW_LEADER_SECONDS = 60.0
 UP_TO_DATE_SECONDS = 2.5  # the heartbeat that shows it is written once a second
 FAILURES = (OSError, TimeoutError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 STATE = """
@@ -27,6 +28,10 @@ Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 
 class AwayError(StackError):
     """No node answers."""
+
+
+class SilentError(AwayError):
+    """It is there, and takes too long."""
 
 
 class Server:
@@ -50,7 +55,8 @@ class Server:
             except FAILURES as error:
                 if broken := self._connections.pop(service, None):
                     broken.terminate()
-                raise AwayError(f"{self.name} does not answer: {error or type(error).__name__}") from None
+                kind = SilentError if isinstance(error, TimeoutError) else AwayError
+                raise kind(f"{self.name} does not answer: {error or type(error).__name__}") from None
 
     async def _connect(self, service: str) -> Connection:
         connection = self._connections[service] = await asyncpg.connect(
@@ -76,6 +82,9 @@ class Databases:
         addresses = {"postgres-1": places.first_node, "postgres-2": places.second_node}
         self._servers = [Server(name, address, password) for name, address in addresses.items()]
         self._order = self._servers  # whom to ask first
+        self._away: set[str] = set()
+        self._leader = ""
+        self._new_until = 0.0  # so long the leader is a new one
         self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_LOOKS))
 
     async def look(self) -> list[Node]:
@@ -86,10 +95,12 @@ class Databases:
         for node in nodes:
             if node.name in beats and not node.leads:
                 node.behind = max(0.0, max(beats.values()) - beats[node.name])
+        self._note_leader(nodes)
         rank = {
             node.name: (node.state != "ready", node.behind > UP_TO_DATE_SECONDS, node.leads, node.name)
             for node in nodes
         }
+        self._away = {node.name for node in nodes} - beats.keys()
         self._order = sorted(self._servers, key=lambda server: rank[server.name])
         return nodes
 
@@ -99,18 +110,28 @@ class Databases:
         try:
             return await first.ask(service, query, *arguments)
         except AwayError:
+            if second.name in self._away:
+                raise
             return await second.ask(service, query, *arguments)
 
     def close(self) -> None:
         for server in self._servers:
             server.close()
+        self._leader = ""
+
+    def _note_leader(self, nodes: list[Node]) -> None:
+        if leader := next((node for node in nodes if node.leads), None):
+            if self._leader not in {"", leader.name}:
+                self._new_until = time.monotonic() + NEW_LEADER_SECONDS
+            self._leader = leader.name
+            leader.took_over = time.monotonic() < self._new_until
 
     async def _state(self, server: Server) -> tuple[Node, float]:
         try:
             [row] = await server.ask("order", STATE)
-        except (AwayError, ValueError):
+        except (AwayError, ValueError) as error:
             self._commits.pop(server.name, None)
-            return Node(server.name, "gone"), 0.0
+            return Node(server.name, "silent" if isinstance(error, SilentError) else "gone"), 0.0
         counted = self._commits[server.name]
         counted.append((time.monotonic(), row["commits"]))
         (then, before), (now, commits) = counted[0], counted[-1]

@@ -48,10 +48,10 @@ class Lanes:
                 heard[subscriber].append((id_, shard))
         lanes, deeper = {}, False
         for subscriber, events in heard.items():
-            waiting = [event for event in events if event[0] < old]
-            handled = {row["id"] for row in await self._databases.ask(subscriber, HANDLED, [id_ for id_, _ in waiting])}
-            late = [shard for id_, shard in waiting if id_ not in handled]
-            deeper = deeper or 2 * len(late) > len(waiting) > LEAST // 4
+            handled = {row["id"] for row in await self._databases.ask(subscriber, HANDLED, [id_ for id_, _ in events])}
+            unhandled = [event for event in events if event[0] not in handled]
+            late = [shard for _, shard in unhandled] if any(id_ < old for id_, _ in unhandled) else []
+            deeper = deeper or 2 * len(late) > len(events) > LEAST // 4
             lanes[f"{publisher}>{subscriber}"] = Lane(
                 _by_partition(late),
                 _by_partition(shard for id_, shard in events if id_ > new),

@@ -1,16 +1,20 @@
 """Looks at everything at once. What does not answer is shown as gone, and the books as they were last."""
 
 import asyncio
+import time
 
 import aiohttp
 
 from quicksand.room.databases import AwayError, Databases
 from quicksand.room.edge import Edge
+from quicksand.room.figures import Figures
 from quicksand.room.lanes import Lanes
 from quicksand.room.orders import Orders
-from quicksand.room.outside import FAILURES, Figures, Neighbours
+from quicksand.room.outside import FAILURES, Neighbours
 from quicksand.room.places import Places
 from quicksand.room.seen import Flow, Instance, Node, Seen
+
+START_SECONDS = 150.0  # what is missing for longer after the room's own start is broken
 
 
 class Lookout:
@@ -22,21 +26,31 @@ class Lookout:
         self._lanes = Lanes(self.databases)
         self._neighbours = Neighbours(http, places)
         self._flow = Flow()
+        self._starting_until = time.monotonic() + START_SECONDS
 
-    async def look(self) -> Seen:
-        """Takes a second at most."""
-        (services, requests), nodes, neighbours, _ = await asyncio.gather(
-            self._ask_edge(), self._read_books(), self._neighbours.look(), self.figures.look()
+    async def look(self, curve: str = "") -> Seen:
+        """Takes a second or two at most. `curve` is a query whose value becomes the figure `symptom`."""
+        (services, requests), nodes, (broker, redis, provider, mails), _ = await asyncio.gather(
+            self._ask_edge(), self._read_books(), self._neighbours.look(), self.figures.look(curve)
         )
-        return Seen(
+        seen = Seen(
             services=services,
             requests=requests,
             nodes=nodes,
-            **neighbours,
+            broker=broker,
+            redis=redis,
+            provider=provider,
+            mails=mails,
             flow=self._flow,
             figures=self.figures.known,
             faults=self.figures.faults,
+            drill=self.figures.drill,
+            alerts=self.figures.alerts,
         )
+        if seen.faults or not (seen.missing or requests is None):
+            self._starting_until = 0.0
+        seen.starting = time.monotonic() < self._starting_until
+        return seen
 
     async def _ask_edge(self) -> tuple[dict[str, list[Instance]], float | None]:
         try:

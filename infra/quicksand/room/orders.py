@@ -19,8 +19,10 @@ SHOWN = 8
 NEW_AT_A_TIME = 2  # of strangers' orders
 NEWEST_TAKEN = 3  # orders that say how long one takes now
 KEPT_SECONDS = 86400.0
+CHOSEN_SECONDS = 20.0  # so long strangers do not push away an order that somebody has placed with a click
 LONGEST_WORDS = 60
-COUNTING_SHARE = 0.01  # of the time may go into counting all orders
+FEW = 2000  # orders are counted at every look
+COUNTING_SHARE = 0.01  # of the time may go into counting more
 ORDER = "SELECT id, items, extract(epoch FROM created_at)::float8 AS at FROM orders"
 NEWEST = f"{ORDER} WHERE id > $1 AND id <> ALL($2) ORDER BY id DESC LIMIT $3"
 NAMED = f"{ORDER} WHERE id = ANY($1)"
@@ -29,6 +31,10 @@ EVENTS = """
            extract(epoch FROM created_at)::float8 AS at
     FROM outbox WHERE subject = ANY($1) AND id >= $2
 """
+TRIES = (
+    "SELECT subject, kind, attempt - untried AS tries FROM effects WHERE subject = ANY($1) AND attempt > untried + 1"
+)
+CALLING = ("payment", "notification")
 NAMES = "SELECT sku, name FROM products WHERE sku = ANY($1)"
 COUNTS = "SELECT status, count(*) AS number FROM orders GROUP BY status"
 PENDING = "SELECT count(*) AS number FROM orders WHERE status = 'pending'"
@@ -52,7 +58,8 @@ class Orders:
     async def look(self) -> list[Order]:
         """Those that are shown, with their events so far. Raises `AwayError`."""
         new = await self._new()
-        self._shown = sorted([*new, *self._shown], key=lambda order: order.id, reverse=True)[:SHOWN]
+        kept = sorted([*new, *self._shown], key=_worth, reverse=True)[:SHOWN]
+        self._shown = sorted(kept, key=lambda order: order.id, reverse=True)
         if self._shown:
             await self._read_events()
         return self._shown
@@ -78,7 +85,7 @@ class Orders:
     async def count(self) -> dict[str, int]:
         """All orders by status, counted as often as that costs next to nothing. Raises `AwayError`."""
         began = time.monotonic()
-        if began >= self._count_again:
+        if began >= self._count_again or sum(self._counts.values()) < FEW:
             self._counts = {row["status"]: row["number"] for row in await self._databases.ask("order", COUNTS)}
             ended = time.monotonic()
             self._count_again = ended + (ended - began) / COUNTING_SHARE
@@ -97,7 +104,13 @@ class Orders:
             self._wanted += [id_ for id_ in wanted if id_ not in found and _age(id_) < KEPT_SECONDS]
         items = {row["id"]: json.loads(row["items"]) for row in rows if row["id"] not in known}
         await self._learn(item["sku"] for bought in items.values() for item in bought)
-        return [Order(row["id"], row["at"], self._words(items[row["id"]])) for row in rows if row["id"] in items]
+        for order in self._shown:
+            order.chosen |= order.id in wanted
+        return [
+            Order(row["id"], row["at"], self._words(items[row["id"]]), chosen=row["id"] in wanted)
+            for row in rows
+            if row["id"] in items
+        ]
 
     async def _learn(self, skus: Iterable[str]) -> None:
         if unknown := {sku for sku in skus if sku not in self._names}:
@@ -116,12 +129,19 @@ class Orders:
         ids = [order.id for order in self._shown]
         rows = [row for service in SERVICES for row in await self._databases.ask(service, EVENTS, ids, min(ids))]
         rows.sort(key=lambda row: row["at"])
+        tried = [row for service in CALLING for row in await self._databases.ask(service, TRIES, ids)]
         for order in self._shown:
+            order.tries = {row["kind"]: row["tries"] for row in tried if row["subject"] == order.id}
             order.events = [
                 (row["type"].removesuffix(".v1"), row["detail"], round(max(0.0, row["at"] - order.at), 2))
                 for row in rows
                 if row["subject"] == order.id
             ]
+
+
+def _worth(order: Order) -> tuple[bool, UUID]:
+    """Those with the most stay in the list."""
+    return order.chosen and _age(order.id) < CHOSEN_SECONDS, order.id
 
 
 def _age(order: UUID) -> float:

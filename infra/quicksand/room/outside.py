@@ -1,7 +1,6 @@
-"""Servers that are asked whether they answer, each in the way that costs it least; and figures from Prometheus."""
+"""Servers that are asked whether they answer, each in the way that costs it least."""
 
 import asyncio
-import time
 from typing import Any
 
 import aiohttp
@@ -10,7 +9,6 @@ from quicksand.room.places import Places
 from quicksand.room.seen import Outside
 
 ANSWER_SECONDS = 1.0
-FIGURES_SECONDS = 5.0  # Prometheus has new ones as often
 FAILURES = (aiohttp.ClientError, OSError, TimeoutError, ValueError, LookupError)
 MONITOR = "monitor"
 PROVIDER_TROUBLE = {
@@ -20,17 +18,6 @@ PROVIDER_TROUBLE = {
     "decline_rate": "declines cards",
     "latency_ms": "is slow",
 }
-READS = "sum(rate(cache_requests_total[30s]))"
-FIGURES = {
-    "charge_seconds": 'sum(rate(effect_call_duration_seconds_sum{kind="charge"}[30s]))'
-    ' / sum(rate(effect_call_duration_seconds_count{kind="charge"}[30s]))',
-    "mail_seconds": 'sum(rate(effect_call_duration_seconds_sum{kind="mail"}[30s]))'
-    ' / sum(rate(effect_call_duration_seconds_count{kind="mail"}[30s]))',
-    "cache_reads": READS,
-    "cache_found": f'sum(rate(cache_requests_total{{result=~"hit|negative|absent"}}[30s])) / {READS}',
-}
-FAULTS = "faults_active == 1 or drill_phase > 0"
-QUERY = " or ".join(f'label_replace({query}, "figure", "{name}", "", "")' for name, query in FIGURES.items())
 
 
 class Neighbours:
@@ -41,10 +28,9 @@ class Neighbours:
         self._places = places
         self._monitor = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
 
-    async def look(self) -> dict[str, Outside]:
-        """Each by its name in `Seen`."""
-        asked = {"broker": self._broker, "redis": self._redis, "provider": self._provider, "mails": self._mails}
-        return dict(zip(asked, await asyncio.gather(*(ask() for ask in asked.values())), strict=True))
+    async def look(self) -> tuple[Outside, Outside, Outside, Outside]:
+        """In that order."""
+        return await asyncio.gather(self._broker(), self._redis(), self._provider(), self._mails())
 
     async def _broker(self) -> Outside:
         """An alarm means that it takes no messages."""
@@ -56,13 +42,13 @@ class Neighbours:
             return _absent(error)
 
     async def _redis(self) -> Outside:
-        """Any answer will do, if only that a password is missing."""
+        """Any answer will do, if only that a password is missing. A paused server refuses PING at once, HELLO not."""
         host, _, port = self._places.redis.rpartition(":")
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
                 reader, writer = await asyncio.open_connection(host, int(port))
                 try:
-                    writer.write(b"PING\r\n")
+                    writer.write(b"HELLO\r\n")
                     return Outside("ready" if await reader.readline() else "gone")
                 finally:
                     writer.close()
@@ -86,39 +72,6 @@ class Neighbours:
             return _absent(error)
         refuses = any(isinstance(each, dict) and each.get("Probability") for each in found.values())
         return Outside("ready", "refuses mails" if refuses else "")
-
-
-class Figures:
-    """What only Prometheus knows, asked for as often as it learns something."""
-
-    def __init__(self, http: aiohttp.ClientSession, places: Places) -> None:
-        self._http = http
-        self._url = f"{places.prometheus}/api/v1/query"
-        self._again = 0.0
-        self.known: dict[str, float] = {}
-        self.faults: list[str] = []  # at work now, whoever has caused them
-
-    async def look(self) -> None:
-        if time.monotonic() < self._again:
-            return
-        self._again = time.monotonic() + FIGURES_SECONDS
-        try:
-            figures, faults = await self._ask(QUERY), await self._ask(FAULTS)
-            values = {row["metric"]["figure"]: float(row["value"][1]) for row in figures}
-            self.known = {name: value for name, value in values.items() if value == value}  # noqa: PLR0124  NaN is no figure
-            self.faults = sorted({_fault(row["metric"]) for row in faults})
-        except FAILURES:
-            self.known, self.faults = {}, []
-
-    async def _ask(self, query: str) -> list[dict[str, Any]]:
-        async with self._http.get(self._url, params={"query": query}) as answer:
-            found: list[dict[str, Any]] = (await answer.json())["data"]["result"]
-            return found
-
-
-def _fault(labels: dict[str, str]) -> str:
-    """As whoever caused it called it: a drill's name, or what was done to whom."""
-    return f"{labels['fault']} {labels['target']}" if "fault" in labels else labels["drill"]
 
 
 def _absent(error: BaseException) -> Outside:

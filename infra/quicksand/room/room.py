@@ -18,10 +18,11 @@ import aiohttp
 from quicksand.errors import StackError
 from quicksand.room import books
 from quicksand.room.books import Verdict
-from quicksand.room.drills import Drills, Run
+from quicksand.room.drills import Drills, Point, Run
 from quicksand.room.lookout import Lookout
 from quicksand.room.places import Places
 from quicksand.room.rules import RULES
+from quicksand.room.seen import Fault, Seen
 from quicksand.room.sentence import sentence
 from quicksand.room.story import Story, tell
 from quicksand.room.visitors import Card, Visitors
@@ -48,7 +49,8 @@ class Room:
         self._checking = False
         self._run: Run | None = None
         self._playing: asyncio.Task[None] | None = None
-        self._waiting: deque[tuple[float, int]] = deque(maxlen=RECENT_LOOKS)
+        self._turn = asyncio.Lock()  # two people may click at once
+        self._recent: deque[Point] = deque(maxlen=RECENT_LOOKS)
         self._tasks: set[asyncio.Task[None]] = set()
 
     @asynccontextmanager
@@ -63,6 +65,7 @@ class Room:
             self._lookout = Lookout(self._looking, self._places)
             self.visitors = Visitors(ordering, self._places, Path(directory))
             stack.callback(self._lookout.databases.close)
+            stack.callback(self.visitors.close)
             for forever in (self._look_on(), self.visitors.come()):
                 task = asyncio.create_task(forever)
                 task.add_done_callback(_fail)
@@ -74,7 +77,7 @@ class Room:
         """All that is known, as a JSON document, whenever it is new."""
         self._watching += 1
         if not self.drills.offered:
-            self.soon(self.drills.learn())
+            self._soon(self.drills.learn())
         try:
             while True:
                 async with self._news:
@@ -90,9 +93,9 @@ class Room:
         return str(placed)
 
     def let_come(self, per_second: int, card: Card) -> None:
-        """So many visitors from now on. Raises `StackError` while a drill needs those that come."""
-        if self._is_playing and self._run and not self._run.over:
-            raise StackError("a drill needs the visitors that come now: repair it first")
+        """So many visitors from now on. Raises `StackError` where a drill needs more, or others."""
+        if self._is_busy and (per_second == 0 or card != "pays"):
+            raise StackError("a drill needs visitors whose cards pay: repair it first")
         self.visitors.per_second, self.visitors.card = per_second, card
 
     async def story(self, order: UUID) -> Story:
@@ -107,18 +110,37 @@ class Room:
             raise StackError(f"there is no drill '{name}'")
         if offered[name]["cannot"]:
             raise StackError(offered[name]["cannot"])
-        if self._run and not self._run.over and self._is_playing:
-            raise StackError(f"'{offered[self._run.name]['title']}' is still under way: repair that first")
-        await self._stop_drill()
-        self.visitors.begin_record()
-        self.visitors.per_second, self.visitors.card = max(self.visitors.per_second, A_FEW), "pays"
-        self._run = Run(name, waiting=list(self._waiting))
-        self._playing = asyncio.create_task(self._play(self._run))
+        async with self._turn:
+            self._refuse_busy()
+            await self._stop_drill()
+            await self.visitors.record_anew()
+            self.visitors.per_second, self.visitors.card = max(self.visitors.per_second, A_FEW), "pays"
+            self._run = Run(name, curve=list(self._recent))
+            self._playing = asyncio.create_task(self._play(self._run))
 
-    async def check(self) -> None:
-        """Check the books. Nobody may order meanwhile."""
+    async def repair(self) -> None:
+        """Undo the fault now, or call off a drill that has not begun. Raises `StackError` where there is none."""
+        async with self._turn:
+            if self._is_busy and self._run and not self._run.happened("fault in"):
+                await self._stop_drill()
+                self._run = None
+            else:
+                await self.drills.repair()
+
+    def check_soon(self) -> None:
+        """Begin to check the books. Raises `StackError` during a drill, and while they are checked already."""
+        self._refuse_busy()
+        self._checking = True
+        self._soon(self._check())
+
+    def _refuse_busy(self) -> None:
+        if self._run and self._is_busy:
+            raise StackError(f"a drill is under way: {self.drills.offered[self._run.name]['title']}")
         if self._checking:
-            return
+            raise StackError("the books are being checked: try again in some seconds")
+
+    async def _check(self) -> None:
+        """Nobody may order meanwhile."""
         self._checking = True
         try:
             async with self.visitors.away():
@@ -126,15 +148,17 @@ class Room:
         finally:
             self._checking = False
 
-    def soon(self, work: Coroutine[None, None, None]) -> None:
+    def _soon(self, work: Coroutine[None, None, None]) -> None:
         """Do it, and let nobody wait for it."""
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
     @property
-    def _is_playing(self) -> bool:
-        return self._playing is not None and not self._playing.done()
+    def _is_busy(self) -> bool:
+        """Whether a drill has no verdict yet, and will have one."""
+        playing = self._playing is not None and not self._playing.done()
+        return playing and self._run is not None and self._run.verdict is None
 
     async def _play(self, run: Run) -> None:
         """A drill, and the verdict as soon as the shop has recovered; its alerts may take longer to end."""
@@ -143,7 +167,7 @@ class Room:
             while not (run.over or playing.done()):
                 await asyncio.wait({playing}, timeout=LOOK_SECONDS)
             if run.over:
-                await self.check()
+                await self._check()
                 run.verdict = self._verdict
             await playing
         finally:
@@ -152,6 +176,19 @@ class Room:
     async def _stop_drill(self) -> None:
         if self._playing:
             await ended(self._playing)
+
+    async def _leave(self) -> None:
+        async with self._turn:
+            if self._run and self._is_busy:
+                self._run.refusal = "It was called off and repaired, because nobody had the page open."
+            await self._stop_drill()
+            self.visitors.per_second = 0
+
+    async def _shorten_record(self) -> None:
+        async with self._turn:
+            if not (self._is_busy or self._checking):
+                await self._stop_drill()
+                await self.visitors.record_anew()
 
     async def _look_on(self) -> None:
         """For ever, while somebody watches. When nobody does, nothing stays broken, and nobody orders."""
@@ -163,29 +200,43 @@ class Room:
                 self._latest = json.dumps(await self._state(), default=str).encode()
                 async with self._news:
                     self._news.notify_all()
+            elif empty and (self._is_busy or self.visitors.per_second) and not self._turn.locked():
+                left, empty = began, False  # somebody has asked for that without a page
             elif not empty and began - left > LEAVE_SECONDS:
                 empty = True
-                self.visitors.per_second = 0
                 self._lookout.databases.close()
-                self.soon(self._stop_drill())
-            if self.visitors.recorded > MOST_RECORDED and not self._is_playing:
-                self.visitors.begin_record()
+                self._soon(self._leave())
+            if self.visitors.recorded > MOST_RECORDED and not self._turn.locked():
+                self._soon(self._shorten_record())
             await asyncio.sleep(max(0.05, began + LOOK_SECONDS - time.monotonic()))
 
     async def _state(self) -> dict[str, Any]:
-        seen, visitors, run, now = await self._lookout.look(), self.visitors, self._run, time.time()
-        self._waiting.append((round(now, 1), seen.flow.waiting))
-        if run and run.verdict is None and self._is_playing:
-            run.waiting.append(self._waiting[-1])
-        broken = [RULES[number].broken for number in self._verdict.broken]
+        playing = self.drills.offered[self._run.name] if self._run and self._is_busy else {}
+        seen = await self._lookout.look(playing.get("curve", ""))
+        visitors, run, now = self.visitors, self._run, time.time()
+        seen.fault = self._fault(seen)
+        self._recent.append((round(now, 1), seen.flow.waiting, None))
+        if run:
+            run.hear(seen.alerts, self.drills.offered[run.name]["alerts"])
+            if self._is_busy and not run.over:
+                run.curve.append((round(now, 1), seen.flow.waiting, seen.figures.get("symptom")))
+        broken = [] if self._is_busy else [RULES[number].broken for number in self._verdict.broken]
         return {
             "now": now,
             "sentence": sentence(seen, broken)._asdict(),
             "seen": asdict(seen),
             "visitors": {"per_second": visitors.per_second, "card": visitors.card, "refusal": visitors.refusal},
-            "run": run and {**asdict(run), "playing": self._is_playing},
+            "run": run and {**asdict(run), "busy": self._is_busy},
             "books": {**asdict(self._verdict), "checking": self._checking},
         }
+
+    def _fault(self, seen: Seen) -> Fault | None:
+        """The lasting fault of the drill that is at work, whoever has started it. Prometheus learns of ours late."""
+        name = seen.drill
+        if self._run and self._is_busy and self._run.happened("fault in"):
+            name = self._run.name if self._run.at_work else ""
+        offer = self.drills.offered.get(name)
+        return Fault(offer["title"], offer["cuts"]) if offer and offer["lasts"] else None
 
 
 def _fail(task: asyncio.Task[None]) -> None:

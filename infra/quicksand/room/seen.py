@@ -1,5 +1,6 @@
 """What is seen of the stack at one moment: all that the page draws, and the sentence on top of it is made of."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 from uuid import UUID
@@ -19,13 +20,17 @@ class Instance:
 
 @dataclass
 class Node:
-    """A Postgres node. `behind`: how many seconds what it shows is older than what the other one has."""
+    """A Postgres node. `behind`: how many seconds what it shows is older than what the other one has.
+
+    `took_over`: it has become the leader within the last minute.
+    """
 
     name: str
     state: State = "unknown"
     leads: bool = False
     behind: float = 0.0
     commits: float = 0.0  # a second
+    took_over: bool = False
 
 
 @dataclass
@@ -38,7 +43,7 @@ class Outside:
 
 @dataclass
 class Lane:
-    """From a service to a subscriber, by partition. What waits has done so for a second at least."""
+    """From a service to a subscriber, by partition. Nothing counts as waiting until one has waited for a second."""
 
     waits: list[int]
     passed: list[int]  # since the look before
@@ -51,12 +56,14 @@ class Lane:
 
 @dataclass
 class Order:
-    """`events` are type, detail, and seconds after it was placed."""
+    """`events` are type, detail, and seconds after it was placed. `tries`: of the calls that took several, by kind."""
 
     id: UUID
     at: float  # UNIX time
     what: str
     events: list[tuple[str, str, float]] = field(default_factory=list)
+    tries: dict[str, int] = field(default_factory=dict)
+    chosen: bool = False  # somebody has placed it with a click
 
     @property
     def seconds(self) -> float | None:
@@ -78,13 +85,31 @@ class Flow:
     @property
     def mails(self) -> int:
         """Those that somebody waits for."""
-        lane = self.lanes.get("order>notification")
-        return self.todo.get("mail", 0) + (lane.waiting if lane else 0)
+        return self.todo.get("mail", 0) + self.queued("order>notification")
+
+    def queued(self, lane: str) -> int:
+        return self.lanes[lane].waiting if lane in self.lanes else 0
 
     @property
     def waiting(self) -> int:
         """Orders that are not done, the mail included."""
         return self.pending + self.mails
+
+
+@dataclass(frozen=True)
+class Alert:
+    """One that fires. `since`: from when its condition has held, in UNIX time."""
+
+    name: str
+    since: float
+
+
+@dataclass(frozen=True)
+class Fault:
+    """What a drill has broken, as it is declared. `cuts` are pairs of parts between which nothing passes."""
+
+    title: str
+    cuts: Sequence[Sequence[str]] = ()
 
 
 @dataclass
@@ -101,7 +126,22 @@ class Seen:
     flow: Flow = field(default_factory=Flow)
     figures: dict[str, float] = field(default_factory=dict)
     faults: list[str] = field(default_factory=list)  # at work now, whoever has caused them
+    drill: str = ""  # whose fault is at work, as far as Prometheus knows
+    fault: Fault | None = None  # that drill's, or that of the room's own
+    alerts: list[Alert] = field(default_factory=list)
+    starting: bool = False  # the stack has never been whole yet
 
     @property
     def leader(self) -> Node | None:
         return next((node for node in self.nodes if node.leads), None)
+
+    @property
+    def missing(self) -> list[str]:
+        """The parts that do not serve, as a person calls them."""
+        servers = {"RabbitMQ": self.broker, "Redis": self.redis}
+        servers |= {"the card provider": self.provider, "the mail server": self.mails}
+        return [
+            *(node.name for node in self.nodes if node.state != "ready"),
+            *(name for name, server in servers.items() if server.state != "ready"),
+            *(name for name, all_ in self.services.items() if not any(one.state == "ready" for one in all_)),
+        ]

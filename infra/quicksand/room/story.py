@@ -16,12 +16,13 @@ from quicksand.services import SERVICES
 from quicksand.verify.broker import declared
 
 EVENTS = """
-    SELECT id, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail,
+    SELECT id, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail, traceparent,
            extract(epoch FROM created_at)::float8 AS at
     FROM outbox WHERE subject = $1
 """
 HANDLED = "SELECT id, extract(epoch FROM handled_at)::float8 AS at FROM inbox WHERE subject = $1"
 MAILS = "SELECT kind, status, coalesce(reason, '') AS reason FROM notifications WHERE order_id = $1"
+CALLS = "SELECT kind, attempt - untried AS tries FROM effects WHERE subject = $1 ORDER BY seq"
 LOG_BYTES = 2_000_000  # of each service's log, from its end
 LOG_LINES = 20
 
@@ -42,7 +43,9 @@ class Story:
     events: list[Event]
     charge: dict[str, Any] | None  # as the provider knows it
     mails: list[dict[str, str]]
-    log: list[str]
+    calls: list[dict[str, Any]]  # to the outside world: their kinds, and how often each was tried
+    log: list[str] | None  # `None` where the logs cannot be read
+    trace: str | None  # its id, where it was traced
 
 
 async def tell(
@@ -68,8 +71,11 @@ async def tell(
         for name, row in rows
     ]
     mails = [dict(row) for row in await databases.ask("notification", MAILS, order)]
-    log = await asyncio.to_thread(_logged, logs, str(order)) if logs else []
-    return Story(order, sorted(events, key=lambda event: event.after), await _charge(http, provider, order), mails, log)
+    log = await asyncio.to_thread(_logged, logs, str(order)) if logs else None
+    calls = [dict(row) for name in SERVICES for row in await databases.ask(name, CALLS, order)]
+    trace = next((row["traceparent"].split("-")[1] for _, row in rows if row["traceparent"]), None)
+    events.sort(key=lambda event: event.after)
+    return Story(order, events, await _charge(http, provider, order), mails, calls, log, trace)
 
 
 async def _charge(http: aiohttp.ClientSession, provider: str, order: UUID) -> dict[str, Any] | None:

@@ -6,8 +6,9 @@ What the shop tells them is written down, and `verify` holds it against the book
 import asyncio
 import itertools
 import random
+import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import ExitStack, asynccontextmanager
 from pathlib import Path
 from typing import Literal
 from uuid import UUID
@@ -19,7 +20,7 @@ from quicksand.errors import StackError
 from quicksand.room.places import Places
 from quicksand.verify.client_record import Recorder
 
-Card = Literal["pays", "declined", "slow", "fails once"]
+Card = Literal["pays", "declined", "slow", "answer lost"]
 
 # Sold by nobody else: `verify` knows from the record how many there must be.
 PRODUCTS = (
@@ -31,11 +32,12 @@ CARDS: dict[Card, str] = {
     "pays": "tok_ok",
     "declined": "tok_declined",
     "slow": "tok_slow",
-    "fails once": "tok_down_once",
+    "answer lost": "tok_answer_lost",
 }
 MOST_PIECES = 3
 SHELVED_ORDERS = 300  # a thousand pieces of each are put on the shelf
 MOST_AT_ONCE = 100
+MOST_WAITING = 20  # for the shelf to be filled, which each of them would try in turn
 EMAIL = "visitor@mail.example"
 
 
@@ -48,27 +50,73 @@ class Visitors:
         self._tokens = places.tokens()
         self._directory = directory
         self._numbers = itertools.count(1)
-        self._placing: set[asyncio.Task[None]] = set()
+        self._placing: set[asyncio.Task[UUID]] = set()
+        self._record = ExitStack()
         self._stocking = asyncio.Lock()
-        self._closed = False
+        self._closed = 0  # how many want nobody to order
         self.per_second = 0
         self.card: Card = "pays"
         self.refusal = ""  # why the last one did not get a ticket, if so
-        self.begin_record()
+        self._begin_record()
 
-    def begin_record(self) -> None:
+    async def record_anew(self) -> None:
         """From now on, what they are told is written into another file."""
-        for last in self._directory.iterdir():
-            last.unlink()
-        self.told = self._directory / f"told-{next(self._numbers)}.jsonl"
-        self.recorded = 0  # orders
-        self._shop = Shop(self._http, self._places.edge, Recorder(self.told), self._tokens, EMAIL)
-        self._shelved = 0  # orders for which there is enough on the shelf
+        async with self.away():
+            self._begin_record()
+
+    def close(self) -> None:
+        self._record.close()
 
     async def place(self, card: Card) -> UUID:
         """Order some tickets. Raises `StackError` saying why that was refused."""
         if self._closed:
             raise StackError("the books are being checked: try again in some seconds")
+        return await asyncio.shield(self._visit(card))
+
+    async def come(self) -> None:
+        """For ever: as many as are wanted, evenly, and none that would wait behind a hundred others."""
+        due = time.monotonic()
+        while True:
+            if self.per_second and not self._closed and len(self._placing) < MOST_AT_ONCE:
+                self._visit(self.card)
+            due = max(due + 1 / (self.per_second or 5), time.monotonic())
+            await asyncio.sleep(due - time.monotonic())
+
+    @asynccontextmanager
+    async def away(self) -> AsyncIterator[None]:
+        """Inside, nobody orders. Those who have begun are waited for."""
+        self._closed += 1
+        try:
+            if self._placing:
+                await asyncio.wait(self._placing)
+            yield
+        finally:
+            self._closed -= 1
+
+    def _begin_record(self) -> None:
+        self._record.close()
+        for last in self._directory.iterdir():
+            last.unlink()
+        self.told = self._directory / f"told-{next(self._numbers)}.jsonl"
+        self.recorded = 0  # orders
+        recorder = self._record.enter_context(Recorder(self.told))
+        self._shop = Shop(self._http, self._places.edge, recorder, self._tokens, EMAIL)
+        self._shelved = 0  # orders for which there is enough on the shelf
+
+    def _visit(self, card: Card) -> asyncio.Task[UUID]:
+        task = asyncio.create_task(self._order(card))
+        self._placing.add(task)
+        task.add_done_callback(self._leave)
+        return task
+
+    def _leave(self, task: asyncio.Task[UUID]) -> None:
+        self._placing.discard(task)
+        if not task.cancelled():
+            self.refusal = str(task.exception() or "")
+
+    async def _order(self, card: Card) -> UUID:
+        if self._stocking.locked() and len(self._placing) > MOST_WAITING:
+            raise StackError("the shop does not answer: try again")
         async with self._stocking:
             if self._shelved == 0:
                 for product in PRODUCTS:
@@ -78,31 +126,3 @@ class Visitors:
             self.recorded += 1
         pieces = random.randint(1, MOST_PIECES)  # noqa: S311  a choice, no secret
         return await self._shop.place({random.choice(PRODUCTS).sku: pieces}, CARDS[card])  # noqa: S311  likewise
-
-    async def come(self) -> None:
-        """For ever: as many as are wanted, evenly, and none that would wait behind a hundred others."""
-        while True:
-            if self.per_second and not self._closed and len(self._placing) < MOST_AT_ONCE:
-                task = asyncio.create_task(self._visit())
-                self._placing.add(task)
-                task.add_done_callback(self._placing.discard)
-            await asyncio.sleep(1 / (self.per_second or 5))
-
-    @asynccontextmanager
-    async def away(self) -> AsyncIterator[None]:
-        """Inside, nobody orders. Those who have begun are waited for."""
-        self._closed = True
-        try:
-            if self._placing:
-                await asyncio.wait(self._placing)
-            yield
-        finally:
-            self._closed = False
-
-    async def _visit(self) -> None:
-        try:
-            await self.place(self.card)
-        except StackError as error:
-            self.refusal = str(error)
-        else:
-            self.refusal = ""

@@ -16,7 +16,7 @@ from quicksand.stack.ports import HOST
 from quicksand.stack.waiting import until
 
 DEFAULT_STACK = "quicksand"
-ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart"})
+ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
 READY_SECONDS = 180.0  # what a component may take to start, on a slow machine that does much else
 
 Report = Callable[[str], None]

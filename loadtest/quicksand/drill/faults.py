@@ -16,7 +16,7 @@ from quicksand.meters import fault
 from quicksand.runtime.faults import perform
 from quicksand.stack import Stack, StackError
 
-Action = Literal["kill", "lose", "freeze", "stop", "restart"]
+Action = Literal["kill", "lose", "freeze", "stop", "restart", "failover"]
 
 UNDONE_BY: dict[Action, str] = {"lose": "start", "freeze": "resume", "stop": "start"}
 ROLES = ("leader", "standby")  # of the Postgres nodes, when the fault begins
@@ -58,9 +58,7 @@ class Broken(Declared):
 
     def check(self, stack: Stack) -> None:
         """Raises `StackError` where the stack has nothing of that name, or cannot do that to it."""
-        for component in named(stack, self.targets):
-            if self.action not in stack.actions(component):
-                raise StackError(f"nobody can {self.action} {component} from here: use make drill")
+        refuse_unable(stack, self.action, self.targets)
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -85,7 +83,7 @@ class Starved(Lasting):
         return f"starve {' and '.join(self.starve)}: runs {self.running:g} s of every {self.stopped + self.running:g} s"
 
     def check(self, stack: Stack) -> None:
-        named(stack, self.starve)
+        refuse_unable(stack, "freeze", self.starve)
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -158,6 +156,16 @@ def named(stack: Stack, targets: Iterable[str]) -> list[str]:
             there = ", ".join(known) or "none"
             raise StackError(f"'{stack.name}' has no component '{target}' that can be broken from here: it has {there}")
     return found
+
+
+def refuse_unable(stack: Stack, action: str, targets: Iterable[str]) -> None:
+    """Raises `StackError` where the stack has nothing of that name, or cannot do that to it."""
+    for component in named(stack, targets):
+        if action in stack.actions(component):
+            continue
+        if action == "control":
+            raise StackError(f"{component} takes such commands inside its container only: use make drill")
+        raise StackError(f"only the container engine can {action} {component}: use the profile hands, or make")
 
 
 def whole(stack: Stack) -> bool:

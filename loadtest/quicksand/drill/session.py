@@ -20,13 +20,14 @@ from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check
-from quicksand.meters.drill import Phase, registry, show
+from quicksand.meters.drill import AT_WORK, Phase, registry, show
 from quicksand.observe.boards.kit import Panel
 from quicksand.observe.prometheus import Prometheus
 from quicksand.stack import StackError
 from quicksand.verify.client_record import record_fault
 
 POLL_SECONDS = 1.0
+BRIEF_SECONDS = 20.0  # the least that a fault lasts whose symptom may be left from the time before
 UNSEEN = 'up{job="services"} == 0'  # a process whose start Prometheus has not seen cannot be seen to start again
 
 Labels = frozenset[tuple[str, str]]
@@ -52,6 +53,7 @@ class Session:
         self._began = time.time()
         self.panels: Sequence[Panel] = [drill.symptom.shown()[1] for drill in drills]
         self.courses: list[Course] = []
+        self._unfinished: dict[str, Drill] = {}  # by name: those that the dashboard shows as under way
 
     async def act(self, plan: Plan) -> list[Check]:
         return await self.beside(plan.directory / TOLD, f"{plan.profile.phases[0].per_second:.1f} orders a second")
@@ -66,11 +68,15 @@ class Session:
                 raise StackError("orders are not completed although nothing is broken: see make doctor")
             self._say("", "load on", load)
             ending = []
-            for drill in self.drills:
-                await self._quiet(drill)
-                record_fault(told, drill.name)
-                ending.append(asyncio.create_task(await self._play(drill, recovery)))
-            self.courses = await asyncio.gather(*ending)
+            try:
+                for drill in self.drills:
+                    await self._quiet(drill)
+                    record_fault(told, drill.name)
+                    ending.append(asyncio.create_task(await self._play(drill, recovery)))
+                self.courses = await asyncio.gather(*ending)
+            finally:
+                for drill in list(self._unfinished.values()):
+                    await self._show(drill, "over")
         return [check for course in self.courses for check in course.checks]
 
     async def _play(self, drill: Drill, recovery: Recovery) -> Coroutine[None, None, Course]:
@@ -83,7 +89,8 @@ class Session:
             async with drill.fault.at_work(self._target.stack):
                 during = await self._unless_repaired(recovery.since(begun), 0.0) if drill.stand_in else 0.0
                 symptom, (alerts, fired) = await self._unless_repaired(watching, (inf, (inf, set())))
-                await self._unless_repaired(asyncio.sleep(begun + drill.fault.seconds - time.time()), None)
+                least = max(drill.fault.seconds, BRIEF_SECONDS if self._brief and drill.fault.lasts else 0.0)
+                await self._unless_repaired(asyncio.sleep(begun + least - time.time()), None)
                 over = time.time() if drill.fault.lasts else begun
         finally:
             watching.cancel()
@@ -103,7 +110,7 @@ class Session:
             if fired:
                 self._say(drill.name, "alerts ended", f"alerts ended {shown(ended)}", ended)
             course = Course(drill, symptom, alerts, silent, ended, recovered)
-            await self._show(drill, "over", course)
+            await self._show(drill, "over", None if self.repaired.is_set() else course)
             return course
 
         return end()
@@ -111,7 +118,12 @@ class Session:
     async def _quiet(self, drill: Drill) -> None:
         """Wait until it would prove something. Raises `StackError` where that does not come."""
 
+        others: list[str] = []
+
         def quiet() -> bool:
+            others[:] = [series.labels["drill"] for series in self._prometheus.at(AT_WORK, time.time())]
+            if others:
+                return False
             if self._brief:
                 return whole(self._target.stack)
             seen = self._shows(drill) or {name(labels) for labels in self._firing()} & drill.alert_names
@@ -119,7 +131,8 @@ class Session:
 
         if await self._until(quiet, time.time(), POLL_SECONDS) < inf:
             return
-        self._say(drill.name, "waiting", "waits until every component serves, and nothing like it is seen")
+        until = f"the drill {others[0]} is over" if others else "every component serves, and nothing like it is seen"
+        self._say(drill.name, "waiting", f"waits until {until}")
         if await self._until(quiet, time.time(), expectations.END_SECONDS) == inf:
             raise StackError(
                 f"{drill.name} would prove nothing: its symptom or an alert is there already, or not every component"
@@ -146,6 +159,9 @@ class Session:
 
     async def _show(self, drill: Drill, phase: Phase, course: Course | None = None) -> None:
         """On the dashboard, if anybody listens."""
+        self._unfinished[drill.name] = drill
+        if phase == "over":
+            del self._unfinished[drill.name]
         passed = None if course is None else all(check.ok for check in course.checks)
         metrics = registry(phase, course.seconds if course else {}, passed=passed)
         await asyncio.to_thread(show, gateway(self._target.stack), drill.name, metrics)

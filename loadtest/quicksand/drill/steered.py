@@ -1,7 +1,7 @@
 """Drills for the control room, which has visitors of its own. It reads what happens, and may repair the fault.
 
-`python -m quicksand.drill.steered` lists all drills as a JSON document, and why this stack cannot have some. With a
-name and a file it plays that drill; the visitors write into the file what they are told.
+`python -m quicksand.drill.steered` lists what it offers as a JSON document. With a name and a file it plays that; the
+visitors write into the file what they are told.
 
 Facts are JSON lines on standard output. A line on standard input repairs the fault at once; its end, as when that
 program dies, does the same and ends the drill.
@@ -13,63 +13,101 @@ import json
 import os
 import signal
 import sys
+import time
+from contextlib import suppress
+from dataclasses import asdict, replace
+from math import inf
 from pathlib import Path
 from threading import Thread
-from typing import Any
 
 from quicksand.command import Parser, sentences
-from quicksand.drill.declared import Drill, chosen, drills
-from quicksand.drill.facts import as_line
-from quicksand.drill.session import Session
+from quicksand.drill.declared import Drill, chosen
+from quicksand.drill.expectations import shown
+from quicksand.drill.facts import Fact, as_line
+from quicksand.drill.faults import Broken, whole
+from quicksand.drill.offers import harms, offers
+from quicksand.drill.recovery import Recovery
+from quicksand.drill.session import POLL_SECONDS, Session
+from quicksand.hands.stack import with_hands
 from quicksand.load.runs import alone
 from quicksand.load.target import Target
 from quicksand.stack import Stack, StackError
+from quicksand.verify.client_record import record_fault
+
+WHOLE_SECONDS = 120.0
 
 
 def main() -> None:
     parser = Parser(prog="python -m quicksand.drill.steered", description=__doc__)
-    parser.add_argument("name", nargs="?", help="a drill")
+    parser.add_argument("name", nargs="?", help="a drill, or what is done to one part")
     parser.add_argument("told", nargs="?", type=Path, help="what the visitors are told: a file of JSON lines")
     with sentences():
         _run(parser.parse_args())
 
 
 def _run(arguments: argparse.Namespace) -> None:
-    target = Target.find(None)
+    found, name = Target.find(None), arguments.name
+    target = replace(found, stack=with_hands(found.stack))
     if arguments.told is None:
-        print(json.dumps(offers(target.stack)))
+        print(json.dumps([asdict(offer) for offer in offers(target.stack)]))
         return
-    (drill,) = chosen([arguments.name])
-    drill.fault.check(target.stack)
     with alone(target.stack.name):
-        asyncio.run(play(target, drill, arguments.told))
-
-
-def offers(stack: Stack) -> list[dict[str, Any]]:
-    """Every drill as it is declared; `cannot` says why this stack cannot have it, or nothing."""
-    shown = {"name", "title", "pattern", "question", "holds", "without", "button", "seen", "alerts", "measured"}
-    return [{**drill.model_dump(include=shown), "cannot": _cannot(drill, stack)} for drill in drills().values()]
-
-
-def _cannot(drill: Drill, stack: Stack) -> str:
-    try:
-        drill.fault.check(stack)
-    except StackError as error:
-        return str(error)
-    return ""
+        if name in harms():
+            asyncio.run(harm(target, name, harms()[name][1], arguments.told))
+        else:
+            asyncio.run(play(target, chosen([name])[0], arguments.told))
 
 
 async def play(target: Target, drill: Drill, told: Path) -> None:
-    """Until its alerts have ended. Raises `StackError` where it would prove nothing."""
-    session, loop = Session(target, [drill], as_line, brief=True), asyncio.get_running_loop()
+    """Until its alerts have ended. Raises `StackError` where it cannot be, or would prove nothing."""
+    drill.fault.check(target.stack)
+    session = Session(target, [drill], as_line, brief=True)
+    _listen(session.repaired)
+    await session.beside(told, "visitors of the control room")
+
+
+async def harm(target: Target, name: str, fault: Broken, told: Path) -> None:
+    """Break one part for its time, and wait until the shop has recovered. Nothing is said before of what is seen."""
+    fault.check(target.stack)
+    repaired, recovery = asyncio.Event(), Recovery(told, target.edge, target.tokens)
+    _listen(repaired)
+    await _until_whole(target.stack, name)
+    async with recovery.watching():
+        record_fault(told, name)
+        over = time.time()
+        as_line(Fact(name, "fault in", f"fault in: {fault}"))
+        async with fault.at_work(target.stack):
+            if fault.lasts:
+                with suppress(TimeoutError):
+                    await asyncio.wait_for(repaired.wait(), fault.seconds)
+                over = time.time()
+        as_line(Fact(name, "fault out", "fault out"))
+        seconds = await recovery.since(over)
+        as_line(Fact(name, "recovered", f"recovered {shown(seconds)}", None if seconds == inf else seconds))
+
+
+async def _until_whole(stack: Stack, name: str) -> None:
+    """One more fault could be one too many. Raises `StackError` where something stays away."""
+    deadline = time.monotonic() + WHOLE_SECONDS
+    if await asyncio.to_thread(whole, stack):
+        return
+    as_line(Fact(name, "waiting", "waits until every component serves"))
+    while not await asyncio.to_thread(whole, stack):
+        if time.monotonic() > deadline:
+            raise StackError("not every component serves, and one more fault could be too many: see make status")
+        await asyncio.sleep(POLL_SECONDS)
+
+
+def _listen(repaired: asyncio.Event) -> None:
+    """From now on, standard input steers."""
+    loop = asyncio.get_running_loop()
 
     def listen() -> None:
-        while sys.stdin.readline():
-            loop.call_soon_threadsafe(session.repaired.set)
+        while os.read(sys.stdin.fileno(), 1024):  # unbuffered: Python cannot end while a thread holds its buffer
+            loop.call_soon_threadsafe(repaired.set)
         os.kill(os.getpid(), signal.SIGINT)  # the main thread's, whoever asks
 
     Thread(target=listen, daemon=True).start()
-    await session.beside(told, "visitors of the control room")
 
 
 if __name__ == "__main__":

@@ -1,112 +1,155 @@
 // Drills by their questions. What one does is said before; while it runs, what is seen of it.
 import { curve } from "./curve.js";
 import { $, ask, make, show } from "./dom.js";
+import { anchor, file, grafana, links, runbook } from "./links.js";
+
+const FIRST = [ // of each row, the first that this stack can have
+  ["payment-gone", "payment-frozen"],
+  ["payment-killed"],
+  ["broker-gone", "broker-closed"],
+  ["primary-lost", "primary-switched"],
+  ["provider-down"],
+];
 
 const section = $("breaking");
-const [course, list] = [make("div"), make("div")];
+const [title, words, steps, outcome, more, list] = [make("h2"), make("div"), make("ol", { class: "steps" }), make("div"), make("div"), make("div")];
 const chart = curve();
+const repair = make("button", { type: "button", class: "act", id: "repair", click: () => ask("DELETE", "/room/drill").catch(() => null) }, "Repair now");
+const details = make("details", {}, make("summary", {}, "What happened, and why"), steps, repair, more);
+const course = make("div", { class: "course", id: "course", tabindex: -1, hidden: true }, title, words, chart.element, outcome, details);
+const elsewhere = make("p", { class: "elsewhere" });
 const refusal = make("p", { class: "refusal", role: "alert" });
-section.append(course, refusal, list);
+section.append(course, elsewhere, refusal, list);
+
+let mine = false; // this page has asked for the drill that comes next
 
 const seconds = (number) => `${number.toFixed(number < 10 ? 1 : 0)} s`;
+const listed = (items) => items.flatMap((item, place) => (place ? [", ", item] : [item]));
+export const because = (cannot) => `Not here: ${cannot}.`;
 
-async function play(name) {
-  refusal.textContent = "";
+// Whether it has begun. Why it has not is written into the element.
+export async function play(name, why = refusal) {
+  why.textContent = "";
   try {
     await ask("POST", `/room/drills/${name}`);
-    section.scrollIntoView({ block: "nearest" });
+    mine = true;
   } catch (error) {
-    refusal.textContent = error.message;
+    why.textContent = `Not now: ${error.message}.`;
   }
+  return !why.textContent;
 }
 
-function offer({ name, title, question, button, seen, cannot }) {
-  const act = cannot ? make("small", {}, `Not here: ${cannot}`)
-    : make("button", { type: "button", "data-drill": name, click: () => play(name) }, button ?? `${title}: try it`);
-  return make("li", {}, question, make("p", {}, act, seen && !cannot ? ` ${seen}` : ""));
+export function offer({ name, question, button, seen, cannot }, start) {
+  const act = make("button", { type: "button", "data-drill": name, "aria-description": question, click: () => start(name) }, button ?? "Try it");
+  return make("li", { class: cannot && "soft" }, question, make("p", {}, ...(cannot ? [because(cannot)] : [act, ` ${seen}`])));
 }
 
 function offered(offers) {
-  if (!offers?.drills.length) return make("p", { class: "soft" }, "Asking what can be broken here.");
-  const best = ["payment-killed", "provider-down", "primary-lost", "notification-gone", "redis-gone"];
-  const possible = offers.drills.filter(({ button, cannot }) => button && !cannot);
-  const first = [...possible].sort((one, other) => rank(best, one) - rank(best, other)).slice(0, best.length);
-  const others = offers.drills.filter((each) => !first.includes(each));
-  return [
-    make("h2", {}, "Break something"),
-    make("ul", { class: "drills" }, ...first.map(offer)),
-    make("details", { class: "more" }, make("summary", {}, `${others.length} other drills`),
-      make("ul", { class: "drills" }, ...others.map(offer))),
-  ];
+  const heading = make("h2", {}, "Break something ", make("small", {}, "or click it on the map"));
+  if (!offers?.drills.length) return [heading, make("p", { class: "soft" }, "Asking what can be broken here.")];
+  const drills = offers.drills.filter(({ action }) => !action);
+  const possible = drills.filter(({ cannot }) => !cannot);
+  const first = FIRST.map((names) => names.map((name) => possible.find((each) => each.name === name)).find(Boolean)).filter(Boolean);
+  const others = [...possible.filter((each) => !first.includes(each)), ...drills.filter(({ cannot }) => cannot)];
+  const all = (some) => make("ul", { class: "drills" }, ...some.map((each) => offer(each, play)));
+  return [heading, all(first), make("details", { class: "more" }, make("summary", {}, `${others.length} more drills`), all(others))];
 }
 
-const rank = (best, { name }) => (best.includes(name) ? best.indexOf(name) : best.length);
+const fact = ({ facts }, kind) => facts.find(({ what }) => what === kind);
 
-// What has happened, in the words of the page, each with the seconds after the fault.
-function steps(facts, drill) {
-  const began = facts.find(({ what }) => what === "fault in")?.at;
-  const words = {
-    waiting: () => "Waiting until every component serves",
-    "fault in": () => drill.title,
-    symptom: ({ seconds: after, words: said }) => (after === null ? "No symptom was seen" : `Seen on the dashboards: ${said.split(": ")[1]}`),
-    alerts: ({ seconds: after, words: said }) => (after === null ? "Not every alert fired" : `Alert fired: ${said.split(": ")[1]}`),
-    "fault out": () => "Repaired",
-    recovered: ({ seconds: after }) => (after === null ? "It did not recover" : `Orders are as fast as ever, ${seconds(after)} after the fault`),
-    "alerts ended": () => "Alerts ended",
+function recovery({ seconds: after }, { measured }) {
+  if (after === null) return "Orders are not as fast as before";
+  return `Recovered in ${seconds(after)}${measured ? `; usually ${seconds(measured)}` : ""}`;
+}
+
+// What has happened: when, in UNIX time, and what to show of it.
+function happened(run, drill) {
+  const said = {
+    "fault in": () => [drill.title],
+    symptom: ({ seconds: after }) => [after === null ? "No symptom: " : "Symptom: ", grafana(drill.panel[1], drill.panel[2], drill.panel[0]) || drill.panel[0]],
+    "fault out": () => drill.lasts && ["Repaired"],
+    recovered: (each) => [recovery(each, drill)],
   };
-  return facts.filter(({ what }) => words[what]).map((fact) => [began && fact.at >= began ? `${Math.round(fact.at - began)} s` : "", words[fact.what](fact)]);
-}
-
-function expected({ measured, alerts }, facts) {
-  const has = (kind) => facts.some(({ what }) => what === kind);
+  const alerts = Object.keys(run.alerts);
   return [
-    !has("fault in") && ["first", "Some orders as they usually are, to compare"],
-    alerts.length > 0 && !has("alerts") && !has("fault out") && ["next", `An alert: ${alerts.join(", ")}`],
-    !has("recovered") && ["then", `Recovery${measured ? `. It usually takes ${seconds(measured)}` : ""}`],
-    ["last", "Verdict: does every rule hold?"],
-  ].filter(Boolean);
+    ...run.facts.map((each) => [each.at, said[each.what]?.(each)]),
+    [run.alerts[alerts[0]], alerts.length > 0 && ["Alert: ", ...listed(alerts.map(runbook))], "alert"],
+    [run.alerts_ended, run.alerts_ended && [alerts.length > 1 ? "The alerts have ended" : "The alert has ended"], "ended"],
+  ].filter(([, what]) => what).sort(([one], [other]) => one - other);
 }
 
-const lines = (rows, kind) => rows.map(([when, words]) => make("li", { class: kind }, make("b", {}, when), words));
+function expected(run, { measured, alerts }, rules) {
+  const waiting = fact(run, "waiting");
+  const ahead = [
+    !fact(run, "fault in") && (waiting ? `It ${waiting.words}` : "The fault, as soon as orders flow"),
+    alerts.length > 0 && Object.keys(run.alerts).length === 0 && !fact(run, "fault out") && "An alert, if it lasts",
+    !run.over && `Recovery${measured ? `. It usually takes ${seconds(measured)}` : ""}`,
+    `Verdict: do all ${rules} rules hold?`,
+  ];
+  return ahead.filter(Boolean).map((what, place) => make("li", { class: "soft" }, make("b", {}, place ? "then" : "next"), what));
+}
 
-function verdict({ verdict: found, refusal: why, over, playing }) {
-  if (why) return make("p", { class: "bad" }, why);
-  if (!found) return over && make("p", { class: "soft" }, playing ? "The books are being checked." : "The books were not checked.");
-  if (found.refusal) return make("p", {}, found.refusal);
+function rows(run, drill, rules) {
+  const began = fact(run, "fault in")?.at;
+  const past = happened(run, drill).map(([at, what, kind]) =>
+    make("li", { class: kind }, make("b", {}, `${Math.round(at - began)} s`), make("span", {}, ...what)));
+  return [...past, ...(run.busy ? expected(run, drill, rules) : [])];
+}
+
+function verdict({ verdict: found, refusal: why }, rules) {
+  if (why || found?.refusal) return make("p", { class: "bad unjudged" }, why || found.refusal);
+  if (!found) return null;
   const bad = Object.keys(found.broken).length;
-  return bad ? make("p", { class: "bad verdict" }, `✕ ${bad} rules do not hold.`) : make("p", { class: "good verdict" }, "✓ Every rule held.");
+  if (bad) return make("p", { class: "bad verdict" }, `✕ ${bad} of ${rules} rules ${bad > 1 ? "do" : "does"} not hold.`);
+  return make("p", { class: "good verdict" }, found.unasked.length ? "✓ Every rule held." : `✓ All ${rules} rules held.`);
 }
 
-function running(run, drill) {
-  return [
-    make("h2", {}, "Drill"),
-    make("p", { class: "question" }, drill.question),
-    make("p", { class: "soft" }, drill.seen ?? drill.holds),
-    chart.element,
-    make("ol", { class: "steps" }, ...lines(steps(run.facts, drill), ""), ...lines(expected(drill, run.facts), "soft")),
-    make("button", { type: "button", class: "act", id: "repair", click: () => ask("DELETE", "/room/drill").catch(() => null) }, "Repair now"),
+// The course of a drill that is over, in a line.
+function briefly(run, drill) {
+  const after = (at) => `${Math.round(at - fact(run, "fault in").at)} s`;
+  const [alert] = Object.values(run.alerts);
+  const said = [alert && `Alert after ${after(alert)}${run.alerts_ended ? `, until ${after(run.alerts_ended)}` : ""}`,
+    run.over && recovery(fact(run, "recovered"), drill)];
+  return make("p", { class: "soft brief" }, ...said.filter(Boolean).map((words) => `${words}. `));
+}
+
+function closer({ action, name, pattern, holds }, over) {
+  return !action && [
+    over && make("p", { class: "soft why" }, holds),
+    links(file(`docs/patterns.md#${anchor(pattern)}`, pattern), file(`loadtest/drills/${name}.yml`, "This drill's file")),
   ];
 }
 
-function last(run, drill) {
-  return [
-    make("h2", {}, "Last drill"), make("p", { class: "question" }, drill.question),
-    run.facts.length > 0 && chart.element, verdict(run),
-    make("details", { class: "more" }, make("summary", {}, "What happened"),
-      make("ol", { class: "steps" }, ...lines(steps(run.facts, drill), "")), make("p", { class: "soft" }, `${drill.holds} More: docs/drills.md, ${drill.name}.`)),
-  ];
+function showCourse({ curve: points, ...run }, drill, rules, now) {
+  const began = fact(run, "fault in")?.at;
+  course.dataset.run = run.name;
+  show(title, run.busy ? `Drill${began ? `, running for ${Math.max(0, Math.round(now - began))} s` : ""}` : "Last drill", (text) => text);
+  show(words, [run.name, run.busy], () => [make("p", { class: "question" }, drill.question), run.busy && make("p", { class: "soft" }, drill.seen)]);
+  show(steps, run, () => rows(run, drill, rules));
+  show(outcome, run, () => [verdict(run, rules), briefly(run, drill)]);
+  show(more, [run.name, run.busy], () => closer(drill, !run.busy));
+  if (run.busy || !course.classList.contains("over")) details.open = run.busy;
+  course.classList.toggle("over", !run.busy);
+  repair.hidden = !run.busy || Boolean(fact(run, "fault out"));
+  chart.show(points, {
+    broken: began, repaired: drill.lasts ? fact(run, "fault out")?.at : began, alert: Object.values(run.alerts)[0],
+    over: run.over || !run.busy, symptom: drill.panel?.[0],
+  });
+  if (mine && run.busy) {
+    mine = false;
+    course.focus({ preventScroll: true });
+    $("now").scrollIntoView({ block: "nearest" }); // where it is seen
+  }
 }
 
-export function showBreaking({ run: all, seen }, offers) {
-  const { waiting, ...run } = all ?? {};
-  const drill = offers?.drills.find(({ name }) => name === run.name);
-  const busy = Boolean(drill) && run.playing && !run.over;
-  const others = busy || run.playing ? [] : seen.faults;
-  show(course, [drill && run, others], () => [
-    ...(drill ? (busy ? running(run, drill) : last(run, drill)) : []),
-    others.length > 0 && make("p", { class: "soft" }, `Broken on purpose, from elsewhere: ${others.join(", ")}`),
-  ]);
-  if (drill) chart.show(waiting, run.facts);
-  list.hidden = busy;
-  show(list, offers, offered);
+export function showBreaking({ run, seen, now }, offers) {
+  const named = (name) => offers?.drills.find((each) => each.name === name);
+  const drill = named(run?.name);
+  course.hidden = !drill;
+  if (drill) showCourse(run, drill, Object.keys(offers.rules).length, now);
+  const [other, faults] = run?.busy ? [null, []] : [named(seen.drill), seen.faults];
+  show(elsewhere, [other?.name, faults], () => (other ? [make("b", {}, "Somebody plays a drill elsewhere. "), other.question]
+    : faults.length > 0 && [make("b", {}, "Broken on purpose from elsewhere: "), faults.join(", ")]));
+  list.hidden = Boolean(drill) && run.busy;
+  show(list, offers?.drills.map(({ name, cannot }) => [name, cannot]), () => offered(offers));
 }

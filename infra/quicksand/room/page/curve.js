@@ -1,110 +1,117 @@
-// How many orders wait, with the time of the fault hatched and what happened marked.
+// How many orders wait and how the symptom goes, with the time of the fault hatched and the first alert marked.
 import { make } from "./dom.js";
 
-const HEIGHT = 120;
-const MARKS = { alerts: "alert", recovered: "recovered" };
-const BEFORE_SECONDS = 10;
+const HEIGHT = 116;
+const BEFORE_SECONDS = 6;
 const LEAST_SECONDS = 30;
-const LEAST_ORDERS = 5;
+const LEAST_ORDERS = 20;
+const FONT = "Inter, system-ui, sans-serif";
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
-function hatched() {
-  const tile = Object.assign(document.createElement("canvas"), { width: 10, height: 10 });
-  const pen = tile.getContext("2d");
-  Object.assign(pen, { strokeStyle: colour("hatch"), lineWidth: 3 });
-  for (const shift of [-10, 0, 10]) {
-    pen.moveTo(shift - 1, 11);
-    pen.lineTo(shift + 11, -1);
+function hatched(pixel) {
+  const size = Math.round(8 * pixel);
+  const tile = Object.assign(document.createElement("canvas"), { width: size, height: size });
+  const pen = Object.assign(tile.getContext("2d"), { strokeStyle: colour("hatch"), lineWidth: 1.75 * pixel });
+  for (const shift of [-size, 0, size]) {
+    pen.moveTo(shift - 2, size + 2);
+    pen.lineTo(shift + size + 2, -2);
   }
   pen.stroke();
   return tile;
 }
 
 export function curve() {
-  const element = make("div", { class: "curve", role: "img" });
-  const at = (facts, kind) => facts.find(({ what }) => what === kind)?.at;
-  let [plot, facts, began] = [null, [], 0];
-
-  function fault(self) {
-    const { ctx: pen, bbox: box } = self;
-    const from = self.valToPos(0, "x", true);
-    const out = at(facts, "fault out");
-    const to = out ? self.valToPos(out - began, "x", true) : self.valToPos(self.data[0].at(-1), "x", true);
+  const frame = make("div", { class: "curve", role: "img" });
+  const symptom = make("span", { class: "symptom" });
+  const element = make("div", {}, frame, make("p", { class: "key" }, make("span", {}, "orders that wait"), symptom));
+  let [plot, moments, zoom] = [null, {}, 1];
+  const pixel = () => devicePixelRatio * zoom;
+  const x = (moment) => plot.valToPos(moment - moments.broken, "x", true);
+  const drawing = (paint) => ({ ctx: pen, bbox: box, data }) => {
+    if (!plot || !moments.broken) return;
     pen.save();
-    pen.fillStyle = pen.createPattern(hatched(), "repeat");
-    pen.fillRect(from, box.top, Math.max(2, to - from), box.height);
+    paint(pen, box, data);
     pen.restore();
-  }
+  };
 
-  function marks(self) {
-    const { ctx: pen, bbox: box } = self;
-    pen.save();
-    Object.assign(pen, { strokeStyle: colour("ink"), fillStyle: colour("ink"), lineWidth: devicePixelRatio, textAlign: "center" });
-    pen.font = `${12 * devicePixelRatio}px system-ui, sans-serif`;
+  const fault = drawing((pen, box, [times]) => {
+    const [from, to] = [x(moments.broken), x(moments.repaired ?? moments.broken + times.at(-1))];
+    pen.fillStyle = pen.createPattern(hatched(pixel()), "repeat");
+    pen.fillRect(from, box.top, Math.max(4 * pixel(), to - from), box.height);
+  });
+
+  const marks = drawing((pen, box) => {
+    const bottom = box.top + box.height;
+    Object.assign(pen, { fillStyle: colour("ink"), textAlign: "center", textBaseline: "alphabetic", font: `${12 * pixel()}px ${FONT}` });
     let free = 0; // so far to the right there are words
-    for (const [words, moment] of [["broken", began], ...Object.entries(MARKS).map(([kind, said]) => [said, at(facts, kind)])]) {
-      if (!moment) continue;
-      const x = self.valToPos(moment - began, "x", true);
-      const half = pen.measureText(words).width / 2;
-      pen.beginPath();
-      pen.moveTo(x, box.top + box.height);
-      pen.lineTo(x, box.top + box.height + 4 * devicePixelRatio);
-      pen.stroke();
-      const middle = Math.min(Math.max(x, half), box.left + box.width - half);
-      if (middle - half < free) continue;
-      pen.fillText(words, middle, box.top + box.height + 17 * devicePixelRatio);
-      free = middle + half + 8 * devicePixelRatio;
+    const known = ["broken", "alert", "repaired"].filter((name) => moments[name]).sort((one, other) => moments[one] - moments[other]);
+    for (const name of known) {
+      const [at, half] = [x(moments[name]), pen.measureText(name).width / 2];
+      const middle = Math.min(Math.max(at, free + half), box.left + box.width - half);
+      if (middle - half < free || middle - at > half) continue;
+      pen.fillRect(Math.round(at), name === "alert" ? box.top : bottom, pixel(), (name === "alert" ? box.height : 0) + 4 * pixel());
+      pen.fillText(name, middle, bottom + 17 * pixel());
+      free = middle + half + 6 * pixel();
     }
-    pen.restore();
-  }
+  });
 
   // How many wait now; once it is over, how many waited at most since it was broken.
-  function number(self) {
-    const { ctx: pen, bbox: box, data: [times, orders] } = self;
-    const over = at(facts, "recovered");
+  const number = drawing((pen, box, [times, orders]) => {
     const most = Math.max(...orders.filter((_, place) => times[place] >= 0), 0);
-    const place = over ? orders.findIndex((each, index) => times[index] >= 0 && each === most) : orders.length - 1;
-    if (place < 0 || !at(facts, "fault in")) return;
-    const words = `${orders[place]} ${over ? "waited" : "wait"}`;
-    pen.save();
-    Object.assign(pen, { fillStyle: colour("ink"), textBaseline: "middle", font: `650 ${13 * devicePixelRatio}px system-ui, sans-serif` });
-    const x = self.valToPos(times[place], "x", true) + 8 * devicePixelRatio;
-    const room = box.left + box.width - pen.measureText(words).width;
-    pen.fillText(words, Math.min(x, room), Math.max(self.valToPos(orders[place], "y", true), box.top + 8 * devicePixelRatio));
-    pen.restore();
-  }
+    const place = moments.over ? orders.findIndex((each, index) => times[index] >= 0 && each === most) : orders.length - 1;
+    if (place < 0) return;
+    const [across, up] = [plot.valToPos(times[place], "x", true), plot.valToPos(orders[place], "y", true)];
+    const words = `${orders[place].toLocaleString("en")} ${moments.over ? "waited" : "wait"}`;
+    pen.fillStyle = colour("order");
+    pen.beginPath();
+    pen.arc(across, up, 4 * pixel(), 0, 2 * Math.PI);
+    pen.fill();
+    Object.assign(pen, { fillStyle: colour("ink"), textAlign: "left", textBaseline: "alphabetic", font: `650 ${13 * pixel()}px ${FONT}` });
+    pen.fillText(words, Math.min(across + 6 * pixel(), box.left + box.width - pen.measureText(words).width), up - 7 * pixel());
+  });
 
-  function drawn(data) {
+  function drawn(data, width) {
     return new uPlot({
-      width: element.clientWidth || 300, height: HEIGHT, legend: { show: false }, cursor: { show: false }, padding: [8, 4, 0, 4],
+      width, height: HEIGHT * zoom, legend: { show: false }, cursor: { show: false }, padding: [20 * zoom, 5 * zoom, 0, 0],
       scales: {
-        x: { time: false, range: (_, least, most) => [least, Math.max(most, LEAST_SECONDS)] },
-        y: { range: (_, __, most) => [0, Math.max(most * 1.1, LEAST_ORDERS)] },
+        x: { time: false, range: (_, __, most) => [-BEFORE_SECONDS, Math.max(most * 1.08, LEAST_SECONDS)] },
+        y: { range: (_, __, most) => [0, Math.max(most, LEAST_ORDERS)] },
+        own: { range: (_, __, most) => [0, 1.25 * most || 1] },
       },
       axes: [
-        { size: 24, ticks: { show: false }, grid: { show: false }, values: (_, splits) => splits.map(() => ""), border: { show: true, stroke: () => colour("rail"), width: 1 } },
-        { size: 30, ticks: { show: false }, stroke: () => colour("soft"), grid: { stroke: () => colour("line"), width: 1 }, space: 34, incrs: [1, 5, 10, 50, 100, 500, 1000, 5000] },
+        { size: 22 * zoom, ticks: { show: false }, grid: { show: false }, values: (_, splits) => splits.map(() => ""), border: { show: true, stroke: () => colour("rail"), width: zoom } },
+        { show: false },
       ],
-      series: [{}, { stroke: () => colour("order"), width: 2.5, points: { show: false } }],
+      series: [
+        {},
+        { stroke: () => colour("order"), width: 2.5 * zoom, points: { show: false } },
+        { scale: "own", stroke: () => colour("soft"), width: 1.25 * zoom, dash: [3 * pixel(), 3 * pixel()], points: { show: false } },
+      ],
       hooks: { drawClear: [fault], draw: [marks, number] },
-    }, data, element);
+    }, data, frame);
   }
 
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => plot?.redraw());
   return {
     element,
-    // `waiting` are UNIX times with how many orders waited then.
-    show(waiting, happened) {
-      facts = happened;
-      began = at(facts, "fault in") ?? waiting.at(-1)?.[0] ?? 0;
-      const shown = waiting.filter(([moment]) => moment > began - BEFORE_SECONDS);
-      const data = [shown.map(([moment]) => moment - began), shown.map(([, number]) => number)];
-      if (!element.isConnected || data[0].length === 0) return;
-      plot ??= drawn(data);
-      if (plot.width !== element.clientWidth) plot.setSize({ width: element.clientWidth, height: HEIGHT });
+    // `points` are UNIX times, each with how many orders waited then and the symptom's number; `told` are UNIX times, too.
+    show(points, told) {
+      moments = told;
+      const began = moments.broken ?? points.at(-1)?.[0];
+      const shown = points.filter(([moment]) => moment > began - BEFORE_SECONDS);
+      const data = [shown.map(([moment]) => moment - began), shown.map((point) => point[1]), shown.map((point) => point[2])];
+      element.hidden = shown.length === 0 || (moments.over && !moments.broken);
+      if (element.hidden) return;
+      symptom.textContent = moments.symptom ?? "";
+      zoom = frame.currentCSSZoom ?? 1; // a canvas that the page enlarges would be blurred
+      const width = Math.round(frame.clientWidth * zoom);
+      if (plot?.width !== width) {
+        plot?.destroy();
+        plot = drawn(data, width);
+        plot.root.style.zoom = 1 / zoom;
+      }
       plot.setData(data);
-      element.setAttribute("aria-label", `Orders that wait: ${data[1].at(-1)} now, ${Math.max(...data[1])} at most`);
+      frame.setAttribute("aria-label", `Orders that wait: ${data[1].at(-1)} now, ${Math.max(...data[1])} at most`);
     },
   };
 }

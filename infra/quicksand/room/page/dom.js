@@ -15,15 +15,15 @@ function filled(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === "function") element.addEventListener(name, value);
     else if (value === true) element.setAttribute(name, "");
-    else if (value !== false && value != null) element.setAttribute(name, value);
+    else if (value !== false && value !== "" && value != null) element.setAttribute(name, value);
   }
-  element.append(...children.filter((child) => child !== null && child !== false));
+  element.append(...children.filter((child) => child != null && child !== false));
   return element;
 }
 
 // Shows what `render` makes of this value, unless it shows that already: who has the focus keeps it.
 export function show(element, value, render) {
-  const key = JSON.stringify(value);
+  const key = JSON.stringify([value]);
   if (element.shownKey === key) return;
   element.shownKey = key;
   element.replaceChildren(...[render(value)].flat().filter(Boolean));

@@ -8,8 +8,7 @@ const up = (x, y) => `translate(${x} ${y}) rotate(-90)`;
 
 export const WIDE = {
   size: [1000, 448],
-  frames: [[282, 2, 430, 350]],
-  covers: [],
+  broker: [282, 2, 430, 350],
   wires: [
     "M740 180H717a9 9 0 0 0-9 9V217a9 9 0 0 0 9 9H736",
     // every service writes to the node that leads, reads from the other one, and asks Redis first
@@ -33,7 +32,15 @@ export const WIDE = {
     provider: ["dot", 941, 100], mails: ["dot", 941, 278],
     redis: ["disk", 206, 398], "postgres-1": ["disk", 430, 398], "postgres-2": ["disk", 716, 398],
   },
-  heaps: { payment: [760, 165, 13, 3], notification: [760, 319, 13, 3] },
+  heaps: { order: [136, 262, 12, 8], payment: [760, 166, 13, 2], notification: [760, 320, 13, 2] },
+  cuts: { // a line, and where the word stands
+    "order|broker": ["M266 72V336", 266, 62], "payment|broker": ["M724 68V186", 727, 54], "notification|broker": ["M724 216V338"],
+    "order|postgres": ["M170 357H210", 228, 362], "payment|provider": ["M906 82V118", 906, 74],
+  },
+  hits: { // where a part is clicked, if that is not its box
+    provider: [888, 84, 106, 72], mails: [888, 262, 106, 72],
+    redis: [198, 392, 210, 44], "postgres-1": [422, 392, 170, 44], "postgres-2": [708, 392, 190, 44],
+  },
   runs: { order: [136, 220], payment: [760, 130], notification: [760, 284] },
   copies: [[596, 412], [702, 412]],
   texts: {
@@ -58,8 +65,8 @@ export const WIDE = {
 
 export const NARROW = {
   size: [350, 672],
-  frames: [[14, 130, 322, 228]],
-  covers: [[16, 132, 318, 62]], // what runs behind the words
+  broker: [14, 130, 322, 228],
+  cover: [17, 133, 316, 61], // the lanes run behind the words
   wires: [
     "M205 36V62",
     "M157 372V352a8 8 0 0 1 8-8H185a8 8 0 0 1 8 8V367",
@@ -79,7 +86,15 @@ export const NARROW = {
     provider: ["dot", 40, 516], mails: ["dot", 208, 516],
     "postgres-1": ["disk", 4, 576], "postgres-2": ["disk", 128, 576], redis: ["disk", 252, 576],
   },
-  heaps: { payment: [32, 466, 15, 1], notification: [200, 466, 15, 1] },
+  heaps: { payment: [32, 469, 14, 1], notification: [200, 469, 14, 1] },
+  cuts: {
+    "order|broker": ["M28 122H322"], "payment|broker": ["M28 364H160"], "notification|broker": ["M186 364H322"],
+    "order|postgres": ["M-6 122H16"], "payment|provider": ["M22 496H58"],
+  },
+  hits: {
+    provider: [24, 496, 144, 44], mails: [192, 496, 144, 44],
+    "postgres-1": [-2, 570, 110, 78], "postgres-2": [122, 570, 110, 78], redis: [246, 570, 104, 78],
+  },
   runs: { order: [238, 89], payment: [32, 433], notification: [200, 433] },
   copies: [[38, 590], [120, 590]],
   texts: {

@@ -2,15 +2,22 @@
 import { $, count, draw, show } from "./dom.js";
 import { travel } from "./dots.js";
 import { NARROW, WIDE } from "./layouts.js";
+import { openPart } from "./part.js";
 
 const GRAIN = 9; // from one waiting dot to the next
-const SCALES = [1, 10, 100, 1000];
+const SCALES = [1, 2, 5, 10, 20, 50, 100, 1000];
 const MANY = 5;
-const SINCE_SECONDS = 3600;
+const SINCE_SECONDS = 1000;
+const BEHIND_SECONDS = 2.5;
 const DISK = "M1 5V23C1 29 25 29 25 23V5C25-1 1-1 1 5C1 11 25 11 25 5";
-const MARKS = { ready: "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0", gone: "M-4-4l8 8m0-8l-8 8", silent: "M-2.5-4v8m5-8v8", waiting: "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0", unknown: "" };
-const STATES = { gone: "is down", silent: "does not answer", waiting: "is not ready", unknown: "" };
-const BRIEFLY = { gone: "down", silent: "silent", waiting: "not ready" };
+const RING = "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
+const MARKS = { ready: RING, gone: "M-4-4l8 8m0-8l-8 8", silent: "M-2.5-4v8m5-8v8", waiting: RING, starting: RING };
+const STATES = { gone: "is down", silent: "hangs", waiting: "is not ready", starting: "is starting", unknown: "" };
+const BRIEFLY = { gone: "down", silent: "hangs", waiting: "not ready" };
+const CALLED = { broker: "RabbitMQ", redis: "Redis", provider: "card provider", mails: "mail server" };
+// The lane whose events each shows, and how many dots of one look have room on it.
+const STREAMS = [["visitors", "order>payment", 5], ["charges", "payment>order", 1], ["mails", "notification>order", 1]];
+const NO_LANE = { waits: [0, 0, 0, 0], passed: [] };
 const LABELS = {
   visitors: [["strong", "visitors"]], edge: [["strong", "edge"]], broker: [["name", "RabbitMQ"]],
   "order>payment": [["strong", "order.placed"], ["soft", "vhost orders"]],
@@ -22,16 +29,28 @@ const LABELS = {
   provider: [["strong", "card provider"]], mails: [["strong", "mail server"]], redis: [["strong", "Redis"]],
 };
 
-const narrow = matchMedia("(max-width: 1200px)");
+const narrow = matchMedia("(max-width: 860px)");
 let map = null;
+let starting = false; // what is missing then is not broken
+
+const rectangle = (kind, [x, y, width, height], more = {}) => draw("rect", { class: kind, x, y, width, height, rx: Math.min(10, height / 4), ...more });
+const stripes = (id, turn) => draw("pattern", { id, width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: `rotate(${turn})` },
+  draw("rect", { class: "paper", width: 8, height: 8 }), draw("path", { class: "hatch", d: "M4 0V8" }));
+
+function hit(name, place) {
+  const keydown = (event) => {
+    if (!["Enter", " "].includes(event.key)) return;
+    event.preventDefault();
+    openPart(name);
+  };
+  return rectangle("hit", place, { role: "button", tabindex: 0, "data-part": name, "aria-haspopup": "dialog", click: () => openPart(name), keydown });
+}
 
 function drawn(layout) {
   const { size: [width, height], lane: { length, bend: [from, to], gap } } = layout;
-  const texts = {}, parts = {}, lanes = {}, streams = {};
+  const texts = {}, parts = { broker: rectangle("frame", layout.broker) }, lanes = {}, streams = {};
   const root = draw("svg", { viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": "What runs, and the orders on their way through it" },
-    draw("defs", {}, draw("pattern", { id: "hatch", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
-      draw("path", { class: "hatch", d: "M0 0V7" }))),
-    ...layout.frames.map(([x, y, w, h]) => draw("rect", { class: "frame", x, y, width: w, height: h, rx: 10 })),
+    draw("defs", {}, stripes("hatch", 45), stripes("bars", 0)), parts.broker,
     ...layout.wires.map((d) => draw("path", { class: "wire", d })));
 
   for (const [name, d] of Object.entries(layout.streams)) {
@@ -48,9 +67,10 @@ function drawn(layout) {
     root.append(draw("g", { transform }, ...tracks, heads, jam));
     lanes[name] = { tracks, jam };
   }
-  root.append(...layout.covers.map(([x, y, w, h]) => draw("rect", { class: "frame", x, y, width: w, height: h })));
+  const cover = layout.cover && root.appendChild(rectangle("frame", layout.cover, { rx: 7 }));
+  const cuts = root.appendChild(draw("g"));
   for (const [name, [shape, x, y, w, h]] of Object.entries(layout.parts)) {
-    parts[name] = shape === "box" ? draw("rect", { x, y, width: w, height: h, rx: Math.min(10, h / 4) })
+    parts[name] = shape === "box" ? rectangle("box", [x, y, w, h])
       : shape === "dot" ? draw("circle", { cx: x, cy: y, r: 9 }) : draw("path", { d: DISK, transform: `translate(${x} ${y})` });
     root.append(parts[name]);
   }
@@ -61,8 +81,11 @@ function drawn(layout) {
   for (const [name, [x, y, anchor]] of Object.entries(layout.texts)) {
     texts[name] = root.appendChild(draw("text", { x, y, class: anchor ?? "" }));
   }
+  const boxes = Object.entries(layout.parts).filter(([, [shape]]) => shape === "box").map(([name, [, ...place]]) => [name, place]);
+  const hits = Object.fromEntries([...boxes, ["broker", layout.broker], ...Object.entries(layout.hits)]
+    .map(([name, place]) => [name, root.appendChild(hit(name, place))]));
   $("map").replaceChildren(root);
-  map = { layout, texts, parts, lanes, streams, heaps, runs, copies };
+  map = { layout, texts, parts, lanes, streams, heaps, runs, copies, cover, cuts, hits };
   for (const [name, words] of Object.entries({ ...LABELS, ...layout.words })) say(name, ...words);
 }
 
@@ -71,11 +94,15 @@ function say(name, ...words) {
   if (text) show(text, words, () => words.map(([kind, said], place) => draw("tspan", { class: kind, dx: place && said ? 5 : null }, said)));
 }
 
+const shownAs = (state) => (starting && state !== "ready" ? "starting" : state);
+const alarm = (state, words = STATES[state]) => (shownAs(state) === "starting" ? ["soft", STATES.starting] : ["alarm", words]);
+
 function mark(name, shape, state) {
-  map.parts[name].setAttribute("class", `${shape} ${state}`);
+  map.parts[name].setAttribute("class", `${shape} ${shownAs(state)}`);
+  map.hits[name]?.setAttribute("aria-label", `${CALLED[name] ?? name} ${STATES[shownAs(state)] ?? "runs"}: break it`);
 }
 
-const rate = (number, words) => `${number.toFixed(number < 10 ? 1 : 0)} ${words}`;
+const rate = (number, words) => `${number.toFixed(number < 10 && number >= 0.05 ? 1 : 0)} ${words}`;
 const since = (seconds) => (seconds < SINCE_SECONDS ? ` for ${seconds} s` : "");
 
 // --- services
@@ -90,15 +117,15 @@ function showService(name, instances, work, todo) {
   const bad = !["ready", "unknown"].includes(state);
   const seconds = Math.min(...(instances ?? []).map((one) => one.seconds));
   mark(name, "box", state);
-  say(`${name}.state`, bad ? ["alarm", `${BRIEFLY[state]}${Number.isFinite(seconds) ? since(seconds) : ""}`] : ["soft", work]);
+  say(`${name}.state`, bad ? alarm(state, `${BRIEFLY[state]}${since(seconds)}`) : ["soft", work]);
   say(`${name}.todo`, todo.number > MANY ? ["moving", todo.words] : ["soft", todo.words]);
   const [x, y] = map.layout.runs[name];
-  const known = (instances ?? []).map(({ name: one, state: how }) => [one, how]);
+  const known = (instances ?? []).map(({ name: one, state: how }) => [one, shownAs(how)]);
   show(map.runs[name], known, () => known.map(([one, how], place) => draw("path", { class: `mark ${how}`, d: MARKS[how], transform: `translate(${x + 13 * place} ${y})` },
     draw("title", {}, `${one} ${STATES[how] ?? "runs"}`))));
   const running = known.filter(([, how]) => how === "ready").length;
   map.texts[`${name}.runs`].setAttribute("x", x + 13 * known.length - 2);
-  say(`${name}.runs`, ["", running === known.length ? `${running} running` : `${running} of ${known.length} running`]);
+  say(`${name}.runs`, ["", running === known.length || !running ? `${running || "none"} running` : `${running} of ${known.length} run`]);
 }
 
 // --- what waits
@@ -115,9 +142,10 @@ function showLane(name, { waits, passed }, unit, stuck) {
   const { tracks, jam } = map.lanes[name];
   const { length, bend, gap } = map.layout.lane;
   const waiting = waits.reduce((sum, each) => sum + each, 0);
+  const heaped = stuck && "order" in map.layout.heaps; // they are drawn where they are: in the outbox
   jam.setAttribute("d", waits.slice(0, tracks.length).map((number, track) => {
     const dots = Math.ceil(number / unit);
-    if (!dots) return "";
+    if (!dots || heaped) return "";
     const [first, step] = stuck ? [bend[1] + 4, GRAIN] : [length - 13, -GRAIN];
     return `M${first} ${(track - 1.5) * gap}h${step * (dots - 1) || 0.01}`;
   }).join(""));
@@ -125,12 +153,15 @@ function showLane(name, { waits, passed }, unit, stuck) {
     const taken = (Math.ceil(waits[track] / unit) * GRAIN) / length;
     if (!stuck) travel(tracks[track], Math.ceil(number / unit), Math.max(0.2, 1 - taken));
   });
-  const words = map.layout === WIDE && waiting > MANY ? `${count(waiting)} ${name.startsWith("order>n") ? "mails" : "orders"} wait` : `${count(waiting)} wait`;
+  const wide = map.layout === WIDE && waiting > MANY;
+  const words = !wide ? `${count(waiting)} wait` : stuck ? `${count(waiting)} wait outside`
+    : `${count(waiting)} ${name === "order>notification" ? "mails" : name === "notification>order" ? "events" : "orders"} wait`;
   say(`${name}.wait`, [waiting > MANY ? "loud" : "soft", words]);
 }
 
 // A heap that is full says no more: the number is beside it.
 function showHeap(name, number, unit) {
+  if (!map.heaps[name]) return;
   const [x, y, across, most] = map.layout.heaps[name];
   const rows = [];
   for (let left = Math.ceil(number / unit), row = 0; left > 0 && row < most; left -= across, row += 1) {
@@ -144,19 +175,30 @@ function showHeap(name, number, unit) {
 function showServer(name, shape, { state, trouble }, work) {
   const words = trouble || STATES[state];
   mark(name, shape, trouble ? "gone" : state);
-  say(`${name}.state`, words ? ["alarm", words] : ["soft", work]);
+  say(`${name}.state`, words ? alarm(state, words) : ["soft", work]);
+}
+
+function showCuts(cuts) {
+  const names = [...new Set(cuts.map(([service, server]) => `${service}|${["leader", "standby"].includes(server) ? "postgres" : server}`))];
+  show(map.cuts, names, () => names.filter((name) => name in map.layout.cuts).flatMap((name) => {
+    const [d, x, y] = map.layout.cuts[name];
+    return [draw("path", { class: "gap", d }), draw("path", { class: "cut", d }), x && draw("text", { class: "alarm mid", x, y }, "cut")];
+  }));
 }
 
 function showNodes(nodes) {
-  nodes.forEach(({ name, state, leads, behind, commits }) => {
-    const role = state !== "ready" ? "" : leads ? "leads" : "follows";
+  const leader = nodes.findIndex(({ leads }) => leads);
+  nodes.forEach(({ name, state, leads, behind, commits, took_over: tookOver }) => {
+    const role = state !== "ready" || leader < 0 ? "" : leads ? "leads" : "follows";
     mark(name, "disk", state);
     say(name, ["strong", name], ["", map.layout === WIDE ? role : ""]);
-    const work = leads ? rate(commits, "commits/s") : behind > 2.5 ? `${behind.toFixed(0)} s behind` : "up to date";
-    say(`${name}.state`, state !== "ready" ? ["alarm", STATES[state]] : [behind > 2.5 ? "alarm" : "soft", map.layout === WIDE || !leads ? work : "leads"]);
+    say(`${name}.state`, state !== "ready" ? alarm(state)
+      : leader < 0 ? ["strong", "waits to lead"]
+      : tookOver ? ["strong", "has taken over"]
+      : leads ? ["soft", map.layout === WIDE ? rate(commits, "commits/s") : "leads"]
+      : behind > BEHIND_SECONDS ? ["alarm", `${behind.toFixed(0)} s behind`] : ["soft", "up to date"]);
   });
   const [[left, y], [right]] = map.layout.copies;
-  const leader = nodes.findIndex(({ leads }) => leads);
   const copied = leader >= 0 && nodes.every(({ state }) => state === "ready");
   const [from, to, way] = leader === 0 ? [left, right, -1] : [right, left, 1];
   map.copies.setAttribute("d", copied ? `M${from} ${y}H${to}m${7 * way}-4l${-7 * way} 4l${7 * way} 4` : "");
@@ -167,35 +209,42 @@ let latest = null;
 narrow.addEventListener("change", () => latest && showMap(latest));
 
 export function showMap(state) {
-  const { seen } = state;
-  latest = state;
+  const { seen, visitors } = state;
+  [latest, starting] = [state, seen.starting];
   const layout = narrow.matches ? NARROW : WIDE;
   if (map?.layout !== layout) drawn(layout);
   const { services, flow: { lanes, pending, todo: { charge = 0, mail = 0 } }, figures, broker } = seen;
   const orders = lanes["order>payment"]?.rate ?? 0;
   const unit = scale(lanes);
-  const stuck = broker.state !== "ready" || Boolean(broker.trouble);
+  const cuts = seen.fault?.cuts ?? [];
+  const stuck = (lane) => broker.state !== "ready" || Boolean(broker.trouble)
+    || cuts.some(([service, server]) => server === "broker" && lane.startsWith(`${service}>`));
+  const outbox = (service) => Object.entries(lanes).filter(([name]) => name.startsWith(`${service}>`) && stuck(name))
+    .reduce((sum, [, { waits }]) => sum + waits.reduce((all, each) => all + each, 0), 0);
 
   showService("order", services.order, rate(orders, "orders/s"), { number: pending, words: `${count(pending)} on the way` });
   showService("payment", services.payment, rate(lanes["payment>order"]?.rate ?? 0, "charges/s"), { number: charge, words: `${count(charge)} to charge` });
   showService("notification", services.notification, rate(lanes["notification>order"]?.rate ?? 0, "mails/s"), { number: mail, words: `${count(mail)} to mail` });
-  for (const name of Object.keys(map.layout.lanes)) if (lanes[name]) showLane(name, lanes[name], unit, stuck);
-  showHeap("payment", charge, unit);
-  showHeap("notification", mail, unit);
-  for (const [stream, lane] of [["visitors", "order>payment"], ["charges", "payment>order"], ["mails", "notification>order"]]) {
-    travel(map.streams[stream], Math.ceil((lanes[lane]?.passed ?? []).reduce((sum, each) => sum + each, 0) / unit));
+  for (const name of Object.keys(map.layout.lanes)) showLane(name, lanes[name] ?? NO_LANE, unit, stuck(name));
+  for (const [name, calls] of [["order", 0], ["payment", charge], ["notification", mail]]) showHeap(name, calls + outbox(name), unit);
+  showCuts(cuts);
+  for (const [stream, lane, most] of STREAMS) {
+    const passed = (lanes[lane]?.passed ?? []).reduce((sum, each) => sum + each, 0);
+    travel(map.streams[stream], Math.min(Math.ceil(passed / unit), most));
   }
 
   mark("visitors", "dot", "ready");
-  say("visitors.rate", ["soft", rate(orders, "orders/s")]);
+  say("visitors.rate", visitors.per_second && visitors.refusal ? ["alarm", "are refused"] : ["soft", rate(orders, "orders/s")]);
   mark("edge", "box", seen.requests === null ? "gone" : "ready");
   say("edge.rate", seen.requests === null ? ["alarm", STATES.gone] : ["soft", rate(seen.requests, "requests/s")]);
-  const trouble = broker.trouble || STATES[broker.state];
-  say("broker.state", trouble ? ["alarm", trouble] : ["soft", map.layout === WIDE ? "3 vhosts, 4 partitions for each subscriber" : "3 vhosts, 4 partitions each"]);
+  const partitions = Math.max(...Object.values(lanes).map(({ waits }) => waits.length), NO_LANE.waits.length);
+  showServer("broker", "frame", broker, `3 vhosts, ${partitions} partitions ${map.layout === WIDE ? "for each subscriber" : "each"}`);
+  map.cover?.setAttribute("class", `${map.parts.broker.getAttribute("class")} cover`);
   const ms = (name, words) => (figures[name] ? `${Math.round(1000 * figures[name])} ms ${words}` : "answers");
   showServer("provider", "dot", seen.provider, ms("charge_seconds", "a charge"));
   showServer("mails", "dot", seen.mails, ms("mail_seconds", "a mail"));
-  showServer("redis", "disk", seen.redis, figures.cache_reads ? `${rate(figures.cache_reads, "reads/s")}${map.layout === WIDE ? `, ${Math.round(100 * (figures.cache_found ?? 0))} % found` : ""}` : "answers");
+  showServer("redis", "disk", seen.redis, figures.cache_reads ? `${rate(figures.cache_reads, "reads/s")}${map.layout === WIDE ? `, ${Math.round(100 * (figures.cache_found ?? 0))} % found` : ""}`
+    : figures.redis_commands ? rate(figures.redis_commands, map.layout === WIDE ? "commands/s" : "calls/s") : "answers");
   showNodes(seen.nodes);
   for (const lane of Object.values(lanes)) lane.passed = []; // they are on their way, however often this is drawn
   say("grain", ["soft", unit === 1 ? "is one order" : `is ${count(unit)} orders`]);

@@ -4,6 +4,7 @@ import { $, ask } from "./dom.js";
 const rates = [...document.querySelectorAll("[data-rate]")];
 const cards = [...document.querySelectorAll("[name=card]")];
 let perSecond = 0;
+let theirs = null; // the card of the visitors who come now
 
 const card = () => cards.find((each) => each.checked).value;
 
@@ -12,7 +13,7 @@ async function wish(method, path, more = {}) {
     await ask(method, path, { card: card(), ...more });
     $("refusal").textContent = "";
   } catch (error) {
-    $("refusal").textContent = `No ticket: ${error.message}`;
+    $("refusal").textContent = `Refused: ${error.message}.`;
   }
 }
 
@@ -30,5 +31,6 @@ for (const choice of cards) {
 export function showOrdering({ visitors }) {
   perSecond = visitors.per_second;
   for (const button of rates) button.setAttribute("aria-pressed", Number(button.dataset.rate) === perSecond);
-  if (perSecond) $("refusal").textContent = visitors.refusal && `The last one got no ticket: ${visitors.refusal}`;
+  if (perSecond && visitors.card !== theirs) for (const choice of cards) choice.checked = choice.value === visitors.card;
+  theirs = perSecond ? visitors.card : null;
 }

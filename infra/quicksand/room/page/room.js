@@ -2,38 +2,29 @@
 import { showBooks } from "./books.js";
 import { showBreaking } from "./breaking.js";
 import { $, ask, make, show } from "./dom.js";
+import { learnLinks } from "./links.js";
 import { showMap } from "./map.js";
 import { showOrdering } from "./ordering.js";
 import { showOrders } from "./orders.js";
+import { showPart } from "./part.js";
 
-const QUIET_MS = 5000;
-const LINKS = { // by the names of their ports
-  mailsink: "Mails",
-  provider: "Card provider",
-  "rabbitmq-management": "RabbitMQ",
-  grafana: "Grafana",
-  prometheus: "Prometheus",
-  loadtest: "Locust",
-};
+const QUIET_MS = 6000;
+const AGAIN_MS = 1000;
 
-let heardAt = 0;
+let heardAt = Date.now();
+let stream = null;
 let offers = null;
+let learnt = false;
 
 function showSentence({ bad, rest, soft }) {
+  const [number] = rest.match(/^[\d,]*/); // its digits are of one width, so that the words behind it stand still
   show($("now"), [bad, rest, soft], () => [
     bad && make("em", { class: "bad" }, `${bad} `),
-    rest && make("b", {}, `${rest} `),
+    rest && make("b", {}, make("i", {}, number), `${rest.slice(number.length)} `),
     soft && make("span", {}, soft),
   ]);
   document.title = bad ? `${bad} Quicksand` : "Quicksand: control room";
-  show($("heard"), bad || "Everything works.", (words) => words); // read aloud when it changes, without the numbers
-}
-
-async function learn() {
-  while (!offers?.drills.length) {
-    offers = await ask("GET", "/room/offers").catch(() => offers);
-    await new Promise((wake) => setTimeout(wake, 1000));
-  }
+  show($("heard"), bad || rest, (words) => words); // read aloud when it changes, without the numbers
 }
 
 function hear({ data }) {
@@ -42,31 +33,36 @@ function hear({ data }) {
   document.body.classList.remove("away");
   showSentence(state.sentence);
   showMap(state);
+  showPart(state, offers);
   showOrdering(state);
   showOrders(state);
   showBreaking(state, offers);
   showBooks(state, offers);
 }
 
-function listen() {
-  const stream = new EventSource("/room/stream");
-  stream.onmessage = hear;
-  setInterval(() => { // the browser connects again by itself, but not after every kind of end
-    if (Date.now() - heardAt < QUIET_MS) return;
+// The browser connects again by itself, but not after every kind of end. The room may be another one by then.
+async function keepListening() {
+  if (stream?.readyState !== EventSource.OPEN) learnt = false;
+  if (!stream || stream.readyState === EventSource.CLOSED) {
+    stream = new EventSource("/room/stream");
+    stream.onmessage = hear;
+  }
+  if (Date.now() - heardAt > QUIET_MS) {
     document.body.classList.add("away");
     showSentence({ bad: "The stack does not answer.", rest: "", soft: "This page goes on as soon as it does." });
-    if (stream.readyState === EventSource.CLOSED) location.reload();
-  }, 1000);
-}
-
-async function link() {
-  const ports = await ask("GET", "/front/addresses").catch(() => ({}));
-  for (const [name, words] of Object.entries(LINKS)) {
-    if (ports[name]) $("links").append(" ", make("a", { href: `http://${location.hostname}:${ports[name]}` }, words));
   }
+  setTimeout(keepListening, AGAIN_MS);
 }
 
-heardAt = Date.now();
-listen();
-learn();
-link();
+async function keepLearning() {
+  if (!learnt && stream.readyState === EventSource.OPEN) {
+    await learnLinks();
+    const found = await ask("GET", "/room/offers").catch(() => null);
+    learnt = found?.drills.length > 0;
+    if (learnt || !offers) offers = found;
+  }
+  setTimeout(keepLearning, offers ? AGAIN_MS : AGAIN_MS / 10);
+}
+
+keepListening();
+keepLearning();

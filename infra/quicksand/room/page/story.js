@@ -1,5 +1,6 @@
 // One order from all sides.
 import { $, ask, make } from "./dom.js";
+import { file } from "./links.js";
 
 const dialog = $("story");
 const close = make("button", { type: "button", class: "act", click: () => dialog.close() }, "Close");
@@ -18,14 +19,18 @@ function part(title, lines) {
 }
 
 export async function tell(id) {
-  dialog.replaceChildren(make("h2", { id: "story-title" }, `Order ${id}`), close);
+  dialog.replaceChildren(make("h2", { id: "story-title" }, `Order ${id.slice(-4)} `, make("small", {}, id)), close);
   dialog.showModal();
   try {
-    const { events, charge, mails, log } = await ask("GET", `/room/orders/${id}`);
+    const { events, charge, mails, calls, log, trace } = await ask("GET", `/room/orders/${id}`);
+    const tried = (kinds) => calls.filter(({ kind, tries }) => kinds.includes(kind) && tries > 1).map(({ kind, tries }) => `the ${kind} took ${tries} tries`);
     close.before(make("ol", { class: "steps" }, ...events.map(event)),
-      ...part("Card provider", [charge ? `${charge.status}: ${(charge.amount_cents / 100).toFixed(2)} ${charge.currency}` : "knows of no charge, or does not say"]),
-      ...part("Mails", mails.length ? mails.map(({ kind, status, reason }) => `${kind.replaceAll("_", " ")}: ${reason || status}`) : ["none yet"]),
-      ...(log.length ? part("Logged", log) : []));
+      ...part("Card provider", [charge ? `${charge.status}: ${(charge.amount_cents / 100).toFixed(2)} ${charge.currency}` : "knows of no charge, or does not say",
+        ...tried(["charge", "void", "refund"])]),
+      ...part("Mails", [...(mails.length ? mails.map(({ kind, status, reason }) => `${kind.replaceAll("_", " ")}: ${reason || status}`) : ["none yet"]),
+        ...tried(["mail"])]),
+      ...part("Logged", log === null ? [`The container engine has the logs: quicksand logs --order ${id}`] : log.length ? log : ["nothing"]),
+      ...(trace ? part("Trace", [file("docs/observability.md#traces", trace)]) : []));
   } catch (error) {
     close.before(make("p", {}, error.message));
   }

@@ -1,0 +1,29 @@
+// Where to look closer: the manual and the code, which the room serves itself, and the other servers of this machine.
+import { $, ask, make } from "./dom.js";
+
+const SERVERS = { // by the names of their ports
+  mailsink: "Mails",
+  provider: "Card provider",
+  "rabbitmq-management": "RabbitMQ",
+  grafana: "Grafana",
+  prometheus: "Prometheus",
+  loadtest: "Locust",
+};
+
+let ports = null;
+
+const link = (href, words) => make("a", { href, target: "_blank" }, words); // a page that is left repairs its fault
+const server = (name, path, words) => ports?.[name] && link(`http://${location.hostname}:${ports[name]}${path}`, words);
+
+export const anchor = (heading) => heading.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
+export const file = (path, words) => link(`/room/page/read.html?${path}`, words);
+export const runbook = (alert) => file(`docs/runbooks/${alert.split(" ")[0]}.md`, alert.split(" ")[0]);
+export const grafana = (board, panel, words) => server("grafana", `/d/${board}${panel ? `?viewPanel=${panel}` : ""}`, words);
+export const links = (...all) => make("p", { class: "links" }, ...all.filter(Boolean));
+
+export async function learnLinks() {
+  ports ??= await ask("GET", "/front/addresses").catch(() => null);
+  $("links").replaceChildren(make("span", {}, "Look closer:"), link("/docs", "API"),
+    ...Object.entries(SERVERS).map(([name, words]) => server(name, "/", words)).filter(Boolean),
+    file("docs/control-room.md", "About this page"));
+}

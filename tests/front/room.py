@@ -1,0 +1,101 @@
+"""The control room as a person uses it, whichever way its stack runs."""
+
+import json
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Self
+
+from front.chromium import Page
+
+DESK = (1440, 900)
+DRILL_SECONDS = 420.0  # on a busy machine an alert takes minutes, and so does the wait for orders as fast as usual
+SENTENCE = "(document.getElementById('now')?.innerText ?? '')"
+# A sentence may be there for a moment only.
+REMEMBER = """
+    window.said = new Set();
+    new MutationObserver(() => said.add(document.getElementById('now')?.textContent))
+        .observe(document, {childList: true, subtree: true});
+"""
+OVER = "document.querySelector('#course.over')"
+
+
+class Room:
+    def __init__(self, page: Page, url: str) -> None:
+        self.page = page
+        self.url = url
+
+    @classmethod
+    @asynccontextmanager
+    async def opened(cls, page: Page, url: str) -> AsyncIterator[Self]:
+        """Inside, the page is open and everything works. Afterwards nothing is broken, and nobody orders."""
+        room = cls(page, url)
+        await page.screen(DESK)
+        await room.open()
+        await room.says("^Everything works")
+        try:
+            yield room
+        finally:
+            if await page.run("document.querySelector('#course:not([hidden], .over)') !== null"):
+                await page.click("#repair")
+                await page.until(f"{OVER} || document.getElementById('course').hidden", DRILL_SECONDS)
+            await page.run(
+                "fetch('/room/visitors', {method: 'PUT', headers: {'Content-Type': 'application/json'}, body: '{}'})"
+            )
+
+    async def open(self) -> None:
+        """Load it, and wait until it knows what can be broken."""
+        await self.page.tell("Page.addScriptToEvaluateOnNewDocument", source=f"if (!window.said) {{{REMEMBER}}}")
+        await self.page.run("document.body?.replaceChildren()")  # what was loaded before is not taken for it
+        await self.page.open(self.url)
+        await self.page.until("document.querySelector('#breaking [data-drill]')", DRILL_SECONDS)
+
+    async def says(self, pattern: str) -> None:
+        """Wait until the sentence on top is like this."""
+        await self.page.until(f"new RegExp({json.dumps(pattern)}).test({SENTENCE})", DRILL_SECONDS)
+
+    async def has_said(self, pattern: str) -> None:
+        """The same, if only for a moment since the last drill began."""
+        await self.page.until(f"[...said].some((one) => new RegExp({json.dumps(pattern)}).test(one))", DRILL_SECONDS)
+
+    async def order(self, card: str = "pays") -> str:
+        """Order one ticket, and wait until its mail is sent. Returns the selector of its row."""
+        rows = "[...document.querySelectorAll('#orders .chosen')]"
+        before = json.dumps(await self.page.run(f"{rows}.map((row) => row.dataset.id)"))
+        await self.page.click(f"[name=card][value='{card}']")
+        await self.page.click("#one")
+        new = f"{rows}.find((row) => !{before}.includes(row.dataset.id))"
+        await self.page.until(f"{new}?.cells[6].matches('.at:not(.wait)')")
+        return f"#orders [data-id='{await self.page.run(f'{new}.dataset.id')}']"
+
+    async def play(self, drill: str, within: str = "#breaking") -> None:
+        """Click on a drill, and wait until the page shows it."""
+        await self.page.run("said.clear()")
+        await self.page.click(f"{within} [data-drill='{drill}']")
+        await self.page.until(f"document.querySelector('#course[data-run={drill}]:not(.over)')")
+
+    async def harm(self, part: str, action: str, *, one: bool = False) -> None:
+        """Click on a part of the map, and there on what is to be done to it, or to one of its instances."""
+        await self.page.click(f"[data-part='{part}']")
+        if one:
+            await self.page.click("#part [value=one]")
+        await self.play(f"{action}-one-{part}" if one else f"{action}-{part}", "#part")
+
+    async def step(self, words: str) -> None:
+        """Wait until a step that begins with these words has happened in the drill."""
+        steps = "[...document.querySelectorAll('#course .steps li:not(.soft) span')]"
+        happened = f"{steps}.some((step) => step.textContent.startsWith({json.dumps(words)}))"
+        await self.page.until(f"{happened} || {OVER}", DRILL_SECONDS)
+        assert await self.page.run(happened), f"'{words}' has not happened:\n{await self.text('#course')}"
+
+    async def repair(self) -> None:
+        await self.page.click("#repair")
+
+    async def ends_well(self) -> None:
+        """Wait for the drill's end: the shop has recovered, every rule holds, and everything works."""
+        await self.step("Recovered in")
+        await self.page.until(OVER, DRILL_SECONDS)
+        assert await self.page.run("document.querySelector('.verdict.good') !== null"), await self.text("body")
+        await self.says("^Everything works")
+
+    async def text(self, selector: str) -> str:
+        return str(await self.page.run(f"document.querySelector({json.dumps(selector)}).innerText"))

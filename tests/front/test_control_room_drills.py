@@ -1,0 +1,36 @@
+"""Every drill that the control room offers, and everything that it can do to a single part, once."""
+
+import pytest
+
+from front.room import Room
+from quicksand.drill.declared import drills
+from quicksand.drill.offers import harms
+
+pytestmark = pytest.mark.long
+
+
+async def offered(room: Room, name: str) -> None:
+    """Skip the test where the page says that this stack cannot have it."""
+    offers = await room.page.run("fetch('/room/offers').then((answer) => answer.json())")
+    if cannot := next(offer["cannot"] for offer in offers["drills"] if offer["name"] == name):
+        pytest.skip(cannot)
+
+
+@pytest.mark.parametrize("name", drills())
+async def test_a_drill_shows_its_symptom_and_ends_well(room: Room, name: str) -> None:
+    await offered(room, name)
+    await room.play(name)
+    await room.step("Symptom: ")
+    await room.repair()
+    await room.ends_well()
+
+
+@pytest.mark.parametrize("name", harms())
+async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> None:
+    await offered(room, name)
+    part, fault = harms()[name]
+    await room.harm(part, fault.action, one="-one-" in name)
+    if fault.lasts:
+        await room.has_said("is down|hangs")
+        await room.repair()
+    await room.ends_well()
