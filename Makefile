@@ -23,7 +23,7 @@ endif
 
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest test-installed test-installed-all
-.PHONY: drill drills drills-all drill-list fault chaos new-service remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-grafana lint types compatibility generate lock tools dev grafana-components
+.PHONY: drill drills drills-all drill-list fault chaos new-service remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -118,11 +118,13 @@ dashboards: dev $(if $(filter 1,$(GRAFANA)),grafana-components)  ## the dashboar
 	@$(Q) dashboards $(if $(filter 1,$(GRAFANA)),grafana) $(call option,--minutes,MINUTES)
 test-dashboards: dev  ## the short set of drills on a stack of its own, and no panel is empty
 	@$(PY) -m pytest tests/panels
+test-oncall: dev  ## incidents on a stack of its own: an alert and doctor name each, and its runbook repairs it
+	@$(PY) -m pytest tests/oncall -s
 test-grafana:  ## Grafana's own packages, which this installs, know everything that the dashboards say
 	@infra/native/bootstrap node && grafana/install checks && node --test --test-reporter spec grafana/checks/dashboards.test.js
 partitions:  ## who consumes which partition, and what waits there; COUNT=5 changes their number while orders flow
 	@$(Q) partitions $(call option,--count,COUNT)
-doctor:  ## overdue orders, and which step each waits for
+doctor:  ## what is wrong, worst first, each with its runbook; and overdue orders
 	@$(Q) doctor
 lint: dev  ## ruff: rules and formatting
 	@$(PY) -m ruff check .

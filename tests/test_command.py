@@ -145,7 +145,7 @@ def test_make_and_the_table_have_the_same_commands() -> None:
 @pytest.mark.parametrize(
     ("line", "offered"),
     [
-        ("quicksand st", "start status stop strategies"),
+        ("quicksand st", "start status stop story strategies"),
         ("quicksand swarm u", "up update"),
         ("quicksand drill provider-d", "provider-down"),
         ("quicksand down --v", "--volumes"),

@@ -157,7 +157,7 @@ def test_make_has_the_targets(page: Path) -> None:
 def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
     lines = [line for piece in code(page) for line in piece.replace("\\\n", " ").splitlines()]
     for words in (typed.split() for line in lines for typed in SUBCOMMAND.findall(line)):
-        if words[0] != "help":
+        if words[0] not in ("help", "admin"):  # the options of admin are those of a server's client
             command, rest = commands.find(words)
             text = sources("chassis" if command.name in ("parked", "outbox") else command.module)
             options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}

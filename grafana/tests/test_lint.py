@@ -90,7 +90,7 @@ def test_every_alert_leads_to_a_runbook_and_a_dashboard() -> None:
     for name, alert in {rule["alert"]: rule for rule in rules.read() if "alert" in rule}.items():
         assert alert["labels"]["severity"] in ("page", "ticket"), name
         assert alert["annotations"]["dashboard_url"].rpartition("/")[2] in DOCUMENTS, name
-        assert alert["annotations"]["runbook_url"] == f"docs/runbooks/{name}.md"
+        assert alert["annotations"]["runbook_url"] == f"{{{{ $externalURL }}}}/user/runbooks.html#{name}"
         runbook = CHECKOUT / "docs" / "runbooks" / f"{name}.md"
         text = runbook.read_text()
         assert text.startswith(f"# {name}\n"), name

@@ -44,7 +44,8 @@ def trials_of(alert: dict[str, Any]) -> Iterator[dict[str, Any]]:
     for words, series in TRIALS[name].items():
         situation = SITUATION.match(words)
         assert situation, f"{name}: '{words}' begins neither with fires nor with silent"
-        firing = [{"labels": f'{{alertname="{name}"}}', "value": 1}] if situation[1] == "fires" else []
+        fires = situation[1] == "fires" and not ("pages nobody" in words and labels["severity"] == "page")
+        firing = [{"labels": f'{{alertname="{name}"}}', "value": 1}] if fires else []
         expected = {"expr": f"count by (alertname) (ALERTS{{{state}}})", "exp_samples": firing}
         yield {
             "name": f"{name} {words}",

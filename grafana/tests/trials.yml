@@ -139,6 +139,8 @@ NoPrimary:
 NoSynchronousStandby:
   fires: {'patroni_sync_standby{name="postgres-1"}': 0}
   silent: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_sync_standby{name="postgres-2"}': 1}
+  silent while etcd is away: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': 100}
+  fires while etcd is there: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': "0+5"}
 ReplicaNotStreaming:
   fires: {'patroni_postgres_streaming{name="postgres-1"}': 0}
   silent: {'patroni_postgres_streaming{name="postgres-1"}': 0, 'patroni_postgres_streaming{name="postgres-2"}': 1}
@@ -183,9 +185,41 @@ OrdersLatencyBurning:
   fires:
     'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
     'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+2"
+  fires but pages nobody where other programs take the processors:
+    'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
+    'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+2"
+    'machine_pressure_ratio{resource="cpu"}': 1
+    'process_cpu_seconds_total{job="services"}': "0+1"
+  fires where the services take the processors:
+    'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
+    'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+2"
+    'machine_pressure_ratio{resource="cpu"}': 1
+    'process_cpu_seconds_total{job="services"}': "0+8"
   silent:
     'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
     'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+10"
 SagasInTimeBurning:
   fires: {saga_duration_seconds_count: "0+10", 'saga_duration_seconds_bucket{le="10.0"}': "0+2"}
   silent: {saga_duration_seconds_count: "0+10", 'saga_duration_seconds_bucket{le="10.0"}': "0+10"}
+BrokerDrift:
+  fires: {broker_differences: 1, broker_compared_timestamp_seconds: "0+5"}
+  silent: {broker_differences: 0, broker_compared_timestamp_seconds: "0+5"}
+  silent when nobody compares any more: {broker_differences: 1, broker_compared_timestamp_seconds: 30}
+EtcdAway:
+  fires: {'patroni_dcs_last_seen{name="postgres-1"}': 100, 'patroni_dcs_last_seen{name="postgres-2"}': 101}
+  silent: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5", 'patroni_dcs_last_seen{name="postgres-2"}': 101}
+  silent while a scrape is late: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5x40"}
+ConnectionLimitLow:
+  fires:
+    'database_connection_limit{service="order",instance="order"}': 40
+    'database_connection_limit{service="order",instance="order-2"}': 40
+    'database_pool_limit_connections{service="order",instance="order"}': 30
+    'database_pool_limit_connections{service="order",instance="order-2"}': 30
+  silent:
+    'database_connection_limit{service="order",instance="order"}': 31
+    'database_pool_limit_connections{service="order",instance="order"}': 30
+SystemicFault:
+  fires: {'systemic_fault{service="order",activity="consumer",cause="rights"}': 1}
+  silent: {'systemic_fault{service="order",activity="consumer",cause="rights"}': 0}
+  fires while it comes and goes: {'systemic_fault{service="order",activity="http",cause="rights"}': "0x36 1 1 0 0 1 1 0 0 1 1 0 0"}
+  silent at 3m35s after a moment of it: {'systemic_fault{service="order",activity="http",cause="rights"}': "0x36 1 0x20"}

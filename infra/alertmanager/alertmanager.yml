@@ -19,6 +19,10 @@ inhibit_rules:
   - source_matchers: [severity = page]
     target_matchers: [severity = ticket]
     equal: [alertname]
+  # A service that has paused on purpose consumes nothing. The mail names the cause, not these consequences.
+  - source_matchers: [alertname = SystemicFault]
+    target_matchers: ['alertname =~ "BrokerConnectionDown|PartitionWithoutHolder|OutboxStalled|EffectsStalled"']
+    equal: [service]
 
 receivers:
   - name: on-call

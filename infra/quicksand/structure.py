@@ -43,9 +43,9 @@ WORDS = (
 # As a word, or as a part of a name: `order_id`, `OrderPlaced`, `MAX_ORDERS`.
 FORMS = "|".join(rf"(?<![A-Za-z]){word}|{word.title()}|(?<![A-Z]){word.upper()}" for word in WORDS)
 DOMAIN = re.compile(rf"(?:{FORMS})[sS]?(?![a-z])")
-# The same words in another sense: a sequence, OpenTelemetry's tracer provider, and who gives a client its password.
+# The same words in another sense: a sequence, OpenTelemetry's providers, and who gives a client its password.
 OTHER_SENSES = re.compile(
-    r"\b(in|of|reverse|sorted|any|which) order\b|\border[ _](by|of|in which)\b|\b_provider\b|TracerProvider"
+    r"\b(in|of|reverse|sorted|any|which) order\b|\border[ _](by|of|in which)\b|\b_provider\b|(Tracer|Logger)Provider"
     r"|credential_?provider|RENAME customer|\"order\", \"orderby\"",
     re.IGNORECASE,
 )

@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 import yaml
 
+from oncall.incidents import INCIDENTS
 from outside import promql, rules
 from quicksand import compose
 from quicksand.drill import declared, expectations, pictures
@@ -41,7 +42,10 @@ NOT_FIRED = {
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
 }
-FIRED_BY_TESTS = {"InvariantViolated"}  # tests/panels: no drill may break an invariant
+FIRED_BY_TESTS = {
+    "InvariantViolated",  # tests/panels: no drill may break an invariant
+    *(incident.alert for incident in INCIDENTS),  # tests/oncall: what nobody expects from the list of drills
+}
 Call = Callable[..., tuple[object, str]]
 
 
@@ -73,7 +77,7 @@ def test_a_drill_names_a_panel_and_alerts_and_metrics_that_there_are(found: Dril
 
 def test_every_alert_is_fired_by_a_drill_or_is_known_not_to_be() -> None:
     fired = {name.partition(" ")[0] for found in drills().values() for name in found.alert_names}
-    assert {rule["alert"] for rule in alerts()} - fired == NOT_FIRED | FIRED_BY_TESTS
+    assert {rule["alert"] for rule in alerts()} - fired - FIRED_BY_TESTS == NOT_FIRED
 
 
 def alerts() -> list[dict[str, Any]]:

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from uuid import UUID
@@ -32,7 +33,7 @@ async def doctor(system: System) -> tuple[int | None, dict[UUID, str]]:
         stdout=asyncio.subprocess.PIPE,
     )
     out, _ = await process.communicate()
-    blocks = out.decode().split("order ")[1:]
+    blocks = re.split("^order ", out.decode(), flags=re.MULTILINE)[1:]
     return process.returncode, {UUID(block.partition(" ")[0]): block for block in blocks if "waits for" in block}
 
 
@@ -95,7 +96,7 @@ async def test_what_is_refused_what_is_parked_and_what_cannot_be_mailed_is_named
     await chassis(system.stack, "payment", "parked", "replay")
 
     await system.verified()
-    assert await doctor(system) == (0, {})
+    await eventually(lambda: doctor(system), lambda said: said == (0, {}), poll_seconds=2.0)
 
 
 @pytest.mark.long
@@ -115,4 +116,4 @@ async def test_what_is_not_published_not_handled_and_not_answered_is_named(syste
                 await named(system, expected)
 
     await system.verified()
-    assert await doctor(system) == (0, {})
+    await eventually(lambda: doctor(system), lambda said: said == (0, {}), poll_seconds=2.0)

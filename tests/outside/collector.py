@@ -1,4 +1,4 @@
-"""An OTLP/HTTP collector in the test's own process: it keeps the spans that services export to it."""
+"""An OTLP/HTTP collector in the test's own process: it keeps the spans and log lines that services export to it."""
 
 from collections.abc import Iterator
 from contextlib import AbstractContextManager
@@ -8,6 +8,7 @@ from threading import Thread
 from types import TracebackType
 from typing import Any, Self
 
+from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 
@@ -24,11 +25,22 @@ class Span:
     failed: bool
 
 
+@dataclass(frozen=True)
+class Line:
+    """A log line as it was exported; `trace_id` is empty outside a span."""
+
+    trace_id: str
+    service: str
+    level: str
+    words: str
+    attributes: dict[str, str | int]
+
+
 class Collector(AbstractContextManager["Collector"]):
     """Listens while it is entered; HTTP 1.0, so that no connection outlives it."""
 
     def __init__(self, port: int = 0) -> None:
-        self._bodies: list[bytes] = []
+        self._bodies: dict[str, list[bytes]] = {"/v1/traces": [], "/v1/logs": []}
         self._server = ThreadingHTTPServer(("127.0.0.1", port), _keeping(self._bodies))
         self._server.daemon_threads = True
         self._thread = Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
@@ -52,14 +64,19 @@ class Collector(AbstractContextManager["Collector"]):
 
     async def trace(self, trace_id: str) -> list[Span]:
         """The spans of a trace, as far as they have come."""
-        return [span for body in list(self._bodies) for span in _spans(body) if span.trace_id == trace_id]
+        bodies = list(self._bodies["/v1/traces"])
+        return [span for body in bodies for span in _spans(body) if span.trace_id == trace_id]
+
+    def lines(self) -> list[Line]:
+        """All log lines, as far as they have come."""
+        return [line for body in list(self._bodies["/v1/logs"]) for line in _lines(body)]
 
 
-def _keeping(bodies: list[bytes]) -> type[BaseHTTPRequestHandler]:
+def _keeping(bodies: dict[str, list[bytes]]) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            bodies.append(self.rfile.read(int(self.headers["Content-Length"])))
-            self.send_response(200 if self.path == "/v1/traces" else 404)
+            bodies.get(self.path, []).append(self.rfile.read(int(self.headers["Content-Length"])))
+            self.send_response(200 if self.path in bodies else 404)
             self.send_header("Content-Type", "application/x-protobuf")
             self.send_header("Content-Length", "0")
             self.end_headers()
@@ -83,6 +100,16 @@ def _spans(body: bytes) -> Iterator[Span]:
                     name=span.name,
                     attributes=_plain(span.attributes),
                     failed=span.status.code == span.status.STATUS_CODE_ERROR,
+                )
+
+
+def _lines(body: bytes) -> Iterator[Line]:
+    for resource in ExportLogsServiceRequest.FromString(body).resource_logs:
+        service = str(_plain(resource.resource.attributes)["service.name"])
+        for scope in resource.scope_logs:
+            for line in scope.log_records:
+                yield Line(
+                    line.trace_id.hex(), service, line.severity_text, line.body.string_value, _plain(line.attributes)
                 )
 
 

@@ -1,12 +1,14 @@
 """On a running stack: the short set of drills passes, no panel is empty then, and somebody is called."""
 
 import asyncio
+import math
 import os
 import time
 from pathlib import Path
 
 import aiohttp
 
+from chassis.runtime.pressure import waiting_share
 from outside.waiting import eventually
 from quicksand.checkout import PYTHON
 from quicksand.meters import tell
@@ -15,6 +17,7 @@ from quicksand.observe.preview import draw_all
 from quicksand.observe.prometheus import Prometheus
 
 VIOLATED = 'max_over_time(ALERTS{alertname="InvariantViolated",alertstate="firing"}[1h])'
+UNKNOWN_HERE = {"Services: Pressure on the machine"} if math.isnan(waiting_share("cpu")) else set()
 
 
 async def test_the_short_set_of_drills_passes_and_every_panel_shows_data(
@@ -30,7 +33,8 @@ async def test_the_short_set_of_drills_passes_and_every_panel_shows_data(
     assert prometheus.at(VIOLATED, time.time())
     assert await mails_to_on_call(panels_session, stack)
     out = Path(os.environ.get("PANELS_OUT", tmp_path))
-    assert await asyncio.to_thread(draw_all, prometheus, (time.time() - began) / 60, out) == []
+    empty = await asyncio.to_thread(draw_all, prometheus, (time.time() - began) / 60, out)
+    assert set(empty) <= UNKNOWN_HERE
 
 
 async def violated(gateway: str) -> None:

@@ -3,6 +3,7 @@ Prometheus:
   up: 1 where the last scrape of a target succeeded.
   ALERTS: 1 for every alert that is pending or firing.
 the services:
+  systemic_fault: 1 while an instance has paused because its environment is broken.
   process_cpu_seconds_total: CPU time a service has used.
   process_resident_memory_bytes: Memory a service holds.
   process_start_time_seconds: When a process was started.
@@ -38,3 +39,4 @@ Patroni:
   patroni_sync_standby: 1 for the standby that commits wait for.
   patroni_postgres_streaming: 1 for a standby that gets the log as it is written.
   patroni_postgres_timeline: How often the lead has changed, plus one.
+  patroni_dcs_last_seen: When etcd last answered a node.

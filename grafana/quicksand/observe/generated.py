@@ -4,7 +4,7 @@ from pathlib import Path
 
 from jinja2 import Template
 
-from quicksand.observe import slos
+from quicksand.observe import runbooks, slos
 from quicksand.observe.boards import BOARDS
 from quicksand.observe.boards.kit import render
 from quicksand.observe.declared import FOREIGN, declared
@@ -18,6 +18,7 @@ def files() -> dict[str, str]:
     page = Template(METRICS.read_text(), trim_blocks=True, keep_trailing_newline=True)
     return {
         "docs/metrics.md": page.render(ours=declared(), foreign=FOREIGN),
+        "infra/prometheus/rules/runbooks.html": runbooks.page(),
         **{f"infra/prometheus/rules/{name}.yml": text for name, text in slos.files().items()},
         **{f"grafana/dashboards/{board.uid}.json": render(board) for board in BOARDS},
     }

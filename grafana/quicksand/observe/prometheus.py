@@ -37,7 +37,8 @@ class Window:
 
 
 class Prometheus:
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, timeout_seconds: float = TIMEOUT_SECONDS) -> None:
+        self._timeout_seconds = timeout_seconds
         self._url = url.rstrip("/")
         self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -63,10 +64,11 @@ class Prometheus:
     def _get(self, what: str, **parameters: object) -> Any:
         url = f"{self._url}/api/v1/{what}?{urllib.parse.urlencode(parameters)}"
         try:
-            with self._opener.open(url, timeout=TIMEOUT_SECONDS) as answer:
+            with self._opener.open(url, timeout=self._timeout_seconds) as answer:
                 return json.load(answer)["data"]
         except urllib.error.HTTPError as error:
-            said = json.load(error).get("error", error.reason)
+            is_json = error.headers.get_content_type() == "application/json"  # one that starts answers in plain text
+            said = json.load(error).get("error", error.reason) if is_json else error.reason
             raise StackError(f"Prometheus refused {parameters.get('query', what)}: {said}") from None
         except OSError as error:
             raise StackError(f"no Prometheus answers at {self._url} ({error}): start a stack first") from None

@@ -1,4 +1,5 @@
 # Alerts. Each has a page of its name in docs/runbooks, and the situations that prove it in grafana/tests/trials.yml.
+# Prometheus serves those pages itself, as runbooks.html beside this file.
 # `page` wakes somebody, `ticket` can wait for the morning. Objectives have their own: burn-rates.yml.
 groups:
   - name: alerts
@@ -10,7 +11,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} orders are past their expiry and still without an outcome"
-          runbook_url: docs/runbooks/SagaStuck.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SagaStuck"
           dashboard_url: http://127.0.0.1:8094/d/overview
       - alert: CompensationRatioHigh
         expr: >-
@@ -21,21 +22,21 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the orders are cancelled"
-          runbook_url: docs/runbooks/CompensationRatioHigh.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#CompensationRatioHigh"
           dashboard_url: http://127.0.0.1:8094/d/overview
       - alert: InvariantViolated
         expr: max by (invariant) (verify_invariant_violations) > 0
         labels: {severity: page}
         annotations:
           summary: verify found {{ $value }} that break invariant {{ $labels.invariant }}
-          runbook_url: docs/runbooks/InvariantViolated.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InvariantViolated"
           dashboard_url: http://127.0.0.1:8094/d/overview
       - alert: SettlementDiffers
         expr: max(settlement_differences) > 0
         labels: {severity: ticket}
         annotations:
           summary: the provider's ledger and our books differ in {{ $value }} payments of the last settled day
-          runbook_url: docs/runbooks/SettlementDiffers.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SettlementDiffers"
           dashboard_url: http://127.0.0.1:8094/d/overview
       - alert: SettlementMissed
         expr: max(settlement_due_seconds) > 3600
@@ -43,7 +44,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: a day's payments should have been compared with the provider's ledger {{ $value | humanizeDuration }} ago
-          runbook_url: docs/runbooks/SettlementMissed.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SettlementMissed"
           dashboard_url: http://127.0.0.1:8094/d/overview
       # Does everything answer?
       - alert: LoadShed
@@ -52,7 +53,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})"
-          runbook_url: docs/runbooks/LoadShed.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#LoadShed"
           dashboard_url: http://127.0.0.1:8094/d/services
       - alert: TargetDown
         expr: up{job!="load"} == 0
@@ -60,7 +61,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} ({{ $labels.job }}) does not answer Prometheus"
-          runbook_url: docs/runbooks/TargetDown.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#TargetDown"
           dashboard_url: http://127.0.0.1:8094/d/services
       # A target that Docker's DNS no longer names has no `up` that could be 0: there are fewer than there were. "Were" is
       # for half a minute: one that comes back with another address counts twice until Prometheus lets go of the old one.
@@ -73,7 +74,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.service }} lacks {{ $value }} of the instances that it had within ten minutes"
-          runbook_url: docs/runbooks/InstanceGone.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InstanceGone"
           dashboard_url: http://127.0.0.1:8094/d/services
       - alert: BackendWithoutServer
         # generated: backends, those of services only
@@ -83,7 +84,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: the edge has no ready instance of {{ $labels.proxy }}
-          runbook_url: docs/runbooks/BackendWithoutServer.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BackendWithoutServer"
           dashboard_url: http://127.0.0.1:8094/d/services
       - alert: EventLoopLagHigh
         expr: >-
@@ -93,7 +94,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} comes back to its work {{ $value | humanizeDuration }} too late"
-          runbook_url: docs/runbooks/EventLoopLagHigh.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EventLoopLagHigh"
           dashboard_url: http://127.0.0.1:8094/d/services
       # Do events arrive, in time, everywhere?
       - alert: OutboxStalled
@@ -102,7 +103,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: an event of {{ $labels.service }} has waited in the outbox for {{ $value | humanizeDuration }}
-          runbook_url: docs/runbooks/OutboxStalled.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxStalled"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: BrokerConnectionDown
         expr: min by (service, instance, vhost, purpose) (broker_connected) == 0
@@ -110,14 +111,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has had no connection to {{ $labels.purpose }} in {{ $labels.vhost }} for 30 s"
-          runbook_url: docs/runbooks/BrokerConnectionDown.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: RelayHung
         expr: max by (service, instance) (relay_pass_age_seconds) > 60
         labels: {severity: page}
         annotations:
           summary: the relay of {{ $labels.instance }} has not ended a pass for {{ $value | humanizeDuration }}
-          runbook_url: docs/runbooks/RelayHung.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RelayHung"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: EffectsStalled
         expr: max by (service, kind) (effects_oldest_age_seconds) > 30
@@ -125,7 +126,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: a {{ $labels.kind }} of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}
-          runbook_url: docs/runbooks/EffectsStalled.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsStalled"
           dashboard_url: http://127.0.0.1:8094/d/resilience
       - alert: MessageAgeHigh
         expr: histogram_quantile(0.9, sum by (service, vhost, le) (rate(message_age_seconds_bucket[1m]))) > 5
@@ -133,7 +134,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.service }} handles events of {{ $labels.vhost }} {{ $value | humanizeDuration }} late"
-          runbook_url: docs/runbooks/MessageAgeHigh.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#MessageAgeHigh"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: PartitionSkew
         expr: >-
@@ -144,14 +145,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others few
-          runbook_url: docs/runbooks/PartitionSkew.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionSkew"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: ParkedMessages
         expr: max by (service) (parked_messages) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} events or effects of {{ $labels.service }} wait for a person"
-          runbook_url: docs/runbooks/ParkedMessages.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ParkedMessages"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: DeadLetters
         expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~".+[.]dead"}) > 0
@@ -159,7 +160,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} dead letters in {{ $labels.queue }} of {{ $labels.vhost }}, and nobody parks them"
-          runbook_url: docs/runbooks/DeadLetters.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#DeadLetters"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: QueueWithoutConsumer
         expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers) == 0
@@ -167,7 +168,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: nobody consumes {{ $labels.queue }} in {{ $labels.vhost }}
-          runbook_url: docs/runbooks/QueueWithoutConsumer.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#QueueWithoutConsumer"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: PartitionWithoutHolder
         expr: max by (service, partition) (partition_held) == 0
@@ -175,21 +176,30 @@ groups:
         labels: {severity: page}
         annotations:
           summary: no instance of {{ $labels.service }} consumes partition {{ $labels.partition }}
-          runbook_url: docs/runbooks/PartitionWithoutHolder.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionWithoutHolder"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: UnroutableMessages
         expr: sum by (service, type) (increase(messages_published_total{result="returned"}[5m])) > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back"
-          runbook_url: docs/runbooks/UnroutableMessages.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#UnroutableMessages"
+          dashboard_url: http://127.0.0.1:8094/d/messaging
+      # The Pushgateway keeps the last count for ever, also when nobody compares any more.
+      - alert: BrokerDrift
+        expr: max(broker_differences) > 0 and time() - max(broker_compared_timestamp_seconds) < 120
+        for: 20s
+        labels: {severity: ticket}
+        annotations:
+          summary: the broker differs from its declaration in {{ $value }} places, which make doctor names
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDrift"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: BrokerAlarm
         expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0
         labels: {severity: page}
         annotations:
           summary: "RabbitMQ blocks everybody who publishes: memory or disk is short"
-          runbook_url: docs/runbooks/BrokerAlarm.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerAlarm"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: BrokerMemoryHigh
         expr: max(rabbitmq_process_resident_memory_bytes / rabbitmq_resident_memory_limit_bytes) > 0.8
@@ -197,9 +207,18 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: RabbitMQ has used {{ $value | humanizePercentage }} of what it may before it blocks publishers
-          runbook_url: docs/runbooks/BrokerMemoryHigh.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       # Is a dependency failing, and do the guards hold?
+      # Requests report the fault only while they come, so the last half minute counts.
+      - alert: SystemicFault
+        expr: max by (service, cause) (max_over_time(systemic_fault[30s])) > 0
+        for: 35s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.service }} has paused, because its environment is broken ({{ $labels.cause }})"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SystemicFault"
+          dashboard_url: http://127.0.0.1:8094/d/resilience
       - alert: CircuitBreakerOpen
         expr: >-
           max by (service, dependency) (circuit_breaker_state{state!="closed"}) > 0
@@ -208,7 +227,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.service }} leaves {{ $labels.dependency }} alone: it fails or is too slow"
-          runbook_url: docs/runbooks/CircuitBreakerOpen.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#CircuitBreakerOpen"
           dashboard_url: http://127.0.0.1:8094/d/resilience
       - alert: RetryAmplification
         expr: >-
@@ -218,7 +237,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.service }} makes {{ $value }} calls for each {{ $labels.kind }} that succeeds"
-          runbook_url: docs/runbooks/RetryAmplification.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RetryAmplification"
           dashboard_url: http://127.0.0.1:8094/d/resilience
       - alert: BulkheadSaturated
         expr: max by (service, dependency) (bulkhead_in_use / bulkhead_limit) >= 1
@@ -226,7 +245,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: all of {{ $labels.service }}'s calls to {{ $labels.dependency }} are taken
-          runbook_url: docs/runbooks/BulkheadSaturated.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BulkheadSaturated"
           dashboard_url: http://127.0.0.1:8094/d/resilience
       # Are the databases, their replica and the cache well?
       - alert: NoPrimary
@@ -235,15 +254,25 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "no Postgres node leads: nothing can be written"
-          runbook_url: docs/runbooks/NoPrimary.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#NoPrimary"
           dashboard_url: http://127.0.0.1:8094/d/data
+      # Counted until the scrape, not until now: a late scrape is no fault of etcd.
+      - alert: EtcdAway
+        expr: min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "no Postgres node reaches etcd: start it, and restart neither node"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdAway"
+          dashboard_url: http://127.0.0.1:8094/d/data
+      # Without etcd no node knows that it is synchronous. That is EtcdAway, whose runbook says the opposite.
       - alert: NoSynchronousStandby
-        expr: sum(patroni_sync_standby) == 0
+        expr: sum(patroni_sync_standby) == 0 unless min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 5
         for: 10s
         labels: {severity: page}
         annotations:
           summary: "no standby is synchronous: if the primary is lost now, nobody can write until it is back"
-          runbook_url: docs/runbooks/NoSynchronousStandby.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: ReplicaNotStreaming
         expr: sum(patroni_postgres_streaming) == 0
@@ -251,7 +280,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "no replica gets the log: reads are the primary's, and grow old elsewhere"
-          runbook_url: docs/runbooks/ReplicaNotStreaming.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaNotStreaming"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: ReplicaLagHigh
         expr: max(replica_lag_seconds) > 3
@@ -259,7 +288,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: the replica is {{ $value | humanizeDuration }} behind
-          runbook_url: docs/runbooks/ReplicaLagHigh.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: ReplicaUnusable
         expr: min by (service) (replica_usable) == 0
@@ -267,7 +296,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.service }} reads from the primary, because the replica is away, failing or behind"
-          runbook_url: docs/runbooks/ReplicaUnusable.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaUnusable"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: PoolExhausted
         expr: >-
@@ -278,7 +307,18 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has no connection left in its pool {{ $labels.pool }}"
-          runbook_url: docs/runbooks/PoolExhausted.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PoolExhausted"
+          dashboard_url: http://127.0.0.1:8094/d/data
+      # Without a replica all three pools are on the primary. Each instance has one more connection, to watch the node.
+      - alert: ConnectionLimitLow
+        expr: >-
+          min by (service) (database_connection_limit)
+          < sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: CacheHitRatioLow
         expr: >-
@@ -289,14 +329,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: the cache answers only {{ $value | humanizePercentage }} of the reads of {{ $labels.cache }}
-          runbook_url: docs/runbooks/CacheHitRatioLow.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: RedisEvictions
         expr: increase(redis_evicted_keys_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "Redis threw {{ $value }} keys out within five minutes: it is too small for what is read"
-          runbook_url: docs/runbooks/RedisEvictions.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisEvictions"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: RedisAway
         expr: sum by (service) (rate(redis_away_total[1m])) > 0.1 or min(redis_up) == 0
@@ -304,5 +344,5 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Redis does not answer: reads are slower, and right"
-          runbook_url: docs/runbooks/RedisAway.md
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisAway"
           dashboard_url: http://127.0.0.1:8094/d/data

@@ -8,7 +8,7 @@ groups:
       severity: page
     annotations:
       summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} do not, 0.999 should'
-      runbook_url: docs/runbooks/AvailabilityBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: AvailabilityBurning
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-availability"}) > 1.4 * 0.001) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-availability"}) > 0.98 * 0.001 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-availability"}) > 0.98 * 0.001)
@@ -16,15 +16,15 @@ groups:
       severity: ticket
     annotations:
       summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} do not, 0.999 should'
-      runbook_url: docs/runbooks/AvailabilityBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: OrdersLatencyBurning
-    expr: (max(slo:sli_error:ratio_rate5m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-orders-latency"}) > 13.44 * 0.01) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-orders-latency"}) > 3.5 * 0.01 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-orders-latency"}) > 3.5 * 0.01)
+    expr: ((max(slo:sli_error:ratio_rate5m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-orders-latency"}) > 13.44 * 0.01) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-orders-latency"}) > 3.5 * 0.01 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-orders-latency"}) > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{resource="cpu"}[5m])) > 0.5 and sum(rate(process_cpu_seconds_total{job="services"}[5m])) < 0.5)
     labels:
       severity: page
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/OrdersLatencyBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-orders-latency"}) > 1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-orders-latency"}) > 0.98 * 0.01 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-orders-latency"}) > 0.98 * 0.01)
@@ -32,7 +32,7 @@ groups:
       severity: ticket
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/OrdersLatencyBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate5m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-sagas-in-time"}) > 3.5 * 0.01 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-sagas-in-time"}) > 3.5 * 0.01)
@@ -40,7 +40,7 @@ groups:
       severity: page
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/SagasInTimeBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-sagas-in-time"}) > 0.98 * 0.01 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-sagas-in-time"}) > 0.98 * 0.01)
@@ -48,5 +48,5 @@ groups:
       severity: ticket
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/SagasInTimeBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo

@@ -9,7 +9,7 @@ groups:
       set: lab
     annotations:
       summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} do not, 0.999 should'
-      runbook_url: docs/runbooks/AvailabilityBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate1m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01)
@@ -18,7 +18,7 @@ groups:
       set: lab
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/OrdersLatencyBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate1m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01)
@@ -27,5 +27,5 @@ groups:
       set: lab
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} do not, 0.99 should'
-      runbook_url: docs/runbooks/SagasInTimeBurning.md
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo

@@ -20,6 +20,7 @@ from quicksand.stack.ports import HOST
 
 NAMES = ("prometheus", "alertmanager", "pushgateway", "redis-exporter")
 RULES = INFRA / "prometheus" / "rules"
+GRAFANA_LINK = re.compile(r"^ +dashboard_url: .*\n", re.MULTILINE)  # Grafana runs in containers only
 SINGLE = {  # one target each, by the port that is asked
     **{name: name for name in ("prometheus", "alertmanager", "pushgateway", "load", "provider")},
     "edge": "edge-metrics",
@@ -39,6 +40,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             "--storage.tsdb.retention.time=7d",  # or a gigabyte, whichever is less
             "--storage.tsdb.retention.size=1GB",
             f"--web.external-url=http://{HOST}:{plan.ports['prometheus']}",
+            f"--web.user-assets={prometheus.with_name('rules')}",  # the runbooks, which alerts link to
             files=(prometheus, RULES),
             reload=lambda pid: os.kill(pid, signal.SIGHUP),
         ),
@@ -88,7 +90,8 @@ def configure(layout: Layout, plan: Plan) -> None:
     """Their configuration, and who is to be asked. Redis' exporter gets its password as a file."""
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
-    shutil.copytree(RULES, layout.config / "prometheus" / "rules")
+    for file in RULES.iterdir():
+        layout.configure(f"prometheus/rules/{file.name}", GRAFANA_LINK.sub("", file.read_text()))
     for name, found in targets(plan).items():
         layout.configure(f"prometheus/targets/{name}.json", json.dumps(found, indent=2) + "\n")
     text = (INFRA / "alertmanager" / "alertmanager.yml").read_text()

@@ -72,7 +72,7 @@ class Stack(stack.Stack):
         with lifecycle.naming_a_full_disk(self.layout), lifecycle.alone(self.layout, self._report):
             last = plans.read(self.layout)
             base = self._base_port or (last.base_port if last else DEFAULT_BASE)
-            chosen = traced(settings or {}, os.environ.get("OTLP_ENDPOINT"))
+            chosen = traced(settings or {}, os.environ.get("OTLP_ENDPOINT"), os.environ.get("OTLP_LOGS_ENDPOINT"))
             plan = Plan(base, replicas, chosen, patroni=patroni)
             return lifecycle.up(self.layout, plan, self._report)
 

@@ -2,9 +2,11 @@
 
 import os
 import sys
+import threading
 
 import uvicorn
 
+from quicksand.doctor import drift
 from quicksand.errors import StackError
 from quicksand.room.app import create_app
 from quicksand.room.places import Places
@@ -17,9 +19,13 @@ def main() -> None:
     if os.environ.get("ENVIRONMENT") != "development":
         sys.exit("whoever opens the control room may break everything: it runs with ENVIRONMENT=development only")
     try:
-        room = Room(Places.load(os.environ))
+        places = Places.load(os.environ)
+        room = Room(places)
     except StackError as error:
         sys.exit(str(error))
+    if gateway := os.environ.get("PUSHGATEWAY_URL"):  # nothing else that always runs may look at the broker
+        watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway)
+        threading.Thread(target=drift.export, args=watched, name="broker drift", daemon=True).start()
     uvicorn.run(
         create_app(room),
         host=os.environ.get("ROOM_HOST", "127.0.0.1"),

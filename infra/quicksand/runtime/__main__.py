@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import runpy
 import shlex
 import sys
 import time
@@ -65,6 +66,7 @@ def _parser() -> Parser:
     logs.add_argument("component", nargs="?")
     logs.add_argument("--follow", "-f", action="store_true", help="and what comes after them")
     logs.add_argument("--lines", "-n", type=int, default=20)
+    logs.add_argument("--order", metavar="ID", help="instead, all about one order; or a correlation id, or a trace")
     env = command("env", "addresses for a shell, or a component's own variables")
     env.add_argument("component", nargs="?")
     env.add_argument("--json", action="store_true")
@@ -125,7 +127,13 @@ def _age(component: Component) -> str:
 
 
 def _logs(arguments: argparse.Namespace) -> None:
-    running(arguments.stack).show_log(arguments.component, lines=arguments.lines, follow=arguments.follow)
+    if arguments.order is None:
+        running(arguments.stack).show_log(arguments.component, lines=arguments.lines, follow=arguments.follow)
+        return
+    if arguments.component or arguments.follow:
+        raise StackError("--order tells what all components know until now: leave out the component and --follow")
+    sys.argv[1:] = [*(["--stack", arguments.stack] if arguments.stack else []), "--", arguments.order]
+    runpy.run_module("quicksand.story", run_name="__main__")  # only now: it is slow to import
 
 
 def _env(arguments: argparse.Namespace) -> None:

@@ -1,6 +1,7 @@
 """Why the broker takes no messages: it has an alarm where its disk or its memory runs out."""
 
 import json
+from typing import Any
 
 from quicksand.stack import probes
 
@@ -11,7 +12,11 @@ NODES = "/api/nodes?columns=disk_free_alarm,disk_free,disk_free_limit,mem_alarm,
 def alarm(management_port: int, user: str, password: str) -> str:
     """A broker's alarm, in a sentence that says what to do; nothing, where it has none or does not answer."""
     answer = probes.http_answer(management_port, NODES, user=user, password=password)
-    nodes = json.loads(answer[1]) if answer and answer[0] == 200 else []
+    return alarm_of(json.loads(answer[1]) if answer and answer[0] == 200 else [])
+
+
+def alarm_of(nodes: list[dict[str, Any]]) -> str:
+    """The same, from what the management API says of the nodes."""
     for node in filter(None, nodes):  # a broker that boots has not looked yet
         if node.get("disk_free_alarm"):
             return (

@@ -23,8 +23,9 @@ def refuse_production(*, there: bool) -> None:
         raise StackError("no service gets other settings for a while in production: use a stack of your own")
 
 
-def traced(settings: Settings, endpoint: str | None) -> Settings:
-    """The same, and where every service exports its traces to, if anywhere."""
-    if not endpoint:
+def traced(settings: Settings, endpoint: str | None, logs: str | None = None) -> Settings:
+    """The same, and where every service exports its traces and its logs to, if anywhere."""
+    wanted = {name: url for name, url in (("QS_OTLP_ENDPOINT", endpoint), ("QS_OTLP_LOGS_ENDPOINT", logs)) if url}
+    if not wanted:
         return settings
-    return {**settings, **{name: {"QS_OTLP_ENDPOINT": endpoint, **settings.get(name, {})} for name in SERVICES}}
+    return {**settings, **{name: {**wanted, **settings.get(name, {})} for name in SERVICES}}

@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+from outside.collector import Collector
+
 SCRIPT = """
 import asyncio, logging, uuid
 from chassis.telemetry.logging import bound, configure, get_logger
@@ -36,6 +38,37 @@ settings = AllSettings.flat(dict(
     redis_host="r", redis_user="u", redis_password="s3cret",
 ))
 log.info("settings", settings=settings, password=settings.broker.password, all=settings.model_dump())
+"""
+COUNTED = """
+import logging, sys
+from prometheus_client import generate_latest
+from chassis.telemetry import configure, get_logger
+
+configure("maker", "info")
+log = get_logger()
+log.info("no problem")
+for address in ("a@home.example", "b@home.example"):
+    log.warning("a handler raised", error=repr(KeyError(address)))
+    logging.getLogger("library.part").error("nobody is at %s", address)
+log.error("failed", exc_info=TimeoutError())
+for number in range(100):
+    log.warning(f"kind {number}")
+print(generate_latest().decode(), file=sys.stderr)
+"""
+EXPORTED = """
+import asyncio, logging, sys, uuid
+from opentelemetry.trace import SpanKind
+from chassis.telemetry import bound, configure, get_logger, log_export, tracing
+
+configure("maker", "info", tracing.name_trace)
+tracing.start("maker", sys.argv[1])
+log_export.start("maker", sys.argv[1])
+log_export.STOP_SECONDS = float(sys.argv[2])
+with tracing.span("work", SpanKind.INTERNAL, None, {}), bound(subject=uuid.UUID(int=1)):
+    get_logger().warning("inside", tries=2)
+logging.getLogger("library").error("failed", exc_info=LookupError("nothing"))
+logging.getLogger("opentelemetry.exporter").error("the export failed")
+asyncio.run(log_export.stop())
 """
 
 
@@ -82,3 +115,40 @@ def test_what_is_below_the_level_or_chatter_of_libraries_is_not_written(lines: d
 def test_a_secret_is_never_printed(output: str) -> None:
     assert '"settings"' in output
     assert "s3cret" not in output
+
+
+def test_warnings_and_errors_are_counted_by_kind_without_their_messages() -> None:
+    metrics = subprocess.run([sys.executable, "-c", COUNTED], capture_output=True, text=True, check=True).stderr
+    counted = [line.removeprefix("log_problems_total") for line in metrics.splitlines() if line.startswith("log_")]
+    assert {
+        '{error="KeyError",event="a handler raised"} 2.0',
+        '{error="",event="library"} 2.0',
+        '{error="TimeoutError",event="failed"} 1.0',
+        '{error="",event="other"} 73.0',
+    } < set(counted)
+    assert "home.example" not in metrics
+    assert "no problem" not in metrics
+
+
+def exported(port: int, stop_seconds: float) -> dict[str, dict[str, Any]]:
+    """What a process prints that sends its lines to this port, by their event."""
+    command = [sys.executable, "-c", EXPORTED, f"http://127.0.0.1:{port}", str(stop_seconds)]
+    output = subprocess.run(command, capture_output=True, text=True, check=True, timeout=120).stdout
+    return {line["event"]: line for line in map(json.loads, output.splitlines())}
+
+
+def test_a_collector_gets_every_line_with_its_trace_but_not_the_failures_of_the_export() -> None:
+    with Collector() as collector:
+        printed = exported(collector.port, 60)
+        inside, failed = collector.lines()
+    assert (inside.service, inside.level, inside.words) == ("maker", "warning", "inside")
+    assert inside.trace_id == printed["inside"]["trace_id"]
+    assert inside.attributes == {"subject": "00000000-0000-0000-0000-000000000001", "tries": 2}
+    assert "LookupError: nothing" in str(failed.attributes["exception"])
+    assert "the export failed" in printed
+
+
+def test_a_collector_that_is_away_costs_no_line_of_the_output() -> None:
+    with Collector() as gone:
+        port = gone.port
+    assert {"inside", "failed"} <= set(exported(port, 0.1))

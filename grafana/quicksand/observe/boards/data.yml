@@ -8,6 +8,7 @@ panels:
     queries: max by (name) (3 * patroni_primary + patroni_sync_standby + patroni_replica)
     states: {0: [away, red], 1: [replica, orange], 2: [synchronous standby, green], 3: [primary, blue]}
     size: [12, 8]
+    needs: Patroni
   - title: Replica lag
     normal: "0 s: the heartbeat on the replica is as new as on the primary. Above 5 s nobody reads there."
     unit: s
@@ -28,7 +29,10 @@ panels:
   - title: Reads by node and reason
     normal: From the replica; on the primary only what must be fresh, and what was just written (behind).
     unit: suffix:reads/s
-    queries: sum by (role, reason) (rate(database_queries_total{service=~"$service"}[$__rate_interval]))
+    queries:
+      replica: sum(rate(database_queries_total{service=~"$service",role="replica"}[$__rate_interval]))
+      "primary {{reason}}": >-
+        sum by (reason) (rate(database_queries_total{service=~"$service",role="primary"}[$__rate_interval]))
   - title: Standbys
     normal: One synchronous, one streaming. Timeline counts the changes of the lead.
     unit: none
@@ -36,6 +40,21 @@ panels:
       synchronous: sum(patroni_sync_standby)
       streaming: sum(patroni_postgres_streaming)
       timeline: max(patroni_postgres_timeline)
+    needs: Patroni
+  - title: Since etcd last answered
+    normal: A second or two. Without etcd the primary goes on as long as it reaches its standby, and nobody can take over.
+    unit: s
+    queries: max by (name) (timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen)
+    steps: {~: green, 10: red}
+    needs: Patroni
+  - title: Connections that are allowed
+    normal: More than the pools of all instances need. The least of the role's, the database's and the server's limit.
+    unit: none
+    queries:
+      "{{service}} may open": min by (service) (database_connection_limit{service=~"$service"})
+      "{{service}} needs": >-
+        sum by (service) (database_pool_limit_connections{service=~"$service"})
+        + count by (service) (database_connection_limit{service=~"$service"})
   - title: Connections in use
     normal: Well below 100 % of each pool. At 100 % the next one waits.
     unit: percentunit
@@ -66,6 +85,7 @@ panels:
       / (sum by (cache) (rate(cache_requests_total{service=~"$service"}[$__rate_interval])) > 0)
     steps: {~: red, 0.5: green}
     maximum: 1
+    needs: requests for products
   - title: Reads through the cache
     normal: "Hits. behind: the reader had written since; away: Redis did not answer."
     unit: suffix:reads/s
@@ -78,6 +98,7 @@ panels:
         histogram_quantile(0.95, sum by (cache, le) (rate(cache_load_duration_seconds_bucket[$__rate_interval])))
       "invalidate {{cache}}": >-
         histogram_quantile(0.95, sum by (cache, le) (rate(cache_invalidation_age_seconds_bucket[5m])))
+    needs: requests for products
   - title: Redis memory
     normal: "Below its limit: above, keys that live longest without being read are thrown out."
     unit: bytes
@@ -96,5 +117,4 @@ panels:
     kind: state-timeline
     queries:
       redis: min(redis_up)
-    size: [24, 5]
     states: {0: [away, red], 1: [up, green]}

@@ -8,6 +8,7 @@ panels:
     queries: max by (drill) (drill_phase)
     states: {0: ["-", transparent], 1: [broken, red], 2: [recovering, orange], 3: [alerts ending, blue]}
     size: [12, 9]
+    needs: a drill
   - title: Alerts that fire
     normal: None before a drill. Those that it names while it is broken, and until the rates in them have calmed down.
     unit: none
@@ -15,6 +16,7 @@ panels:
     queries: max by (alertname) (ALERTS{alertstate="firing"})
     states: {0: ["-", transparent], 1: [firing, red]}
     size: [12, 9]
+    needs: an alert
   - title: Orders on their way
     normal: The same line twice, a moment apart. During a fault completed falls, and catches up after it.
     unit: suffix:orders/s
@@ -28,6 +30,7 @@ panels:
     kind: table
     queries: max by (drill, seen) (drill_seen_after_seconds)
     size: [6, 8]
+    needs: a drill
   - title: Last verdicts
     normal: All passed.
     unit: none
@@ -35,3 +38,4 @@ panels:
     queries: min by (drill) (drill_passed)
     states: {0: [failed, red], 1: [passed, green]}
     size: [6, 8]
+    needs: a drill

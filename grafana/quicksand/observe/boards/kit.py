@@ -22,7 +22,7 @@ class Panel:
 
     `queries` are expressions by how their series are named, with {{label}} for a label. One expression alone names its
     series by the labels that it groups by. `steps` are colours from a value on, `states` a value's name and colour,
-    `size` is in columns and rows.
+    `size` is in columns and rows. `needs`: without this the panel is empty by design, and says so.
     """
 
     title: str
@@ -36,6 +36,7 @@ class Panel:
     stacked: bool = False
     minimum: float | None = 0
     maximum: float | None = None
+    needs: str = ""
 
     @property
     def limited(self) -> bool:
@@ -102,6 +103,8 @@ def _defaults(panel: Panel, custom: Json | None) -> Json:
     defaults: Json = {"unit": panel.unit, "thresholds": {"mode": "absolute", "steps": steps}}
     limits = {"min": panel.minimum, "max": panel.maximum}
     defaults |= {name: limit for name, limit in limits.items() if limit is not None}
+    if panel.needs:
+        defaults["noValue"] = f"needs {panel.needs}"
     if panel.states:
         states = {str(value): {"text": text, "color": colour} for value, (text, colour) in panel.states.items()}
         defaults["mappings"] = [{"type": "value", "options": states}]

@@ -8,12 +8,14 @@ panels:
       offered: sum(rate(loadtest_requests_offered_total[$__rate_interval]))
       achieved: sum(rate(loadtest_requests_total{result="ok"}[$__rate_interval]))
     size: [12, 8]
+    needs: a load test
   - title: Answers
     normal: ok. refused is the shop protecting itself; failed and timeout are what a fault looks like from outside.
     unit: reqps
     queries: sum by (result) (rate(loadtest_requests_total[$__rate_interval]))
     size: [12, 8]
     stacked: true
+    needs: a load test
   - title: Time as the customer sees it
     normal: "From when a request was due: a generator that waits for a slow shop cannot hide it."
     unit: s
@@ -22,6 +24,7 @@ panels:
       p95: histogram_quantile(0.95, sum by (le) (rate(loadtest_request_duration_seconds_bucket[$__rate_interval])))
       p99: histogram_quantile(0.99, sum by (le) (rate(loadtest_request_duration_seconds_bucket[$__rate_interval])))
     steps: {~: green, $ORDERS_LATENCY: red}
+    needs: a load test
   # The same requests on both sides: placing an order always goes all the way, a product's page may end at the edge.
   # And in the same time: not before the generator has been there for all of it, so that nobody else's orders are counted.
   - title: Customer's time minus the service's
@@ -35,11 +38,13 @@ panels:
         (rate(http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST"}[$__rate_interval])))
         and on () (count(loadtest_active_requests offset $__rate_interval) > 0)
     minimum: ~
+    needs: a load test
   - title: Requests that wait for an answer
     normal: Flat. A steep rise is a shop that does not answer.
     unit: none
     queries:
       waiting: sum(loadtest_active_requests)
+    needs: a load test
   - title: Dropped by the generator
     normal: "0. Otherwise the numbers above are the generator's, not the shop's: give it more cores."
     unit: reqps
@@ -47,6 +52,7 @@ panels:
       dropped: sum(rate(loadtest_requests_dropped_total[$__rate_interval]))
     steps: {~: green, 0.1: red}
     size: [12, 8]
+    needs: a load test
   - title: Orders confirmed of those accepted
     normal: As many as the cards allow, delayed by the saga. It stays low when the saga cannot follow the load.
     unit: suffix:orders/s

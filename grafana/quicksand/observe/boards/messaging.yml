@@ -11,6 +11,7 @@ panels:
         histogram_quantile(0.95, sum by (service, vhost, le) (rate(message_age_seconds_bucket[$__rate_interval])))
     steps: {~: green, 5: red}
     size: [12, 8]
+    needs: orders
   - title: Messages waiting
     normal: Near 0. A subscriber whose line grows is slow, frozen or gone; the others do not notice.
     unit: none
@@ -79,6 +80,7 @@ panels:
     queries: >-
       sum by (service) (rate(consumer_batch_size_events_sum[$__rate_interval]))
       / sum by (service) (rate(consumer_batch_size_events_count[$__rate_interval]))
+    needs: orders
   - title: Oldest event in an outbox
     normal: Below a second. It grows when the broker is away or refuses; nothing is lost meanwhile.
     unit: s
@@ -109,6 +111,7 @@ panels:
     normal: "p95 below 100 ms: the outbox' share of an event's age."
     unit: s
     queries: histogram_quantile(0.95, sum by (vhost, le) (rate(outbox_publish_age_seconds_bucket[$__rate_interval])))
+    needs: orders
   - title: Delivered and not acknowledged
     normal: "What consumers have in hand: at most a batch or two each. What stays is in the hands of somebody frozen."
     unit: none
@@ -132,6 +135,13 @@ panels:
     unit: none
     queries: min by (vhost) (rabbitmq_detailed_queue_consumers)
     steps: {~: red, 1: green}
+  - title: Differences from the declaration
+    normal: "0. Else somebody has changed a queue, a binding, a policy or a limit by hand: make doctor names it."
+    unit: none
+    queries:
+      differences: max(broker_differences) and time() - max(broker_compared_timestamp_seconds) < 120
+    steps: {~: green, 1: red}
+    needs: the control room or doctor --export-drift
   - title: Broker memory
     normal: "Far below its limit: above, everybody who publishes is blocked."
     unit: bytes
@@ -144,11 +154,9 @@ panels:
     queries:
       free: min(rabbitmq_disk_space_available_bytes)
       limit: max(rabbitmq_disk_space_available_limit_bytes)
-    size: [12, 8]
   - title: Time until a queue's entry is on disk
     normal: "A few milliseconds. It is the disk's: when it rises, every publish and every acknowledgement is slower."
     unit: s
     queries:
       Raft commit: max(rabbitmq_raft_entry_commit_latency_seconds or rabbitmq_raft_max_commit_latency_seconds)
-    size: [12, 8]
     steps: {~: green, 0.1: red}

@@ -21,8 +21,9 @@ panels:
         sum(rate(http_server_request_duration_seconds_count{status!~"5..|429"}[$__rate_interval]))
         / sum(rate(http_server_request_duration_seconds_count[$__rate_interval]))
     steps: {~: red, 0.99: green}
-    size: [4, 5]
+    size: [3, 5]
     maximum: 1
+    needs: requests
   - title: Oldest order without an outcome
     normal: Below a few seconds. An order that waits longer than its expiry is stuck.
     unit: s
@@ -30,7 +31,7 @@ panels:
     queries:
       oldest: max(saga_oldest_age_seconds)
     steps: {~: green, 30: red}
-    size: [4, 5]
+    size: [5, 5]
   - title: Invariant violations
     normal: >-
       0 in the last verify, always. Anything else is a broken promise: somebody was charged twice, oversold or
@@ -41,6 +42,7 @@ panels:
       violations: sum(verify_invariant_violations)
     steps: {~: green, 1: red}
     size: [4, 5]
+    needs: verify
   - title: Firing alerts
     normal: 0. Prometheus and the mails say which.
     unit: none
@@ -82,11 +84,13 @@ panels:
     kind: heatmap
     queries: sum by (le) (increase(saga_duration_seconds_bucket[$__rate_interval]))
     size: [12, 9]
+    needs: orders
   - title: Duration of the steps
     normal: The 90th percentile from an event to the event it causes. The step that rises is the one to look at.
     unit: s
     queries: histogram_quantile(0.9, sum by (step, le) (rate(saga_step_duration_seconds_bucket[$__rate_interval])))
     size: [12, 9]
+    needs: orders
   - title: Compensations
     normal: >-
       Follows declined and cancelled orders. Voided charges and refunds show money that was taken or might have been.
@@ -101,6 +105,7 @@ panels:
         / sum(rate(timeline_harvest_ratio_count[$__rate_interval]))
     steps: {~: red, 0.99: green}
     maximum: 1
+    needs: requests for timelines
   - title: Out of stock
     normal: "The share of orders that met an empty shelf: low, until a product sells out."
     unit: percentunit
@@ -110,6 +115,7 @@ panels:
         / (sum(rate(orders_accepted_total[$__rate_interval])) +
         sum(rate(orders_rejected_total{reason="out_of_stock"}[$__rate_interval])))
     maximum: 1
+    needs: orders
   - title: Settlement
     normal: >-
       0. Each night the payments of the day are compared with the provider's ledger. Counted are payments that differ, and
@@ -126,3 +132,4 @@ panels:
       age: (time() - max(verify_last_run_timestamp_seconds)) / 60
       it took: max(verify_duration_seconds) / 60
     size: [12, 8]
+    needs: verify

@@ -10,14 +10,18 @@ panels:
         max by (service, dependency) (2 * circuit_breaker_state{state="open",service=~"$service"} or
         circuit_breaker_state{state="half_open",service=~"$service"})
     states: {0: [closed, green], 1: [half-open, orange], 2: [open, red]}
-    size: [12, 8]
+  - title: Systemic faults
+    normal: "Well. Paused: a service's environment is broken, and it waits for the repair. Its log names the cause."
+    unit: none
+    kind: state-timeline
+    queries: max by (service, activity) (systemic_fault{service=~"$service"})
+    states: {0: [well, green], 1: [paused, red]}
   - title: Faults at work
     normal: Empty bars, unless somebody breaks something on purpose.
     unit: none
     kind: state-timeline
     queries: max by (fault, target) (faults_active)
     states: {0: ["-", transparent], 1: [at work, red]}
-    size: [12, 8]
   - title: Calls by result
     normal: "ok. open and full were never made: that is the guard at work, and cheap."
     unit: suffix:calls/s
@@ -29,6 +33,7 @@ panels:
       sum by (kind) (rate(effect_calls_total{service=~"$service",result=~"done|retry"}[$__rate_interval]))
       / (sum by (kind) (rate(effect_calls_total{service=~"$service",result="done"}[$__rate_interval])) > 0)
     steps: {~: green, 2: red}
+    needs: orders
   - title: Results of effects
     normal: "done. stale is the answer of an attempt that somebody else has taken over: the fence at work."
     unit: suffix:calls/s
@@ -39,6 +44,7 @@ panels:
     queries: >-
       histogram_quantile(0.95, sum by (kind, le)
       (rate(effect_call_duration_seconds_bucket{service=~"$service"}[$__rate_interval])))
+    needs: orders
   - title: Effects to do
     normal: "A handful. They wait in the database, not in memory: an outage of hours is a long line and no loss."
     unit: none

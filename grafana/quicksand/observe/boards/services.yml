@@ -7,6 +7,7 @@ panels:
     queries: >-
       sum by (service, route) (rate(http_server_request_duration_seconds_count{service=~"$service"}[$__rate_interval]))
       > 0
+    needs: requests
   - title: Failed requests
     normal: "0. Errors of ours (5xx) only: 503 is a refusal and is beside this."
     unit: reqps
@@ -31,6 +32,7 @@ panels:
         histogram_quantile(0.95, sum by (service, le)
         (rate(http_server_request_duration_seconds_bucket{service=~"$service"}[$__rate_interval])))
     steps: {~: green, 0.3: red}
+    needs: requests
   - title: Event loop lag
     normal: "Below 25 ms. A loop that comes back late has more to do than its core can: everything it does is slow."
     unit: s
@@ -59,6 +61,27 @@ panels:
     normal: 0, but for a failover, when each command waits for the new primary.
     unit: suffix:/s
     queries: sum by (service) (rate(transaction_retries_total{service=~"$service"}[$__rate_interval]))
+  - title: Pressure on the machine
+    normal: >-
+      Below 20 %: the share of the time in which some process waits for a processor, a disk or memory. Above half
+      everything is slow, whoever causes it. If the services' CPU is low meanwhile, other programs do.
+    unit: percentunit
+    queries: max by (resource) (machine_pressure_ratio{job="services"})
+    steps: {~: green, 0.5: red}
+    maximum: 1
+    needs: a kernel with /proc/pressure
+  - title: Warnings and errors in the logs
+    normal: None. These are the five most frequent ones, by their words and the class of the error.
+    unit: suffix:lines/s
+    queries:
+      all: sum(rate(log_problems_total{job="services",service=~"$service"}[$__rate_interval]))
+      "{{service}}: {{event}} {{error}}": >-
+        topk(5, sum by (service, event, error)
+        (rate(log_problems_total{job="services",service=~"$service"}[$__rate_interval])) > 0)
+  - title: Health checks that fail
+    normal: 0. Without its database or its relay an instance is unready; without the broker it is only degraded.
+    unit: none
+    queries: sum by (check) (1 - health_check_passing{job="services",service=~"$service"})
   - title: Instances that answer Prometheus
     normal: All up, all the time.
     unit: none
@@ -77,12 +100,12 @@ panels:
     queries:
       "{{code}}": sum by (code) (rate(haproxy_frontend_http_responses_total{proxy="edge"}[$__rate_interval]))
       asked: sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval]))
+      sent again: sum(rate(haproxy_backend_retry_warnings_total[$__rate_interval]))
   - title: Instances behind the edge
     normal: As many as there are replicas. None means that customers get 503.
     unit: none
     queries:
       "{{proxy}}": min by (proxy) (haproxy_backend_active_servers{proxy=~"$BACKENDS"})
-      sent again per second: sum(rate(haproxy_backend_retry_warnings_total[$__rate_interval]))
     steps: {~: red, 1: green}
   - title: Slowest routes
     normal: The 95th percentile of the last five minutes, by route.
@@ -92,6 +115,7 @@ panels:
       topk(8, histogram_quantile(0.95, sum by (service, method, route, le)
       (rate(http_server_request_duration_seconds_bucket{service=~"$service"}[5m]))) > 0)
     size: [10, 8]
+    needs: requests
   - title: What runs
     normal: One version everywhere, but during a rolling deployment.
     unit: none

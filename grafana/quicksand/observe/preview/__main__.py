@@ -7,13 +7,13 @@ from pathlib import Path
 from quicksand import runtime
 from quicksand.checkout import CHECKOUT
 from quicksand.cli.parser import Parser
-from quicksand.observe.preview import boards, draw_all
+from quicksand.observe.preview import boards, draw_all, needs
 from quicksand.observe.prometheus import Prometheus
 from quicksand.stack import StackError
 
 
 def main() -> None:
-    """Exit status 1 where a panel is empty, 2 where it could not be drawn."""
+    """Exit status 1 where a panel is empty that should always have data, 2 where it could not be drawn."""
     parser = Parser(prog="python -m quicksand.observe.preview", description=__doc__)
     parser.add_argument("--prometheus", metavar="URL", help="(env PROMETHEUS_URL, or the stack named by STACK)")
     parser.add_argument("--minutes", type=float, default=15, help="how far back (15)")
@@ -28,9 +28,13 @@ def main() -> None:
         print(error, file=sys.stderr)
         sys.exit(2)
     print(f"{arguments.out / 'index.html'}: {len(boards())} dashboards, the last {arguments.minutes:g} minutes")
-    for title in empty:
+    by_design = needs()
+    unexpected = [title for title in empty if title not in by_design]
+    if len(unexpected) < len(empty):
+        print(f"{len(empty) - len(unexpected)} panels have nothing to show yet, and say what they need")
+    for title in unexpected:
         print(f"empty: {title}", file=sys.stderr)
-    sys.exit(1 if empty else 0)
+    sys.exit(1 if unexpected else 0)
 
 
 if __name__ == "__main__":

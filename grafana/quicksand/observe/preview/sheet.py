@@ -59,7 +59,8 @@ class Sheet:
             parts = panels.draw(frame, lines)
         else:
             self.empty.append(panel["title"])
-            parts = iter([text(width / 2, height / 2, "no data", "figure red", "middle")])
+            needs = panel["fieldConfig"]["defaults"].get("noValue")
+            parts = iter([text(width / 2, height / 2, needs or "no data", "tick" if needs else "figure red", "middle")])
         return card(frame, parts, place["x"] * COLUMN + GAP, head + place["y"] * ROW + GAP)
 
     def _lines(self, panel: dict[str, Any]) -> Lines:
@@ -87,8 +88,11 @@ def card(frame: Frame, parts: Iterable[str], x: float, y: float) -> str:
     )
 
 
-def save(svg: str, file: Path) -> None:
-    """As a PNG, in light colours. Raises `StackError` where the converter is missing."""
+def save(svg: str, file: Path, *, small: bool = True) -> None:
+    """As a PNG, in light colours. Raises `StackError` where the converter is missing.
+
+    To make it `small` takes longer than to draw it.
+    """
     light = dict(re.findall(r"(--\w+): ([^;]+);", STYLE.partition("@media")[0]))
     style = re.sub(r"var\((--\w+)\)", lambda name: light[name[1]], STYLE + OWN_STYLE)
     picture = svg.replace(">", f"><style>{style}</style>", 1)
@@ -97,7 +101,10 @@ def save(svg: str, file: Path) -> None:
         drawn = subprocess.run(command, input=picture.encode(), stdout=subprocess.PIPE, check=True)  # noqa: S603  fixed words
     except FileNotFoundError:
         raise StackError("rsvg-convert is not installed: run infra/native/bootstrap dev") from None
-    png.write(drawn.stdout, file)
+    if small:
+        png.write(drawn.stdout, file)
+    else:
+        file.write_bytes(drawn.stdout)
 
 
 def _named(faults: Lines) -> str:

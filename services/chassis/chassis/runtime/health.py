@@ -13,6 +13,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
+from chassis.runtime.metrics import CHECK_PASSING
 from chassis.runtime.part import Part, Stage
 from chassis.runtime.server import Server
 
@@ -35,10 +36,12 @@ class Health(Part):
     def needs(self, name: str, holds: Check) -> None:
         """Add a check without which the service is not ready."""
         self._needs[name] = holds
+        CHECK_PASSING.labels(name, "yes").set_function(holds)
 
     def prefers(self, name: str, holds: Check) -> None:
         """Add a check without which the service is ready but degraded."""
         self._preferences[name] = holds
+        CHECK_PASSING.labels(name, "no").set_function(holds)
 
     def serve(self, path: str, endpoint: Callable[[Request], Awaitable[Response]]) -> None:
         """Answer POST requests at one more path."""

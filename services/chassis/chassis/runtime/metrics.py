@@ -1,14 +1,30 @@
-"""The event loop's lag, which shows that a process has more work than it can do."""
+"""How the process is: its health checks, its event loop's lag, and what its machine is short of."""
 
 import asyncio
+from functools import partial
 
-from prometheus_client import Histogram
+from prometheus_client import Gauge, Histogram
+
+from chassis.runtime.pressure import waiting_share
 
 LAG_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5)
 
 LOOP_LAG = Histogram(
     "event_loop_lag_seconds", "Delay of the event loop's timers, measured twice a second.", buckets=LAG_BUCKETS
 )
+CHECK_PASSING = Gauge(
+    "health_check_passing",
+    "1 while a check of /readyz passes. Without a needed one the instance is unready, without another one degraded.",
+    ("check", "needed"),
+)
+PRESSURE = Gauge(
+    "machine_pressure_ratio",
+    "Share of the last ten seconds in which a process of the machine waited for a processor (cpu), a disk (io) or"
+    " memory. NaN where the kernel does not tell.",
+    ("resource",),
+)
+for _resource in ("cpu", "io", "memory"):
+    PRESSURE.labels(_resource).set_function(partial(waiting_share, _resource))
 
 INTERVAL_SECONDS = 0.5
 

@@ -1,4 +1,4 @@
-"""Whether processes have to wait for a processor, by Linux' *pressure stall information*."""
+"""Whether processes have to wait for a processor, a disk or memory, by Linux' *pressure stall information*."""
 
 import math
 from pathlib import Path
@@ -13,3 +13,15 @@ def waited_seconds() -> float:
     except OSError:  # another system, or a kernel that does not count them
         return math.inf
     return int(some.rpartition("total=")[2]) / 1e6
+
+
+def waiting_share(resource: str) -> float:
+    """The share of the last ten seconds in which a process waited for `cpu`, `io` or `memory`; NaN if that is unknown.
+
+    It is the whole machine's, also inside a container.
+    """
+    try:
+        some = CPU.with_name(resource).read_text().split()
+    except OSError:
+        return math.nan
+    return float(some[1].removeprefix("avg10=")) / 100

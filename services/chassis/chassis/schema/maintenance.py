@@ -25,7 +25,10 @@ SAMPLE = text("""
                AS backlog_age,
            (SELECT count(*) FROM outbox_blocked) AS outbox_blocked,
            (SELECT count(*) FROM parked) AS parked,
-           (SELECT count(*) FROM quarantine) AS quarantined
+           (SELECT count(*) FROM quarantine) AS quarantined,
+           least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
+                 (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
+                 CAST(current_setting('max_connections') AS integer)) AS connection_limit
 """)
 # If a process freezes between two messages of a statement (the driver flushes after "parse"), its session counts as
 # active. idle_in_transaction_session_timeout does not end it, and its locks stay. So other instances end it.
@@ -80,6 +83,7 @@ class Maintenance(Looping):
             metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)
             metrics.PARKED.set(sample.parked)
             metrics.QUARANTINED.set(sample.quarantined)
+            metrics.CONNECTION_LIMIT.set(sample.connection_limit)
             if ended := await query.scalar(END_FROZEN, {"seconds": self.frozen_seconds}):
                 get_logger().warning("ended the sessions of a frozen process", sessions=ended)
         self.backlog_seconds = float(sample.backlog_age)

@@ -1,5 +1,7 @@
 """Metrics of what the chassis' tables contain."""
 
+import math
+
 from prometheus_client import Gauge
 
 OUTBOX_PENDING = Gauge("outbox_pending_events", "Committed events that are not yet published.")
@@ -7,3 +9,8 @@ OUTBOX_AGE = Gauge("outbox_oldest_age_seconds", "Age of the oldest unpublished e
 OUTBOX_BLOCKED = Gauge("outbox_blocked_subjects", "Subjects whose next event the broker refused at the last attempt.")
 PARKED = Gauge("parked_messages", "Events and effects that are parked for manual handling.")
 QUARANTINED = Gauge("quarantined_subjects", "Subjects whose later events wait behind a parked one.")
+CONNECTION_LIMIT = Gauge(
+    "database_connection_limit",
+    "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",
+)
+CONNECTION_LIMIT.set(math.nan)  # until the database has answered: 0 is a limit, too

@@ -30,7 +30,7 @@ from chassis.schema.tables import PARTITIONS
 from chassis.service import metrics
 from chassis.service.harm import Harm
 from chassis.service.settings import ServiceSettings
-from chassis.telemetry import configure, get_logger, tracing
+from chassis.telemetry import configure, get_logger, log_export, tracing
 
 # A rolling update stops an instance as soon as the other one is ready. The edge checks an instance that was away twice
 # a second. If this instance became unready before the edge knows the other one, there would be no instance.
@@ -106,6 +106,7 @@ class Service:
             metrics.FAULTS_ACTIVE.labels(self._settings.fault, "this process").set(1)
         configure(self._name, self._settings.log_level, tracing.name_trace)
         tracing.start(self._name, self._settings.otlp_endpoint)
+        log_export.start(self._name, self._settings.otlp_logs_endpoint)
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             runner.run(self._serve())
 
@@ -115,6 +116,7 @@ class Service:
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self._stopping.set)
         async with AsyncExitStack() as stack:
+            stack.push_async_callback(log_export.stop)
             stack.push_async_callback(tracing.stop)
             for part in reversed(self._parts):
                 stack.push_async_callback(part.close)

@@ -27,6 +27,9 @@ class ServiceSettings(BaseProcessSettings):
     otlp_endpoint: str = Field(
         default="", description="URL of the OTLP/HTTP collector for traces; empty: tracing is off"
     )
+    otlp_logs_endpoint: str = Field(
+        default="", description="URL of an OTLP/HTTP collector that gets every log line, too; empty: none"
+    )
     fault: str | None = Field(None, validation_alias="FAULT", description="a crash point; refused in production")
 
     @model_validator(mode="after")
@@ -44,7 +47,7 @@ class ServiceSettings(BaseProcessSettings):
         strategy_of(value)
         return value
 
-    @field_validator("otlp_endpoint")
+    @field_validator("otlp_endpoint", "otlp_logs_endpoint")
     @classmethod
     def check_endpoint(cls, value: str) -> str:
         if value and not value.startswith(("http://", "https://")):

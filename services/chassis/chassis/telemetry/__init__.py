@@ -1,6 +1,6 @@
 """Structured logs, and what the metrics of all packages share.
 
-Traces are in `chassis.telemetry.tracing`, because they need OpenTelemetry.
+Traces are in `chassis.telemetry.tracing` and the export of logs is in `log_export`, because they need OpenTelemetry.
 """
 
 from chassis.telemetry import metrics

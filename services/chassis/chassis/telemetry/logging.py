@@ -5,13 +5,19 @@ Code that works on something binds its ids once (`bound(subject=..)`). Every lin
 
 import logging
 import sys
+from collections.abc import Callable
 from contextvars import ContextVar, Token
 
 import structlog
 
+from chassis.telemetry.problems import count
+
 _BOUND: ContextVar[dict[str, object]] = ContextVar("log fields")
 
 LIBRARIES_LOUD_AT_INFO = ("aio_pika", "aiormq", "uvicorn", "sqlalchemy", "asyncio", "alembic")
+
+# Each is called with the fields of every line, and the name of the library that wrote it, if one did.
+listeners: list[Callable[[structlog.typing.EventDict, str], None]] = [count]
 
 
 class bound:  # noqa: N801  used like a function
@@ -38,6 +44,13 @@ def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> struc
     return {**_BOUND.get({}), **fields}
 
 
+def _tell_listeners(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
+    record: logging.LogRecord | None = fields.get("_record")
+    for listener in listeners:
+        listener(fields, record.name.partition(".")[0] if record else "")
+    return fields
+
+
 def configure(service: str, level: str, *more: structlog.typing.Processor) -> None:
     """Write JSON lines with `time`, `level`, `service`, `event` and the bound fields; also for the standard library's.
 
@@ -49,20 +62,19 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
         *more,
         structlog.processors.TimeStamper(fmt="iso", utc=True, key="time"),
         lambda _, __, fields: {**fields, "service": service},
-    ]
-    render: list[structlog.typing.Processor] = [
         structlog.processors.format_exc_info,
-        structlog.processors.JSONRenderer(default=str),
+        _tell_listeners,
     ]
+    render = structlog.processors.JSONRenderer(default=str)
     structlog.configure(
-        processors=[*shared, *render],
+        processors=[*shared, render],
         wrapper_class=structlog.make_filtering_bound_logger(level),
         logger_factory=structlog.PrintLoggerFactory(sys.stdout),
         cache_logger_on_first_use=True,
     )
     handler = logging.StreamHandler(sys.stdout)
     drop_meta = structlog.stdlib.ProcessorFormatter.remove_processors_meta
-    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=[drop_meta, *render]))
+    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=[drop_meta, render]))
     logging.basicConfig(handlers=[handler], level=level.upper(), force=True)
     for library in LIBRARIES_LOUD_AT_INFO:
         logging.getLogger(library).setLevel(logging.WARNING)

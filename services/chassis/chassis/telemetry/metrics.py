@@ -1,4 +1,4 @@
-"""What the packages' `metrics.py` share.
+"""What the packages' `metrics.py` share, and the metric of the log.
 
 Labels have a limited set of values, and are never ids. Every instance of a service exports the gauges that show the
 database's content: query them with `max by`.
@@ -10,7 +10,7 @@ from functools import cache
 from itertools import product
 from typing import Any
 
-from prometheus_client import disable_created_metrics
+from prometheus_client import Counter, disable_created_metrics
 
 # It would export a second series for each counter and histogram, which no panel reads.
 disable_created_metrics()  # type: ignore[no-untyped-call]  # the library's own
@@ -19,6 +19,13 @@ OTHER = "other"  # replaces values that a client or a foreign message chose, so 
 
 HTTP_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)
 AGE_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0)
+
+PROBLEMS_TOTAL = Counter(
+    "log_problems_total",
+    "Warnings and errors in the log, by their words (of a library: its name) and the class of the error.",
+    ("event", "error"),
+)
+PROBLEMS_TOTAL.labels(OTHER, "")
 
 
 @cache

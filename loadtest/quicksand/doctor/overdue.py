@@ -1,21 +1,14 @@
-"""`python -m quicksand.doctor`: names every order past its deadline that something is still outstanding for, and what.
+"""Orders past their deadline that something is still outstanding for, and what that is. The rows alone tell."""
 
-Exits 1 if there is one, 2 if it could not look.
-"""
-
-import asyncio
-import sys
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from uuid import UUID
 
 import asyncpg
 
-from quicksand.command import Parser, sentences
 from quicksand.services import SERVICES
-from quicksand.verify.addresses import Addresses
 from quicksand.verify.broker import declared
-from quicksand.verify.database import Node, connect
+from quicksand.verify.database import Node
 
 OVERDUE = """
     SELECT id, status, extract(epoch FROM now() - expires_at)::float8 AS overdue_seconds
@@ -34,7 +27,7 @@ EFFECTS = """
 
 
 @dataclass
-class Finding:
+class Overdue:
     """One overdue order, and each thing that it waits for."""
 
     status: str
@@ -42,22 +35,23 @@ class Finding:
     waits: list[str] = field(default_factory=list)
 
 
-async def examine(node: Node) -> dict[UUID, Finding]:
+async def examine(node: Node) -> dict[UUID, Overdue]:
     """Every overdue order for which something is outstanding."""
-    overdue = {row["id"]: Finding(row["status"], row["overdue_seconds"]) for row in await node["order"].fetch(OVERDUE)}
+    overdue = {row["id"]: Overdue(row["status"], row["overdue_seconds"]) for row in await node["order"].fetch(OVERDUE)}
     parked = {name: await node[name].fetch(PARKED, list(overdue)) for name in SERVICES}
     await _events(node, overdue, parked)
     for name, rows in parked.items():
         for row in rows:
-            overdue[row["subject"]].waits.append(f"a person: {name} has parked {row['type']} ({row['reason']})")
+            reason = row["reason"].partition("\n")[0]
+            overdue[row["subject"]].waits.append(f"a person: {name} has parked {row['type']} ({reason})")
     await _effects(node, overdue)
-    for finding in overdue.values():
-        if not finding.waits and finding.status == "pending":
-            finding.waits.append("the order service to expire it: is it running?")
-    return {id_: finding for id_, finding in overdue.items() if finding.waits}
+    for order in overdue.values():
+        if not order.waits and order.status == "pending":
+            order.waits.append("the order service to expire it: is it running?")
+    return {id_: order for id_, order in overdue.items() if order.waits}
 
 
-async def _events(node: Node, overdue: dict[UUID, Finding], parked: Mapping[str, list[asyncpg.Record]]) -> None:
+async def _events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
     """What is not published, and what was published and not handled by somebody who listens."""
     handled = {name: {row["id"] for row in await node[name].fetch(HANDLED, list(overdue))} for name in SERVICES}
     listeners = declared()
@@ -75,33 +69,9 @@ async def _events(node: Node, overdue: dict[UUID, Finding], parked: Mapping[str,
                     waits.append(f"{listener} to handle {event['type']} (queue {queue})")
 
 
-async def _effects(node: Node, overdue: dict[UUID, Finding]) -> None:
+async def _effects(node: Node, overdue: dict[UUID, Overdue]) -> None:
     for name in SERVICES:
         for row in await node[name].fetch(EFFECTS, list(overdue)):
             last = f", last: {row['outcome']}" if row["outcome"] else ""
             words = f"{name}'s {row['kind']}: attempt {row['attempt']}, next in {row['due_in_seconds']} s{last}"
             overdue[row["subject"]].waits.append(words)
-
-
-async def run(stack: str | None) -> int:
-    """Print one block per order. Returns the exit status."""
-    async with connect(Addresses.load(stack)) as databases:
-        findings = await examine(databases.primary)
-    for order_id, finding in findings.items():
-        print(f"order {order_id} {finding.status}, {finding.overdue_seconds:.0f} s past its deadline")
-        for line in finding.waits:
-            print(f"  waits for {line}")
-    print(f"{len(findings)} overdue orders have something outstanding")
-    return 1 if findings else 0
-
-
-def main() -> None:
-    parser = Parser(prog="python -m quicksand.doctor", description=__doc__)
-    parser.add_argument("--stack", help="the stack's name; else STACK, else the default one")
-    arguments = parser.parse_args()
-    with sentences():
-        sys.exit(asyncio.run(run(arguments.stack)))
-
-
-if __name__ == "__main__":
-    main()

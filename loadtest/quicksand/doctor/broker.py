@@ -1,0 +1,18 @@
+"""Whether the broker takes messages, and is as it was declared."""
+
+from quicksand.doctor import drift
+from quicksand.doctor.findings import Finding, broken
+from quicksand.stack.alarms import alarm_of
+from quicksand.topology.management import Management
+
+NAMED = 3  # differences
+
+
+def troubles(management: Management) -> list[Finding]:
+    """Raises `ManagementError`."""
+    alarm = alarm_of(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
+    lines = drift.differences(management)
+    if len(lines) > NAMED:
+        lines[NAMED:] = [f"{len(lines) - NAMED} more differences from its declaration"]
+    alarms = [broken("rabbitmq", alarm, "BrokerAlarm")] if alarm else []
+    return alarms + [broken("rabbitmq", line, "BrokerDrift") for line in lines]

@@ -1,0 +1,124 @@
+"""Everything is asked at the same time. What does not answer is a finding, and hides no other one."""
+
+import asyncio
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Self
+from uuid import UUID
+
+from quicksand import runtime
+from quicksand.doctor import broker, components, database, drift, overdue, signals
+from quicksand.doctor.findings import Finding, Severity, broken, warning
+from quicksand.doctor.overdue import Overdue
+from quicksand.errors import StackError
+from quicksand.observe.prometheus import Prometheus
+from quicksand.primary import FAILURES, primary
+from quicksand.stack import Stack
+from quicksand.topology.management import ManagementError
+from quicksand.verify.addresses import Addresses
+
+ANSWER_SECONDS = 5.0
+ONE_INSTANCE = 31  # connections, with pools of the default size: what a service needs of which no instance can tell
+BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
+
+
+@dataclass(frozen=True)
+class Patient:
+    """A stack. `stack` is `None` where only its addresses are known, and `prometheus` may be empty then."""
+
+    addresses: Addresses
+    prometheus: str
+    stack: Stack | None
+
+    @classmethod
+    def load(cls, name: str | None = None) -> Self:
+        """The stack of this name, or else that of the environment. Raises `StackError` where there is none."""
+        addresses = Addresses.load(name)
+        told = "" if name else os.environ.get("PROMETHEUS_URL", "")
+        with suppress(StackError):
+            stack = runtime.running(name)
+            known = stack.addresses
+            if known.get("EDGE_URL") == addresses.edge:  # else the environment describes another one
+                seen = None if stack.runtime in BY_ADDRESS else stack
+                return cls(addresses, told or known.get("PROMETHEUS_URL", ""), seen)
+        return cls(addresses, told, None)
+
+
+@dataclass(frozen=True)
+class Report:
+    """`findings` are sorted: the worst first, and causes before their consequences.
+
+    `overdue` is `None` where the orders could not be read. A finding says why.
+    """
+
+    findings: list[Finding]
+    overdue: dict[UUID, Overdue] | None
+
+    @property
+    def broken(self) -> bool:
+        return any(finding.severity is Severity.BROKEN for finding in self.findings)
+
+
+async def examine(patient: Patient) -> Report:
+    """Look at everything, and change nothing. Each part that hangs is given up after some seconds."""
+    prometheus = Prometheus(patient.prometheus, ANSWER_SECONDS) if patient.prometheus else None
+
+    def ask(question: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
+        try:
+            return question(prometheus) if prometheus else []
+        except StackError:
+            return [warning("prometheus", "does not answer: alerts and the services' state are unknown", "TargetDown")]
+
+    def absent() -> tuple[list[Finding], list[Finding]]:
+        if patient.stack:
+            return components.absent(patient.stack)
+        return ask(lambda each: signals.read(each, signals.UNSEEN)), []
+
+    (gone, unready), (obstacles, orders), at_broker, signs, alerts = await asyncio.gather(
+        asyncio.to_thread(absent),
+        _databases(patient.addresses, prometheus),
+        asyncio.to_thread(_broker, patient.addresses),
+        asyncio.to_thread(ask, lambda each: signals.read(each, signals.SIGNS)),
+        asyncio.to_thread(ask, signals.alerts),
+    )
+    explained = {(sign.where, sign.runbook) for sign in signs}
+    unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
+    return Report(_arranged([*gone, *obstacles, *at_broker, *unready, *signs], alerts), orders)
+
+
+def _arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
+    """Worst first, each once, and only those alerts that say something new."""
+    named = {finding.runbook for finding in found if finding.where != "machine"}
+    if "NoPrimary" in named:  # then the node that is missing is no standby
+        found = [replace(one, runbook="NoPrimary") if one.runbook == "NoSynchronousStandby" else one for one in found]
+    news = [alert for alert in alerts if alert.runbook not in named]
+    return sorted(dict.fromkeys([*found, *news]), key=lambda finding: list(Severity).index(finding.severity))
+
+
+async def _databases(
+    addresses: Addresses, prometheus: Prometheus | None
+) -> tuple[list[Finding], dict[UUID, Overdue] | None]:
+    found: list[Finding] = []
+    try:
+        async with primary(addresses) as node:
+            needed = {}
+            with suppress(StackError):  # the other questions to it say so
+                needed = await asyncio.to_thread(signals.needed_connections, prometheus) if prometheus else {}
+            for service, connection in node.items():
+                obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE))
+                found += [finding async for finding in obstacles]
+            return found, await overdue.examine(node)
+    except StackError as error:
+        found.append(broken("postgres", str(error), "NoPrimary"))
+    except FAILURES as error:
+        found.append(broken("postgres", f"the orders cannot be read: {str(error) or 'no answer'}", "PoolExhausted"))
+    return found, None
+
+
+def _broker(addresses: Addresses) -> list[Finding]:
+    try:
+        return broker.troubles(drift.monitor(addresses.management, addresses.monitor_password))
+    except ManagementError as error:
+        return [broken("rabbitmq", f"its management API cannot be used: {error}", "BrokerConnectionDown")]

@@ -1,0 +1,39 @@
+"""A stack of the incidents' own, as people start it: with Patroni, and with the default settings."""
+
+import os
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import aiohttp
+import pytest
+
+from faults.system import SKUS, STOCKED, System
+from outside.alone import alone
+from outside.books import open_books
+from quicksand.native import Stack, free_base
+
+ORDERS_A_SECOND = 1.0
+
+
+@pytest.fixture(scope="package")
+def oncall_stack() -> Iterator[Stack]:
+    """ONCALL_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
+    stack = Stack(os.environ.get("ONCALL_STACK", "oncall"))
+    with alone(stack, "ONCALL_STACK"):
+        if not stack.running:
+            stack = Stack(stack.name, base_port=free_base())
+        stack.up()
+        yield stack
+        if "KEEP_STACK" not in os.environ:
+            stack.down(volumes=True)
+
+
+@pytest.fixture
+async def system(oncall_stack: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[System]:
+    """It with its outside world, and with products on the shelf."""
+    async with aiohttp.ClientSession() as session, open_books(oncall_stack) as books:
+        system = System(oncall_stack, session, books, ORDERS_A_SECOND)
+        system.recorded(tmp_path / "told.jsonl", request.node.name)
+        for sku in SKUS:
+            await system.shop.stock_up(STOCKED, sku=sku)
+        yield system

@@ -1,0 +1,130 @@
+"""What goes wrong, how it must be named, and the runbook's command that repairs it."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from dataclasses import dataclass
+
+import asyncpg
+
+from quicksand.stack import Stack
+
+Placeholders = dict[str, str]  # what stands for a runbook's words in capitals
+Cause = Callable[[Stack], AbstractAsyncContextManager[Placeholders]]
+
+RECONNECT = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'order_app'"
+POLICY = "one-message"
+
+
+@dataclass(frozen=True)
+class Incident:
+    """`named` is in the first line of `doctor`. `repair` is in one command of the runbook that this line names."""
+
+    name: str
+    cause: Cause
+    alert: str
+    named: str
+    repair: str
+
+
+def done(action: Callable[[Stack], object]) -> Cause:
+    @asynccontextmanager
+    async def cause(stack: Stack) -> AsyncIterator[Placeholders]:
+        await asyncio.to_thread(action, stack)
+        yield {"POLICY": POLICY}
+
+    return cause
+
+
+def sql(*statements: str) -> Cause:
+    return done(lambda stack: [stack.sql(statement, "orders") for statement in statements])
+
+
+def rabbitmqctl(*words: str) -> Cause:
+    return done(lambda stack: stack.control("rabbitmq", *words))
+
+
+@asynccontextmanager
+async def forgotten_lock(stack: Stack) -> AsyncIterator[Placeholders]:
+    settings = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
+    connection = await asyncpg.connect(stack.dsn("payment_owner", "payments"), server_settings=settings)
+    try:
+        await connection.execute("BEGIN; LOCK TABLE outbox_blocked IN ACCESS EXCLUSIVE MODE")
+        yield {"PID": str(connection.get_server_pid())}
+    finally:
+        connection.terminate()
+
+
+# Neighbours have different alerts, so that none waits for the end of the one before.
+INCIDENTS = (
+    Incident(
+        "right-revoked",
+        sql("REVOKE UPDATE ON stock FROM order_app"),
+        alert="SystemicFault",
+        named="order: order_app lacks UPDATE on stock",
+        repair="GRANT",
+    ),
+    Incident(
+        "operator-policy",
+        rabbitmqctl("set_operator_policy", "--vhost", "orders", POLICY, r"^payment\.p00$", '{"max-length": 1}'),
+        alert="BrokerDrift",
+        named=f"rabbitmq: unexpected operator policy {POLICY} on queue payment.p00",
+        repair="clear_operator_policy",
+    ),
+    Incident(
+        "connection-limit",
+        sql("ALTER ROLE order_app CONNECTION LIMIT 20"),
+        alert="ConnectionLimitLow",
+        named="order: order_app may open 20 connections, and its pools need 31",
+        repair="ALTER ROLE",
+    ),
+    Incident(
+        "etcd-stopped",
+        done(lambda stack: stack.stop("etcd")),
+        alert="EtcdAway",
+        named="etcd: is stopped",
+        repair="start etcd",
+    ),
+    Incident(
+        "read-only",
+        sql("ALTER DATABASE orders SET default_transaction_read_only = on", RECONNECT),
+        alert="SystemicFault",
+        named="order: its database is read-only",
+        repair="RESET",
+    ),
+    Incident(
+        "disk-full",
+        rabbitmqctl("set_disk_free_limit", "1000000GB"),
+        alert="BrokerAlarm",
+        named="rabbitmq: takes no messages, because its disk is full",
+        repair="set_disk_free_limit",
+    ),
+    Incident(
+        "forgotten-lock",
+        forgotten_lock,
+        alert="BackendWithoutServer",
+        named="(payment_owner, forgotten) holds a lock",
+        repair="pg_terminate_backend",
+    ),
+    Incident(
+        "vhost-limit",
+        rabbitmqctl("set_vhost_limits", "--vhost", "orders", '{"max-connections": 1}'),
+        alert="BrokerDrift",
+        named="rabbitmq: unexpected limit max-connections = 1 in vhost orders",
+        repair="clear_vhost_limits",
+    ),
+    Incident(
+        "password-expired",
+        sql("ALTER ROLE order_app VALID UNTIL '2020-01-01'", RECONNECT),
+        alert="SystemicFault",
+        named="order: its database role order_app is gone, has expired",
+        repair="VALID UNTIL",
+    ),
+    Incident(
+        "redis-stopped",
+        done(lambda stack: stack.stop("redis")),
+        alert="RedisAway",
+        named="redis: is stopped",
+        repair="start redis",
+    ),
+)

@@ -1,0 +1,57 @@
+"""While orders flow: an alert names the incident, `doctor` names its cause first, and the runbook repairs it."""
+
+import asyncio
+import re
+import time
+from functools import partial
+
+import pytest
+
+from faults.system import System
+from oncall import typed
+from oncall.incidents import INCIDENTS, Incident
+from outside.waiting import eventually
+from quicksand.observe.prometheus import Prometheus
+
+ALERT_SECONDS = 180.0
+RUNBOOK = re.compile(r"\(docs/runbooks/(\w+)\.md\)$")
+PARKED = (
+    "sum(increase(messages_parked_total[{seconds:.0f}s])) > 0 or max_over_time(parked_messages[{seconds:.0f}s]) > 0"
+)
+MISLEADING = "NoSynchronousStandby"  # its runbook restarts a node, which none of these incidents needs
+
+patiently = partial(eventually, seconds=ALERT_SECONDS, poll_seconds=1.0)
+
+
+@pytest.mark.parametrize("incident", INCIDENTS, ids=lambda incident: incident.name)
+async def test_it_is_named_and_repaired_and_nothing_is_parked_or_lost(incident: Incident, system: System) -> None:
+    stack, prometheus = system.stack, Prometheus(system.stack.url("prometheus"))
+    doctor = partial(typed.run, stack, "quicksand doctor")
+
+    async def firing() -> dict[str, str]:
+        """The alerts, each with its link."""
+        alerts = [each for each in await asyncio.to_thread(prometheus.alerts) if each["state"] == "firing"]
+        return {each["labels"]["alertname"]: each["annotations"]["runbook_url"] for each in alerts}
+
+    await patiently(firing, lambda alerts: not {incident.alert, MISLEADING} & {*alerts})
+    await patiently(doctor, lambda done: done.status == 0)
+    began = time.time()
+
+    async with system.ordering(5), incident.cause(stack) as placeholders:
+        alerts = await patiently(firing, lambda alerts: incident.alert in alerts)
+        print(f"\n{incident.name}: {incident.alert} after {time.time() - began:.0f} s")
+        diagnosis = await doctor()
+        print(diagnosis.said)
+        first = diagnosis.said.partition("\n")[0]
+        (runbook,) = RUNBOOK.findall(first)
+        (repair,) = [command for command in typed.commands(runbook) if incident.repair in command]
+        repaired = await typed.run(stack, repair, placeholders)
+
+    assert incident.named in first
+    assert diagnosis.status == 1
+    assert repaired.status == 0, repaired.said
+    assert MISLEADING not in alerts
+    async with system.session.get(alerts[incident.alert]) as page:
+        assert f'id="{incident.alert}"' in await page.text()
+    await system.verified()
+    assert prometheus.at(PARKED.format(seconds=time.time() - began), time.time()) == []

@@ -1,0 +1,141 @@
+"""What somebody on call types: `doctor`, `watch`, and one order's story. tests/oncall has whole incidents."""
+
+import asyncio
+import json
+import os
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+
+from outside.books import Books
+from outside.shop import Shop
+from outside.waiting import eventually
+from quicksand.checkout import PYTHON
+from quicksand.doctor import database, signals
+from quicksand.doctor.__main__ import lines
+from quicksand.doctor.examination import Patient, Report, examine
+from quicksand.doctor.findings import broken
+from quicksand.doctor.overdue import Overdue
+from quicksand.native import Stack
+from quicksand.observe.runbooks import DIRECTORY
+from quicksand.story import logs
+from quicksand.topology.management import Management
+
+
+async def typed(stack: Stack, module: str, *words: str, **variables: str) -> tuple[int | None, str]:
+    """Its exit status, and what it printed."""
+    process = await asyncio.create_subprocess_exec(
+        *(str(PYTHON), "-m", f"quicksand.{module}", *words),
+        env={**os.environ, "STACK": stack.name, **variables},
+        stdout=asyncio.subprocess.PIPE,
+        stderr=asyncio.subprocess.STDOUT,
+    )
+    said, _ = await process.communicate()
+    return process.returncode, said.decode()
+
+
+async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_alone(stack: Stack) -> None:
+    """The services never delete a version, and the limit is just one below what two instances may need."""
+    stack.sql("REVOKE DELETE ON alembic_version FROM order_app; ALTER ROLE payment_app CONNECTION LIMIT 61", "orders")
+    try:
+        status, said = await eventually(
+            lambda: typed(stack, "doctor", RUNTIME="remote", **stack.addresses), lambda done: " 61 " in done[1]
+        )
+    finally:
+        stack.sql("GRANT DELETE ON alembic_version TO order_app; ALTER ROLE payment_app CONNECTION LIMIT -1", "orders")
+    assert status == 1
+    assert "broken   order: order_app lacks DELETE on alembic_version (docs/runbooks/SystemicFault.md)" in said
+    assert "broken   payment: payment_app may open 61 connections, and its pools need " in said
+    assert said.endswith("overdue orders have something outstanding\n")
+
+
+async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) -> None:
+    broker, patient = Management(stack.url("rabbitmq"), "topology", stack.secret("topology")), Patient.load(stack.name)
+    words = "unexpected operator policy tight on queue payment.p00 in vhost orders"
+
+    async def named() -> bool:
+        return any(words in finding.what for finding in (await examine(patient)).findings)
+
+    policy = {"pattern": r"^payment\.p00$", "apply-to": "queues", "definition": {"max-length": 100_000}}
+    broker.put("operator-policies", "orders", "tight", body=policy)
+    try:
+        await eventually(named, bool, poll_seconds=0.5)
+    finally:
+        broker.delete("operator-policies", "orders", "tight")
+    await eventually(named, lambda found: not found, poll_seconds=0.5)
+
+
+def test_doctor_fits_on_one_screen_and_says_what_it_leaves_out() -> None:
+    findings = [broken("order", f"trouble {number}", "TargetDown") for number in range(40)]
+    report = Report(findings, {uuid4(): Overdue("pending", 3.0, ["a", "b"]) for _ in range(40)})
+    screen = list(lines(report, everything=False))
+    assert len(screen) <= 24
+    assert {"and 28 more: see --all", "40 overdue orders have something outstanding: see --all"} < set(screen)
+    assert len(list(lines(report, everything=True))) == 40 + 3 * 40 + 1
+
+
+def test_the_runbooks_that_doctor_names_exist() -> None:
+    named = {database.REFUSED, *(sign.runbook for sign in (*signals.SIGNS, *signals.UNSEEN))} - {""}
+    assert named <= {file.stem for file in DIRECTORY.glob("*.md")}
+
+
+async def test_an_orders_story_is_told_in_causal_order_from_any_of_its_ids(
+    stack: Stack, shop: Shop, books: Books, customer: str, sku: str
+) -> None:
+    order = await shop.placed(customer, {sku: 1})
+    await books.notified(order, "order_confirmed")
+    await books.settled(order)
+    first = "SELECT correlation_id, traceparent FROM outbox WHERE subject = $1 ORDER BY seq LIMIT 1"
+    ((correlation, traceparent),) = await books.fetch("orders", first, order)
+
+    ids = map(str, (order, correlation, traceparent))
+    stories = await asyncio.gather(*(typed(stack, "runtime", "logs", "--order", id_) for id_ in ids))
+
+    status, said = stories[0]
+    steps = [" ".join(line.split()[1:]) for line in said.splitlines()]
+    chain = [
+        "order emitted order.placed.v1",
+        "payment handled order.placed.v1",
+        "payment asked for a charge",
+        "payment emitted payment.captured.v1",
+        "order handled payment.captured.v1",
+        "order emitted order.confirmed.v1",
+        "notification asked for a mail",
+    ]
+    assert status == 0
+    assert [found for step in steps for found in chain if step.startswith(found)] == chain
+    assert "outstanding" not in said
+    assert [story.partition(",")[0] for _, story in stories] == [f"order {order}"] * 3
+
+
+def test_lines_of_all_instances_are_found_and_none_comes_before_its_event(tmp_path: Path) -> None:
+    emitted, order = datetime(2030, 1, 1, tzinfo=UTC), str(uuid4())
+    line = {"level": "warning", "event": "a handler raised", "subject": order, "event_id": "e", "error": "first\nSQL"}
+    for name, seconds in (("payment-2.log.1", -60), ("order.log", 5), ("edge.log", 0)):
+        fields = {**line, "time": (emitted + timedelta(seconds=seconds)).isoformat()}
+        (tmp_path / name).write_text(f'{json.dumps(fields)}\n{{"subject": "another"}}\n{{"subject": "{order}", "ti')
+
+    steps = sorted(logs.steps(logs.in_files(tmp_path, [order]), {"e": emitted}), key=lambda step: step.at)
+
+    assert [(step.who, (step.at - emitted).total_seconds()) for step in steps] == [("payment-2", 0), ("order", 5)]
+    assert steps[0].words == "warning: a handler raised; error=first"
+
+
+async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack: Stack) -> None:
+    status, said = await typed(stack, "watch", "data", "slo")
+    shown = {line[2:42].strip(): line[43:] for line in said.splitlines()}
+    assert status == 0
+    assert "availability 99.9 %" in shown["Objectives"]
+    assert shown["Since etcd last answered"] == "- (needs Patroni)"
+
+
+@pytest.mark.parametrize(
+    ("words", "sentence"),
+    [("story 17", "'17' is no id of an order, a correlation or a trace"), ("watch dta", "there is no dashboard dta")],
+)
+async def test_a_mistake_is_one_sentence(words: str, sentence: str) -> None:
+    status, said = await typed(Stack("none"), *words.split())
+    assert (status, len(said.splitlines())) == (2, 1)
+    assert sentence in said
