@@ -10,14 +10,15 @@ import os
 import sys
 from pathlib import Path
 
-FILES = Path(__file__).with_name("files")  # pyproject.toml says which
+FILES = Path(__file__).parent  # in the wheel the repository lies beside this module
 PROGRAM = "infra/quicksand/cli/program.py"
 UNPACKED = ".unpacked"  # the lines of the wheel's RECORD that were unpacked last: a file and its hash each
 EVERYBODY_RUNS, EVERYBODY_READS = 0o755, 0o644  # containers have users of their own, whatever the umask is
 
 
 def main() -> None:
-    checkout = clone_around(Path.cwd())
+    # A shell asks for `completion` in whatever directory it starts, where nobody has meant to run anything.
+    checkout = None if sys.argv[1:2] == ["completion"] else clone_around(Path.cwd())
     if checkout is None:
         checkout = home()
         try:
@@ -25,7 +26,7 @@ def main() -> None:
         except OSError as error:
             sys.exit(f"the stack's files cannot be written to {checkout} ({error}): choose a place with XDG_DATA_HOME")
     sys.path.insert(0, str(checkout / "infra"))
-    sys.modules.pop("quicksand", None)  # the wheel's, which has nothing but this module
+    sys.modules.pop("quicksand", None)  # the wheel's, which has no other module
     from quicksand.cli import program  # noqa: PLC0415  the checkout's
 
     program.main()
@@ -71,11 +72,10 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
 
 
 def _record() -> list[str]:
-    """What the installer has written down of the files. Those that it has compiled have no hash."""
-    site = FILES.parents[1]
-    lines = next(site.glob("quicksand-*.dist-info/RECORD")).read_text(encoding="utf-8").splitlines()
-    prefix = f"{FILES.relative_to(site).as_posix()}/"
-    return sorted(line.replace(prefix, "", 1) for line in lines if prefix in line and "/__pycache__/" not in line)
+    """What the installer has written down of the repository's files, with their paths in a checkout."""
+    lines = next(FILES.parent.glob("quicksand-*.dist-info/RECORD")).read_text(encoding="utf-8").splitlines()
+    ours = (line.replace("quicksand/", "", 1) for line in lines if line.lstrip('"').startswith("quicksand/"))
+    return sorted(line for line in ours if "__pycache__/" not in line and not line.startswith("__main__.py,"))
 
 
 def _names(lines: set[str]) -> set[str]:

@@ -23,7 +23,7 @@ COPY loadtest/quicksand /opt/quicksand/loadtest/quicksand
 COPY loadtest/drills /opt/quicksand/loadtest/drills
 # Readable for everybody, whatever umask the checkout was made under. The packages are found, not installed.
 RUN chmod -R go+rX /opt/quicksand && /opt/venv/bin/python -m compileall -q /opt/quicksand \
-    && printf '%s\n' /opt/quicksand/infra /opt/quicksand/grafana /opt/quicksand/loadtest /opt/quicksand/services/* \
+    && printf '%s\n' /opt/quicksand/infra /opt/quicksand/services/* \
        > "$(/opt/venv/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')/quicksand.pth" \
     && install -d -o 10001 -g 10001 /data /opt/quicksand/loadtest/runs
 ENV PATH=/opt/venv/bin:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1

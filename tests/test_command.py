@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 from importlib.metadata import packages_distributions
@@ -124,6 +125,7 @@ def test_whoever_has_called_make_is_advised_to_call_make() -> None:
         ("make swarm-down STACK=a VOLUMES=1 deletes them", "quicksand swarm down --stack a --volumes deletes them"),
         ("try python -m quicksand.doctor.", "try quicksand doctor."),
         ("(python -m chassis parked list ..)", "(quicksand parked list ..)"),
+        ("run infra/native/bootstrap dev", f"run {shlex.quote(f'{CHECKOUT}/infra/native/bootstrap')} dev"),
         ("make room, then make secrets of your own", "make room, then make secrets of your own"),
         ("python -m quicksand.drill.steered", "python -m quicksand.drill.steered"),
     ],

@@ -5,8 +5,10 @@ reads `quicksand up --stack mine` and `quicksand doctor`, and has neither make n
 """
 
 import re
+import shlex
 from typing import Any, TextIO
 
+from quicksand.checkout import CHECKOUT
 from quicksand.cli.commands import COMMANDS, Command
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
@@ -16,6 +18,7 @@ SWITCHES = {"VOLUMES", "DRY_RUN", "ENCRYPTED"}  # all other variables are option
 
 VARIABLE = re.compile(r" ([A-Z_]+)=((?:'[^']*'|[^\s,;)`'\"])+)")
 MAKE = re.compile(rf"\bmake ([a-z][a-z-]*)((?:{VARIABLE.pattern})*)")
+SCRIPT = re.compile(r"(?<![\w/])(?:infra/native/bootstrap|infra/offline/build|grafana/install)\b")
 TARGETS = {command.make: command for command in COMMANDS.values() if command.make}
 MODULES = {command.runs.replace("quicksand.tools.as_service", "chassis"): command for command in COMMANDS.values()}
 MODULE = re.compile(
@@ -24,7 +27,7 @@ MODULE = re.compile(
 
 
 def reworded(text: str, *, in_container: bool = False) -> str:
-    """The text, with each call of make or of a module as a call of the command. All else stays as it is."""
+    """The text, with each call of make or of a module as a call of the command, and scripts by their whole path."""
 
     def call(command: Command) -> str:
         if in_container and command.container:
@@ -39,6 +42,7 @@ def reworded(text: str, *, in_container: bool = False) -> str:
             return found[0]  # plain English, as in "make secrets of your own"
         return " ".join([call(command), *(_word(name, value) for name, value in variables)])
 
+    text = SCRIPT.sub(lambda found: shlex.quote(str(CHECKOUT / found[0])), text)
     return MODULE.sub(lambda found: call(MODULES[found[1]]), MAKE.sub(of_make, text))
 
 

@@ -73,10 +73,7 @@ def find_packages() -> None:
     services = sorted(f"services/{file.parent.name}" for file in CHECKOUT.glob("services/*/pyproject.toml"))
     for site in _sites():
         up = "../" * len(site.relative_to(CHECKOUT).parts)
-        _write(
-            site / "quicksand.pth",
-            "".join(f"{up}{path}\n" for path in (*services, "infra", "loadtest", "grafana", *TEST_HELPERS)),
-        )
+        _write(site / "quicksand.pth", "".join(f"{up}{path}\n" for path in (*services, "infra", *TEST_HELPERS)))
     if os.name == "posix":
         _write(PYTHON.with_name("quicksand"), SCRIPT, 0o755)
 
