@@ -7,7 +7,7 @@ import pytest
 
 from quicksand import runtime
 from quicksand.checkout import PYTHON
-from quicksand.demo.machine import breakable_stack
+from quicksand.demo.expiry import breakable_stack
 from quicksand.load.resources import System
 from quicksand.native import Stack
 from quicksand.stack import Stack as AnyStack

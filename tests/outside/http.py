@@ -1,53 +1,12 @@
-"""HTTP as the tests need it: an answer kept as a value, and requests sent exactly as written, however odd they are."""
+"""Requests that are sent exactly as written, however odd they are."""
 
 import asyncio
-import io
-import json
-from collections.abc import AsyncIterator, Mapping
-from dataclasses import dataclass
-from typing import Any
 
-import aiohttp
-from yarl import URL
+from quicksand.client import PROBLEM, Answer
 
-PROBLEM = "application/problem+json"
+__all__ = ["PROBLEM", "Answer", "send_raw"]
+
 RAW_TIMEOUT_SECONDS = 15
-
-
-@dataclass(frozen=True)
-class Answer:
-    """What came back."""
-
-    status: int
-    headers: Mapping[str, str]
-    text: str
-
-    def json(self) -> Any:
-        """The body, parsed."""
-        return json.loads(self.text)
-
-    @property
-    def is_problem(self) -> bool:
-        """Whether it is a problem document that carries its own status and says something."""
-        if self.headers.get("Content-Type", "").partition(";")[0] != PROBLEM:
-            return False
-        document = self.json()
-        return document["status"] == self.status and bool(document["title"]) and bool(document["detail"])
-
-
-async def send(
-    session: aiohttp.ClientSession,
-    method: str,
-    url: str,
-    *,
-    headers: Mapping[str, str] | None = None,
-    content: bytes | AsyncIterator[bytes] | None = None,
-) -> Answer:
-    """One request; the URL goes out as it is, and a redirect comes back as one."""
-    target = URL(url, encoded=True)
-    data = io.BytesIO(content) if isinstance(content, bytes) else content
-    async with session.request(method, target, data=data, headers=headers, allow_redirects=False) as answer:
-        return Answer(answer.status, answer.headers.copy(), await answer.text())
 
 
 async def send_raw(port: int, content: bytes) -> Answer:

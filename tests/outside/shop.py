@@ -1,35 +1,18 @@
 """The shop's API at the edge, as a customer's program uses it."""
 
-import json
-from collections.abc import AsyncIterator, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from typing import Any
 from uuid import UUID, uuid4
 
-import aiohttp
-
-from outside.http import Answer, send, send_raw  # noqa: TID251  here is where the token is kept
+from outside.http import send_raw  # noqa: TID251  here is where the token is kept
 from outside.waiting import eventually
-from quicksand.bearer import Tokens
+from quicksand.client import KEY, Answer, Client, Items
+from quicksand.verify import exchange
 
 Document = dict[str, Any]
-Items = Mapping[str, int]
 
-
-TOKEN = "X-Consistency-Token"
+TOKEN = exchange.TOKEN
 NO_TOKEN = {TOKEN: None}  # as the headers of a request: read without one, as who has written nothing
-READING = ("GET", "HEAD")
-
-
-def latest(*tokens: str | None) -> str | None:
-    """The token of the latest position: answers may overtake each other."""
-    given = [token for token in tokens if token is not None]
-    return max(given, key=_position, default=None)
-
-
-def _position(token: str) -> list[int]:
-    """Timeline and byte count; nothing of a word that is no token."""
-    return [int(part, 16) for part in token.split("-")[1:]]
 
 
 def fresh(kind: str) -> str:
@@ -42,58 +25,16 @@ def email_of(customer: str) -> str:
     return f"{customer}@customers.example"
 
 
-class Shop:
-    """A client. Everything it asks goes through the edge, unless it was made with a service's own address.
+class Shop(Client):
+    """The client, with what tests do and wait for again and again.
 
-    As a good client does, it reads with the latest consistency token that it was given, whatever it wrote with: `ask`,
-    `raw`, or another address (`at`). Without one read only a `forgetful` client, and whoever asks with `NO_TOKEN`.
+    It reads with the latest consistency token that it was given, whatever it wrote with: `ask`, `raw`, or another
+    address (`at`). Without one read only a `forgetful` client, and whoever asks with `NO_TOKEN`.
     """
-
-    def __init__(self, session: aiohttp.ClientSession, url: str, tokens: Tokens, *, forgetful: bool = False) -> None:
-        self.tokens = tokens
-        self._session = session
-        self._url = url
-        self._forgetful = forgetful
-        self.token: str | None = None
-
-    @contextmanager
-    def at(self, url: str) -> Iterator[None]:
-        """Inside, everything is asked at this address."""
-        self._url, before = url, self._url
-        try:
-            yield
-        finally:
-            self._url = before
-
-    async def ask(
-        self,
-        method: str,
-        path: str,
-        *,
-        customer: str | None = None,
-        body: object = None,
-        headers: Mapping[str, str | None] | None = None,
-    ) -> Answer:
-        """Any request; a body that is neither bytes nor made of parts is sent as JSON, a header `None` not at all."""
-        fields: dict[str, str | None] = dict(self.tokens.header(customer)) if customer is not None else {}
-        content = body if isinstance(body, bytes | AsyncIterator | None) else json.dumps(body).encode()
-        if content is not None:
-            fields["Content-Type"] = "application/json"
-        if self.token is not None and method in READING:
-            fields[TOKEN] = self.token
-        fields |= headers or {}
-        sent = {name: value for name, value in fields.items() if value is not None}
-        answer = await send(self._session, method, self._url + path, headers=sent, content=content)
-        return self._remembered(answer)
 
     async def raw(self, port: int, content: bytes) -> Answer:
         """Bytes that no client library would send, to this port."""
         return self._remembered(await send_raw(port, content))
-
-    def _remembered(self, answer: Answer) -> Answer:
-        if not self._forgetful:
-            self.token = latest(self.token, answer.headers.get(TOKEN))
-        return answer
 
     async def opened(self) -> None:
         """Wait until the edge has noticed that the services are there."""
@@ -103,11 +44,7 @@ class Shop:
         """A product of one's own on the shelf; returns its code. Asks again while no instance is ready."""
         sku = sku or fresh("sku")
         product = {"name": f"Ticket {sku}", "price_cents": price_cents, "stocked": stocked}
-
-        async def put() -> Answer:
-            return await self.ask("PUT", f"/products/{sku}", customer="admin", body=product)
-
-        answer = await eventually(put, lambda answer: answer.status != 503)
+        answer = await eventually(lambda: self.put_product(sku, product), lambda answer: answer.status != 503)
         assert answer.status == 200, answer.text
         return sku
 
@@ -127,13 +64,8 @@ class Shop:
         headers: Mapping[str, str] | None = None,
     ) -> Answer:
         """POST /orders, under a new key unless one is given."""
-        body = {
-            "items": [{"sku": sku, "quantity": quantity} for sku, quantity in items.items()],
-            "payment_token": token,
-            "email": email_of(customer),
-        }
-        fields = {"Idempotency-Key": key or fresh("key"), **(headers or {})}
-        return await self.ask("POST", "/orders", customer=customer, body=body, headers=fields)
+        fields = {KEY: key or fresh("key"), **(headers or {})}
+        return await self.post_order(customer, items, payment_token=token, email=email_of(customer), headers=fields)
 
     async def placed(
         self,

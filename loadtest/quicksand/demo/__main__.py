@@ -14,7 +14,7 @@ import aiohttp
 from quicksand.bearer import Tokens
 from quicksand.command import Parser, sentences
 from quicksand.demo.chain import Chains
-from quicksand.demo.machine import breakable_stack, hasty_orders
+from quicksand.demo.expiry import breakable_stack, hasty_orders
 from quicksand.demo.shop import Shop
 from quicksand.demo.stories import EVERYWHERE, PRODUCTS, Stage, Story, expired
 from quicksand.simulators import provider_faults

@@ -1,8 +1,9 @@
-"""The shop as a customer uses it: over HTTP, through the edge. What it answers is written down for `verify`."""
+"""A customer for whom every unexpected answer is a `StackError`. What the shop says is written down for `verify`."""
 
 import asyncio
 import time
-from collections.abc import Collection
+from collections.abc import Awaitable, Collection
+from contextlib import nullcontext
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID, uuid4
@@ -10,12 +11,12 @@ from uuid import UUID, uuid4
 import aiohttp
 
 from quicksand.bearer import Tokens
+from quicksand.client import KEY, UNANSWERED, Answer, Client
 from quicksand.stack import StackError
 from quicksand.verify.client_record import Recorder
-from quicksand.verify.exchange import TOKEN, Exchange
 from quicksand.verify.lines import ACCEPTED, Fault
 
-CUSTOMER, ADMIN = "demo", "admin"
+CUSTOMER = "demo"
 EMAIL = "demo@mail.example"
 SPARE = 1_000  # on the shelf beside what earlier runs have sold
 POLL_SECONDS = 0.02
@@ -33,27 +34,24 @@ class Shop:
     def __init__(
         self, http: aiohttp.ClientSession, url: str, recorder: Recorder, tokens: Tokens, email: str = EMAIL
     ) -> None:
-        self._tokens = tokens
-        self._http = http
-        self._email = email
-        self._url = url
+        self._client = Client(http, url, tokens, recorder=recorder)
         self._recorder = recorder
-        self._token: dict[str, str] = {}  # where the last command's writing ended: what is read next must see it
+        self._email = email
 
     async def stock_up(self, product: Product) -> None:
         """Offer a product, with enough of it for this run."""
-        path = f"/products/{product.sku}"
-        stock = await self._call("GET", f"{path}/stock", wanted=(200, 404))
+        stock = await self._call("GET", f"/products/{product.sku}/stock", wanted=(200, 404))
         gone = stock.get("reserved", 0) + stock.get("sold", 0)
         body = {"name": product.name, "price_cents": product.price_cents, "stocked": gone + SPARE}
-        await self._call("PUT", path, body, customer=ADMIN)
+        await _document(f"PUT /products/{product.sku}", self._client.put_product(product.sku, body), (200,))
 
     async def place(self, items: dict[str, int], payment_token: str, at: str | None = None) -> UUID:
         """Order these; `at` is an order service's own address, past the edge."""
-        lines = [{"sku": sku, "quantity": quantity} for sku, quantity in items.items()]
-        body = {"items": lines, "payment_token": payment_token, "email": self._email}
-        answer = await self._call("POST", "/orders", body, wanted=(ACCEPTED,), key=str(uuid4()), at=at)
-        return UUID(answer["id"])
+        asking = self._client.post_order(
+            CUSTOMER, items, payment_token=payment_token, email=self._email, headers={KEY: str(uuid4())}
+        )
+        with self._client.at(at) if at else nullcontext():
+            return UUID((await _document("POST /orders", asking, (ACCEPTED,)))["id"])
 
     async def cancel(self, order_id: UUID) -> None:
         await self._call("POST", f"/orders/{order_id}/cancel")
@@ -72,31 +70,17 @@ class Shop:
                 )
             await asyncio.sleep(POLL_SECONDS)
 
-    async def _call(
-        self,
-        method: str,
-        path: str,
-        body: object = None,
-        *,
-        wanted: Collection[int] = (200,),
-        key: str | None = None,
-        customer: str = CUSTOMER,
-        at: str | None = None,
-    ) -> dict[str, Any]:
-        asked: dict[str, Any] = {"body": body, "customer": customer, "key": key, "token": bool(self._token)}
-        headers = self._tokens.header(customer) | ({"Idempotency-Key": key} if key else {}) | self._token
-        sent = time.time()
-        try:
-            async with self._http.request(method, f"{at or self._url}{path}", json=body, headers=headers) as response:
-                answer: dict[str, Any] = await response.json(content_type=None)
-        except (aiohttp.ClientError, TimeoutError, ValueError) as error:
-            self._recorder.add(Exchange(method, path, sent, time.time(), "timeout", **asked).line)
-            reason = error or type(error).__name__
-            raise StackError(f"{method} {path} was not answered ({reason}): see make status") from None
-        status, said = response.status, response.headers
-        self._recorder.add(Exchange(method, path, sent, time.time(), status, answer, headers=said, **asked).line)
-        if TOKEN in said:
-            self._token = {TOKEN: said[TOKEN]}
-        if status not in wanted:
-            raise StackError(f"{method} {path} was answered with {status}: {answer.get('detail', answer)}")
-        return answer
+    async def _call(self, method: str, path: str, *, wanted: Collection[int] = (200,)) -> dict[str, Any]:
+        return await _document(f"{method} {path}", self._client.ask(method, path, customer=CUSTOMER), wanted)
+
+
+async def _document(request: str, asking: Awaitable[Answer], wanted: Collection[int]) -> dict[str, Any]:
+    try:
+        answer = await asking
+        document: dict[str, Any] = answer.json()
+    except (*UNANSWERED, ValueError) as error:
+        reason = str(error) or type(error).__name__
+        raise StackError(f"{request} was not answered ({reason}): see make status") from None
+    if answer.status not in wanted:
+        raise StackError(f"{request} was answered with {answer.status}: {document.get('detail', document)}")
+    return document

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from uuid import UUID
 
 from quicksand.demo.chain import Chains
-from quicksand.demo.machine import HastyOrders
+from quicksand.demo.expiry import HastyOrders
 from quicksand.demo.shop import Product, Shop
 from quicksand.simulators import provider_faults
 from quicksand.stack import Stack

@@ -1,5 +1,6 @@
 """The stack under test: where it is, whether it answers, and what it has to sell."""
 
+import asyncio
 import os
 import time
 from collections.abc import Mapping
@@ -10,6 +11,7 @@ import aiohttp
 
 from quicksand import runtime
 from quicksand.bearer import ADMIN, Tokens
+from quicksand.client import UNANSWERED, Client
 from quicksand.load.profiles import product
 from quicksand.stack import Stack, StackError
 from quicksand.stack.ports import taken
@@ -63,15 +65,15 @@ class Target:
         return shelved
 
     async def _ask(self, http: aiohttp.ClientSession, method: str, path: str, customer: str, body: Any = None) -> None:
-        url, headers = f"{self.edge}{path}", self.tokens.header(customer)
-        timeout = aiohttp.ClientTimeout(total=REQUEST_SECONDS)
+        url = f"{self.edge}{path}"
         try:
-            async with http.request(method, url, json=body, headers=headers, timeout=timeout) as answer:
-                if answer.status in (401, 403):
-                    raise StackError(f"{url} does not accept our token ({answer.status}): is it this stack's edge?")
-                if answer.status >= 400:
-                    words = f"{url} answered {answer.status}: {(await answer.text())[:200]}"
-                    raise StackError(f"{words} (is that the shop, and does it work? see make status)")
-        except (aiohttp.ClientError, TimeoutError) as error:
+            async with asyncio.timeout(REQUEST_SECONDS):
+                answer = await Client(http, self.edge, self.tokens).ask(method, path, customer=customer, body=body)
+        except UNANSWERED as error:
             reason = str(error) or type(error).__name__
             raise StackError(f"nothing answers as the shop at {url} ({reason}): see make status") from None
+        if answer.status in (401, 403):
+            raise StackError(f"{url} does not accept our token ({answer.status}): is it this stack's edge?")
+        if answer.status >= 400:
+            words = f"{url} answered {answer.status}: {answer.text[:200]}"
+            raise StackError(f"{words} (is that the shop, and does it work? see make status)")
