@@ -33,6 +33,7 @@ READ_ALL = {
     "MAKE_DUE": "once, when a dependency has recovered",
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
+    "MARKED": "looks at what is parked",
     "BOOKED": "a whole day",
     "DROP_EFFECTS": "once an hour",
     "DROP_SUSPECTS": "once an hour",

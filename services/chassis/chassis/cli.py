@@ -81,7 +81,8 @@ async def _parked(arguments: argparse.Namespace, database: Database) -> None:
         rows = await replaying.find(query, arguments.id)
     if arguments.action == "list" or arguments.dry_run:
         for row in rows:
-            print(f"{row.parked_at:%Y-%m-%dT%H:%M:%SZ} {row.id} of {row.subject} {row.source} {row.type}: {row.reason}")
+            reason = row.reason.partition("\n")[0]  # `show` has all of it
+            print(f"{row.parked_at:%Y-%m-%dT%H:%M:%SZ} {row.id} of {row.subject} {row.source} {row.type}: {reason}")
         print(f"{len(rows)} parked" + (f"; {arguments.action} would apply to all" if arguments.dry_run else ""))
     elif arguments.action == "show":
         for row in rows:

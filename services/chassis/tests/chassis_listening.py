@@ -27,6 +27,7 @@ class Listening:
         self.calls: Counter[str] = Counter()
         self.go_on = asyncio.Event()
         self.transient_failures = 0
+        self.broken: Exception | None = None  # what every event fails with
         self.error: Exception = LookupError("no such thing")
 
     async def process(self, database: Database, envelopes: Sequence[Envelope]) -> None:
@@ -43,6 +44,8 @@ class Listening:
         )
 
     async def _act(self, event: Noted, transaction: Transaction) -> None:
+        if self.broken is not None:
+            raise self.broken
         match event.word:
             case "raise":
                 transaction.session.add(Note(subject=event.subject, word="half done"))

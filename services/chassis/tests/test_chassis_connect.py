@@ -17,6 +17,7 @@ from chassis.data.cluster import Cluster
 from chassis.data.connect import AccessDeniedError, Connector, NoNodeError, Role, role_of
 from chassis.data.database import Database
 from chassis.data.settings import DatabaseSettings
+from chassis.data.systemic import cause_of
 from quicksand.native import Stack
 
 LIMIT_SECONDS = 1.0
@@ -123,8 +124,9 @@ async def test_access_denied_by_every_node_is_not_worth_another_attempt(
 ) -> None:
     with pytest.raises(AccessDeniedError, match="no_such_database"):
         await connector("primary", node("primary"), node("replica"), database="no_such_database").connect()
-    with pytest.raises(AccessDeniedError, match="nobody"):
+    with pytest.raises(AccessDeniedError, match="nobody") as denied:
         await connector("primary", node("primary"), user="nobody").connect()
+    assert cause_of(denied.value) == "login"
 
 
 async def test_access_denied_by_one_node_alone_is_worth_another_attempt(
@@ -187,3 +189,20 @@ async def test_a_connection_that_turned_read_only_is_not_used_again(database: Da
 async def test_no_address_is_ever_used_with_jit(database: Database) -> None:
     async with database.query("primary") as query:
         assert await query.scalar(text("SHOW jit")) == "off"
+
+
+async def test_too_many_connections_are_named_first_and_are_systemic(stack: Stack) -> None:
+    hosts = ",".join(f"127.0.0.1:{stack.ports[name]}" for name in ("postgres-replica", "postgres-primary"))
+    password = SecretStr(stack.secret("verifier"))
+    connector = Connector(
+        DatabaseSettings(hosts=hosts, name="orders", user="verifier", password=password), "primary", Cluster()
+    )
+    await asyncio.to_thread(stack.sql, "ALTER ROLE verifier CONNECTION LIMIT 0")
+    try:
+        errors = await asyncio.gather(connector.connect(), connector.connect(), return_exceptions=True)
+    finally:
+        await asyncio.to_thread(stack.sql, "ALTER ROLE verifier CONNECTION LIMIT -1")
+    for error in errors:
+        assert isinstance(error, NoNodeError)
+        assert str(error).startswith('too many connections for role "verifier"')
+        assert cause_of(error) == "connections"

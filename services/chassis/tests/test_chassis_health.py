@@ -52,7 +52,8 @@ async def test_readiness_names_what_is_missing_and_health_does_not_care(
 ) -> None:
     missing, degraded, http = unready
     async with http.get("/readyz") as answer:
-        assert (answer.status, await answer.json()) == (200, {"status": "ready", "missing": [], "degraded": []})
+        assert answer.status == 200
+        assert await answer.json() == {"status": "ready", "missing": [], "degraded": [], "faults": {}}
     degraded += ["publishing"]
     async with http.get("/readyz") as answer:
         assert (answer.status, (await answer.json())["degraded"]) == (200, ["publishing"])

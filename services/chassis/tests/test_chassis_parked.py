@@ -138,6 +138,16 @@ async def test_the_command_says_in_one_sentence_what_could_not_be_replayed(
         assert capsys.readouterr().out == "0 replayed\n"
 
 
+async def test_the_list_has_one_line_for_each(
+    settings: SettingsOf, database: Database, listening: Listening, capsys: pytest.CaptureFixture[str]
+) -> None:
+    listening.error = ValueError("the reason\n[SQL: a long statement]")
+    await listening.process(database, said("raise"))
+    capsys.readouterr()
+    await cli._run(Namespace(command="parked", action="list", service="maker", id=None, dry_run=False), settings())
+    assert capsys.readouterr().out.endswith(": ValueError: the reason\n1 parked\n")
+
+
 async def test_a_replay_of_a_later_event_begins_with_the_earlier_ones_of_its_order(
     database: Database, sql: Sql, listening: Listening
 ) -> None:

@@ -4,26 +4,31 @@ import os
 import signal
 from collections.abc import Callable, Sequence
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import func, select, text
 
+from chassis.data import SystemicError
 from chassis.data.transaction import Transaction
 from chassis.effects import Attempt
 from chassis.messaging.consuming import handling, inbox
 from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.consuming.handling import Consumer, HandlerError
 from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.consuming.streaks import LENGTH
 from chassis.messaging.consuming.subscription import Subscription, _acknowledge
-from chassis.messaging.consuming.worker import Worker
+from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
 from chassis.messaging.publishing.relay import Relay
 from chassis.runtime import crash_points
+from order.models import Order
 from payment.effects import VoidCharge, Voider
 from payment.events import ChargeVoided, OrderPlaced
 from payment.handlers import consumer
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 FAILS_EVERY = 10
+STREAK = LENGTH + 3  # the orders that `poison_in_a_streak` meets until its fault ends
 POISON = "poison"
 
 
@@ -31,7 +36,7 @@ def ack_before_commit() -> None:
     """Acknowledge what was delivered, then handle it: the mistake of `auto-ack`."""
     handle = Worker._handle
 
-    async def acknowledged_first(self: Worker, batch: Sequence[tuple[Subscription, Delivery]]) -> None:
+    async def acknowledged_first(self: Worker, batch: Batch) -> None:
         for delivery in dict(batch).values():
             await _acknowledge(delivery.message)
         await handle(self, batch)
@@ -113,6 +118,29 @@ def poison_kills() -> None:
     _when_poisoned(lambda: os.kill(os.getpid(), signal.SIGKILL))
 
 
+def orders_refused() -> None:
+    """This instance's environment is broken, so that it can place no order."""
+
+    async def refuse(*_: object, **__: object) -> Order:
+        raise SystemicError("this instance has no price list")
+
+    Order.place = refuse  # type: ignore[method-assign]
+
+
+def poison_in_a_streak() -> None:
+    """The first orders all fail in one way that no error code names. Customers called poison always fail like that."""
+    event_type, handler = consumer._handlers[OrderPlaced.type]
+    failed: set[UUID] = set()
+
+    async def failing(event: OrderPlaced, transaction: Transaction) -> None:
+        if len(failed) < STREAK or event.customer.startswith(POISON):
+            failed.add(event.subject)
+            raise KeyError("PRICE_LIST")
+        await handler(event, transaction)
+
+    consumer._handlers[OrderPlaced.type] = event_type, failing
+
+
 def _when_poisoned(act: Callable[[], None]) -> None:
     event_type, handler = consumer._handlers[OrderPlaced.type]
 
@@ -134,5 +162,7 @@ MUTANTS: dict[str, Callable[[], None]] = {
         void_skipped,
         poison_raises,
         poison_kills,
+        poison_in_a_streak,
+        orders_refused,
     )
 }

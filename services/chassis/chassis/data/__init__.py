@@ -12,6 +12,7 @@ from chassis.data.part import Every, OnCommit
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
 from chassis.data.shims import former_names
+from chassis.data.systemic import SystemicError
 from chassis.data.transaction import Transaction
 from chassis.data.transitions import StateMachine, Verdict, table
 from chassis.data.writes import Write
@@ -30,6 +31,7 @@ __all__ = [
     "Query",
     "Session",
     "StateMachine",
+    "SystemicError",
     "Transaction",
     "Verdict",
     "Write",

@@ -22,7 +22,7 @@ from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from chassis.data.cluster import Cluster, ask
-from chassis.data.errors import DRIVER_ERRORS
+from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.pool import Connection, FairPool
 from chassis.data.settings import DatabaseSettings
 from chassis.runtime.settings import authenticated
@@ -87,13 +87,14 @@ class Connector:
     async def connect(self) -> "asyncpg.Connection[Any]":
         """A connection to a node of the wanted role.
 
-        Raises `NoNodeError` with every node's response, or `AccessDeniedError` if all of them deny access. Whoever has
-        waited for a search that failed does not search again.
+        Raises `NoNodeError` with every node's response, or `AccessDeniedError` if all of them deny access. If a node
+        has refused for a systemic reason, the message begins with that. Whoever has waited for a search that failed
+        does not search again.
         """
         asked = time.monotonic()
         async with self._turn:
             if self._failed is not None and self._failed[0] > asked:
-                raise type(self._failed[1])(*self._failed[1].args)
+                raise type(self._failed[1])(*self._failed[1].args) from self._failed[1].__cause__
             try:
                 return await self._search()
             except ConnectError as error:
@@ -101,7 +102,8 @@ class Connector:
                 raise
 
     async def _search(self) -> "asyncpg.Connection[Any]":
-        failures, denials = [], 0
+        failures: list[str] = []
+        errors: list[Exception] = []
         spare: tuple[Node, asyncpg.Connection[Any]] | None = None
         for node in list(self._nodes):
             try:
@@ -109,7 +111,7 @@ class Connector:
                 mismatch = await self._mismatch(connection, self._limit(node))
             except DRIVER_ERRORS as error:
                 failures.append(f"{node[0]}:{node[1]} {type(error).__name__}: {error}")
-                denials += isinstance(error, DENIALS)
+                errors.append(error)
                 continue
             if mismatch is None:
                 if spare is not None:
@@ -124,9 +126,12 @@ class Connector:
             connection.terminate()
         if spare is not None:
             return self._keep(*spare)
+        refusal = next(filter(systemic_cause, errors), None)
         name, answers = self._settings.name, "; ".join(failures)
-        if denials == len(self._nodes):
-            raise AccessDeniedError(f"user {self._settings.user} may not use database {name}: {answers}")
+        if sum(isinstance(error, DENIALS) for error in errors) == len(self._nodes):
+            raise AccessDeniedError(f"user {self._settings.user} may not use database {name}: {answers}") from refusal
+        if refusal is not None:
+            raise NoNodeError(f"{refusal}, so database {name} cannot be used: {answers}") from refusal
         raise NoNodeError(f"no {self.role} for database {name}: {answers}")
 
     async def open(self, node: Node) -> "asyncpg.Connection[Any]":

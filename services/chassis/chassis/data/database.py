@@ -1,6 +1,8 @@
 """A service's database: connection pools, transactions, and which errors are worth a retry."""
 
 import asyncio
+import math
+import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from typing import Any, Literal, TypeVar
@@ -22,6 +24,7 @@ from chassis.data.errors import DRIVER_ERRORS, passes
 from chassis.data.group import COMMITTING, CommandTransaction
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
+from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
 from chassis.data.transaction import Transaction
 from chassis.data.watch import Watch
 
@@ -38,12 +41,14 @@ class Database:
     """A service's own database. HTTP has its own pool, so that a burst of requests does not block other work."""
 
     retry_seconds = 30.0  # how long requests and migrations are repeated: longer than a failover takes
+    systemic_seconds = 3.0  # how long requests are repeated on a full or read-only server; the edge waits 10 s
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
         self.listeners: list[Listener] = []
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
         self._commits: set[asyncio.Future[None]] = set()  # running COMMITs
+        self.faults = {activity: SystemicFault(activity) for activity in ACTIVITIES}
         self.cluster = Cluster()
         self._connectors = {pool: Connector(settings, role, self.cluster) for pool, role in POOLS.items()}
         self.engines: dict[Pool, Any] = {
@@ -96,9 +101,17 @@ class Database:
                     raise asyncpg.ConnectionDoesNotExistError(f"the connection was lost: {error}") from error
                 raise
 
-    def retrying(self) -> AsyncRetrying:
-        """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for."""
-        return retrying(self.retry_seconds, when=transient)
+    def retrying(self, systemic_seconds: float = math.inf) -> AsyncRetrying:
+        """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for.
+
+        A transient error that is systemic, too, such as a full disk, is repeated only within `systemic_seconds`.
+        """
+        until = time.monotonic() + systemic_seconds
+
+        def may_pass(error: BaseException) -> bool:
+            return transient(error) and (time.monotonic() < until or not systemic(error))
+
+        return retrying(self.retry_seconds, when=may_pass)
 
     async def writable(self) -> bool:
         """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""

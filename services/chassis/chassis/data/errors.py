@@ -1,8 +1,9 @@
-"""The errors that a service's domain raises, and which errors of the server are transient.
+"""The errors that a service's domain raises, and which errors of the server are transient or systemic.
 
 Each rolls the transaction back. A transient one comes from the node or from concurrent work: the transaction is
-repeated as a whole, an event waits, a request is answered with 503. Every other error of the server is about the
-statement or its data: an event is parked, a request is answered with 500.
+repeated as a whole, an event waits, a request is answered with 503. A systemic one comes from a broken environment,
+and lasts until somebody repairs that (`chassis.data.systemic`). Every other error of the server is about the statement
+or its data: an event is parked, a request is answered with 500.
 """
 
 from collections.abc import Mapping
@@ -42,6 +43,22 @@ PASSES = {
 }
 DEFERRED = "40002"  # a deferred constraint refuses the data: the only error of its class that stays
 
+# The causes of systemic errors, by SQLSTATE or its class. Some are transient, too: they count if retries do not help.
+SYSTEMIC = {
+    "25006": "read_only",
+    "28": "login",  # a wrong password, or a role that may not log in
+    "3D000": "login",  # no such database
+    "3F000": "schema",  # no such schema
+    "42501": "rights",
+    "42703": "schema",  # no such column
+    "42704": "schema",  # no such type or setting
+    "42883": "schema",  # no such function
+    "42P01": "schema",  # no such table
+    "53": "resources",  # no disk or no memory left
+    "53300": "connections",
+}
+ROW_POLICY = "ExecWithCheckOptions"  # the server's function that refuses a single row, as if a right were missing
+
 
 class ParkError(Exception):
     """An event contradicts the aggregate's state. It is parked for manual handling: a retry does not help."""
@@ -69,3 +86,11 @@ def passes(error: BaseException | None) -> bool:
         return True  # the plan is older than an ALTER TABLE; the next attempt makes a new plan
     state: str = getattr(error, "sqlstate", None) or ""
     return state in PASSES or (state[:2] in PASSES and state != DEFERRED)
+
+
+def systemic_cause(error: BaseException) -> str | None:
+    """What is broken, if this error of the server cannot come from the data of one statement."""
+    if not isinstance(error, asyncpg.PostgresError) or getattr(error, "server_source_function", None) == ROW_POLICY:
+        return None
+    state: str = getattr(error, "sqlstate", None) or ""
+    return SYSTEMIC.get(state) or SYSTEMIC.get(state[:2])

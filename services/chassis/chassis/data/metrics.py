@@ -1,4 +1,4 @@
-"""Metrics of queries, connections and pools."""
+"""Metrics of queries, connections, pools and systemic faults."""
 
 from prometheus_client import Counter, Gauge, Histogram
 
@@ -25,4 +25,11 @@ CONNECTIONS_LEFT_TOTAL = Counter(
 )
 POOL_TIMEOUTS_TOTAL = Counter(
     "database_pool_timeouts_total", "Requests for a connection that timed out, by pool.", ("pool",)
+)
+SYSTEMIC_FAULT = Gauge(
+    "systemic_fault",
+    "1 while an activity (consumer, effects, relay, http) fails because its environment is broken, by cause (rights,"
+    " schema, read_only, resources, connections, login; declared: the service's code says so; alike: many events in a"
+    " row fail in the same way).",
+    ("activity", "cause"),
 )

@@ -106,7 +106,7 @@ class Reads:
         except Exception as error:
             if not transient(error):
                 raise
-        return await self.database.retrying()(self._attempt, need, "failed", query)
+        return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
 
     async def _attempt(self, need: Position, avoid: str | None, query: Callable[[Reading], Awaitable[T]]) -> T:
         deadline = asyncio.timeout(None)

@@ -85,7 +85,7 @@ class Calls:
         self._unanswered[guard] += 1
         self._tell()  # its place is free
         try:
-            await self._results.extend(attempt, unanswered.seconds + self._lease_seconds)
+            await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             return await _call(attempt, unanswered.answer)
         finally:
             self._unanswered[guard] -= 1

@@ -51,7 +51,9 @@ POSTPONE = text("""
 """)
 EXTEND = text("""
     UPDATE effects SET leased_until = clock_timestamp() + make_interval(secs => :lease)
-    WHERE id = :id AND attempt = :attempt AND done_at IS NULL
+    FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
+    WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
+      AND done_at IS NULL
 """)
 RELEASE = text("""
     UPDATE effects SET leased_until = NULL, due_at = now(), untried = untried + :untried
@@ -109,9 +111,9 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
     await transaction.execute(RELEASE, {**_tokens(attempts), "untried": int(untried)})
 
 
-async def extend(transaction: Transaction, attempt: Attempt, seconds: float) -> None:
-    """Let this lease last for so many seconds from now."""
-    await transaction.execute(EXTEND, {"id": attempt.id, "attempt": attempt.number, "lease": seconds})
+async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
+    """Let these leases last for so many seconds from now."""
+    await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
 
 
 async def make_due(transaction: Transaction, kinds: Sequence[str], seconds: float) -> None:

@@ -1,4 +1,7 @@
-"""Writes the results of attempts: a batch per transaction, protected by fencing tokens."""
+"""Writes the results of attempts: a batch per transaction, protected by fencing tokens.
+
+During a systemic fault they wait in memory, and keep their leases. So nothing is parked, and no call is made again.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -7,6 +10,7 @@ from typing import Any
 from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying
+from chassis.data.systemic import systemic
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
@@ -17,6 +21,7 @@ from chassis.runtime.loop import jittered
 from chassis.telemetry import bound, get_logger, tracing
 
 RETRY_CAP_SECONDS = 10.0
+HOLD_SECONDS = 10.0  # the lease of a result that waits for the end of a systemic fault; each step renews it
 
 IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
 BATCH_WINDOW_SECONDS = 0.02  # between batches under load: larger batches cost less per result
@@ -46,6 +51,7 @@ class Results:
         self, database: Database, performers: Mapping[str, Performer[Any, Any]], aggregate: type[Aggregate]
     ) -> None:
         self._database = database
+        self.fault = database.faults["effects"]
         self._performers = performers
         self._aggregate = aggregate
         self.listeners: list[Callable[[], None]] = []
@@ -67,12 +73,16 @@ class Results:
         self._refused.append(attempt)
         self.loop.wake()
 
-    async def extend(self, attempt: Attempt, seconds: float) -> None:
-        """Extend the lease of a running call."""
-        async for trial in retrying():
-            with trial:
-                async with self._database.transaction("effects") as transaction:
-                    await extend(transaction, attempt, seconds)
+    async def extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
+        """Extend these leases. If a systemic fault prevents that, it keeps others from taking them, too."""
+        try:
+            async for trial in retrying():
+                with trial:
+                    async with self._database.transaction("effects") as transaction:
+                        await extend(transaction, attempts, seconds)
+        except Exception as error:
+            if not systemic(error):
+                raise
 
     async def step(self) -> float:
         """Write a batch. Returns how full it was, from 0 to 1."""
@@ -81,7 +91,15 @@ class Results:
         batch = self._waiting[: self.results_per_transaction]
         if not batch:
             return 0
-        await self.write_all(batch)
+        try:
+            await self.write_all(batch)
+        except Exception as error:
+            if not systemic(error):
+                raise
+            self.fault.report(error)
+            await self.extend([result.attempt for result in self._waiting], HOLD_SECONDS)
+            return 0
+        self.fault.end()
         del self._waiting[: len(batch)]
         for listener in self.listeners:
             listener()
@@ -100,10 +118,12 @@ class Results:
                 await release(transaction, attempts, untried=untried)
 
     async def write_all(self, batch: Sequence[Result]) -> None:
-        """Write a batch. If a result cannot be applied, only that one is parked."""
+        """Write a batch. If a result cannot be applied, only that one is parked. Raises systemic errors."""
         try:
             await self.write(batch)
-        except Exception as error:  # noqa: BLE001  it is not known which result is the cause
+        except Exception as error:
+            if systemic(error):
+                raise
             get_logger().warning("results failed as a batch, writing them one by one", error=repr(error))
             for result in batch:
                 await self.write_alone(result)
@@ -112,7 +132,9 @@ class Results:
         """Write one result, or park the effect if the result cannot be applied."""
         try:
             await self.write([result])
-        except Exception as error:  # noqa: BLE001  a result that cannot be applied needs manual handling
+        except Exception as error:
+            if systemic(error):
+                raise
             await self._park(result.attempt, f"{type(error).__name__}: {error}")
 
     async def write(self, batch: Sequence[Result]) -> None:

@@ -10,6 +10,7 @@ from uuid import UUID
 
 from opentelemetry.trace import SpanKind
 from starlette.exceptions import HTTPException
+from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.data.ids import uuid7
@@ -62,7 +63,7 @@ class Telemetry:
                 if status and not left:
                     raise
                 if not left:
-                    await (await of_bug(None, error))(scope, receive, answer)
+                    await (await of_bug(Request(scope), error))(scope, receive, answer)
             finally:
                 if left:  # no client reads the response, and the error is not the service's
                     status = CLIENT_LEFT

@@ -11,12 +11,14 @@ from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
 
-from chassis.data import DomainError
+from chassis.data import Database, DomainError
 from chassis.data.database import transient
+from chassis.data.systemic import systemic
 from chassis.telemetry import get_logger
 
 MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
+FAULT_SECONDS = 15.0  # how long the edge avoids this instance after a systemic error; then requests try it again
 JSON = "application/json"
 MAX_MISTAKES = 20  # that a response names
 MAX_MESSAGE = 500  # characters
@@ -113,17 +115,26 @@ def _answers(request: Request, method: str) -> bool:
     return any(route.matches(scope)[0] is Match.FULL for route in request.app.routes)
 
 
-async def _of_unavailable(_: Request, error: Exception) -> JSONResponse:
+async def _of_unavailable(request: Request, error: Exception) -> JSONResponse:
+    if systemic(error):
+        return _of_systemic(request, error)
     get_logger().warning("unavailable", error=repr(error))
     return _unavailable()
 
 
-async def of_bug(_: Request | None, error: Exception) -> JSONResponse:
-    """The response to an unexpected error: 503 if the database is unavailable, else 500."""
+async def of_bug(request: Request, error: Exception) -> JSONResponse:
+    """The response to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
+    if systemic(error):
+        return _of_systemic(request, error)
     if transient(error):
         return _unavailable()
     get_logger().error("a request failed", exc_info=error)
     return problem(500, "the service has an internal error; nothing was changed")
+
+
+def _of_systemic(request: Request, error: Exception) -> JSONResponse:
+    request.app.state.shared.get(Database).faults["http"].report(error, FAULT_SECONDS)
+    return _unavailable()
 
 
 def _unavailable() -> JSONResponse:

@@ -37,6 +37,7 @@ KEYED = "__keyed__"
 ALONE = "__alone__"
 ANONYMOUS = "__anonymous__"
 SERVED_BY_HEADER = "X-Served-By"
+FAULT_SECONDS = 15.0  # how long the edge avoids this instance after a systemic error; then requests try it again
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
 T = TypeVar("T")
@@ -64,7 +65,8 @@ class ServiceRoute(APIRoute):
             request.state.command_id = id_ = uuid7()
             cause = Cause.new(request.state.correlation_id)
             key = await Key.of(request, request.state.caller.principal, id_) if keyed else None
-            async for attempt in shared.get(Database).retrying():
+            database = shared.get(Database)
+            async for attempt in database.retrying(database.systemic_seconds):
                 with attempt:
                     if attempt.retry_state.attempt_number > 1:
                         metrics.TRANSACTION_RETRIES.labels("http").inc()

@@ -7,6 +7,7 @@ whether it is over, and open another. Every wait for the broker has a time limit
 
 import asyncio
 import contextlib
+import logging
 from collections.abc import Coroutine
 from functools import partial
 from typing import Any, Self, TypeVar
@@ -31,6 +32,19 @@ REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "block
 # a batch waits for a turn of the event loop, which takes 10 ms under load.
 aiormq.Connection.FRAME_BUFFER_SIZE = 1000
 T = TypeVar("T")
+
+
+def _is_news(record: logging.LogRecord) -> bool:
+    """A filter for the library's log: a broker that is away is no error of this process.
+
+    A failed attempt to connect is raised, too, and its owner logs it. That the broker closes a connection is a warning.
+    """
+    if str(record.msg).startswith("Unexpected connection close"):
+        record.levelno, record.levelname = logging.WARNING, "WARNING"
+    return not str(record.msg).startswith("error when creating transport")
+
+
+logging.getLogger("aiormq.connection").addFilter(_is_news)
 
 
 class BrokerSettings(SettingsGroup):

@@ -3,6 +3,7 @@
 `/healthz` answers as long as the event loop runs. The edge sends requests only to instances whose `/readyz` succeeds.
 It fails while something is missing that every request needs. What a service can do without for a while is only listed
 under `degraded`. Otherwise all instances would be unready at once, and the edge would refuse requests that can wait.
+Systemic faults are listed under `faults`. With one that fails requests, the edge prefers other instances (`ejection`).
 """
 
 from collections.abc import Awaitable, Callable, Mapping
@@ -13,6 +14,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
+from chassis.runtime import ejection
 from chassis.runtime.metrics import CHECK_PASSING
 from chassis.runtime.part import Part, Stage
 from chassis.runtime.server import Server
@@ -28,6 +30,9 @@ class Health(Part):
     def __init__(self, host: str, port: int) -> None:
         self._needs: dict[str, Check] = {}
         self._preferences: dict[str, Check] = {}
+        self._faults: dict[str, Callable[[], str | None]] = {}
+        self._ejecting: set[str] = set()
+        self._ejection = ejection.Ejection()
         self.host = host
         routes = [Route("/healthz", _alive), Route("/readyz", self._ready), Route("/metrics", _metrics)]
         self._app = Starlette(routes=routes)
@@ -43,6 +48,12 @@ class Health(Part):
         self._preferences[name] = holds
         CHECK_PASSING.labels(name, "no").set_function(holds)
 
+    def reports(self, name: str, fault: Callable[[], str | None], *, ejects: bool = False) -> None:
+        """Add a function that describes a fault while there is one. If it `ejects`, the edge prefers others then."""
+        self._faults[name] = fault
+        if ejects:
+            self._ejecting.add(name)
+
     def serve(self, path: str, endpoint: Callable[[Request], Awaitable[Response]]) -> None:
         """Answer POST requests at one more path."""
         self._app.router.routes.append(Route(path, endpoint, methods=["POST"]))
@@ -53,12 +64,16 @@ class Health(Part):
     async def stop(self) -> None:
         self._server.should_exit = True
 
-    async def _ready(self, _: Request) -> Response:
+    async def _ready(self, request: Request) -> Response:
         missing = _failing(self._needs)
+        faults = {name: words for name, fault in self._faults.items() if (words := fault())}
+        if self._ejection.ejects(request.headers.get(ejection.HEADER, ""), faulty=bool(self._ejecting & faults.keys())):
+            missing += sorted(self._ejecting & faults.keys())
         body = {
             "status": "unready" if missing else "ready",
             "missing": missing,
             "degraded": _failing(self._preferences),
+            "faults": faults,
         }
         return JSONResponse(body, 503 if missing else 200)
 

@@ -49,6 +49,8 @@ class Storage(Looping):
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database)
         self.loops = self._database.watch.loops
+        for activity, fault in self._database.faults.items():
+            shared.get(Health).reports(activity, fault.describe, ejects=activity == "http")
 
     async def open(self) -> None:
         """Wait for the database and check its schema. Raises `NoDatabaseError` or `NotMigratedError`."""

@@ -2,5 +2,5 @@
 
 `subscription` receives messages, `delivery` parses their events, and `worker` forms batches. `processing` retries a
 batch until it is committed. In that transaction `inbox` drops duplicates, and `handling` calls the handlers.
-`suspects` finds an event that kills its process.
+`suspects` finds an event that kills its process, and `streaks` a fault that fails one event after the other.
 """

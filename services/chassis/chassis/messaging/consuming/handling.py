@@ -10,6 +10,7 @@ from sqlalchemy import func, select, text
 from chassis.data import Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import transient
+from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
@@ -110,13 +111,13 @@ async def rehandle(consumer: Consumer, transaction: Transaction, envelope: Envel
 
 
 async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
-    """Call the event's handler. Raises `HandlerError`, or the original error if it is transient."""
+    """Call the event's handler. Raises `HandlerError`, or the original error if it is transient or systemic."""
     transaction.cause = envelope.cause
     with bound(subject=envelope.subject, event_id=envelope.id, correlation_id=envelope.correlationid):
         try:
             await consumer.call(envelope, transaction)
         except Exception as error:
-            if transient(error):
+            if transient(error) or systemic(error):
                 raise
             metrics.PROCESSED_TOTAL.labels(*labels(consumer.contract, envelope), "retry").inc()
             get_logger().warning("a handler raised", type=envelope.type, error=repr(error))

@@ -1,17 +1,22 @@
 """Handles events until each is committed as handled, duplicate or parked. No event is lost.
 
-If an event fails, its batch is rolled back and repeated without it.
+If an event fails, its batch is rolled back and repeated without it. A systemic error is no failure of an event: it is
+raised, and the worker pauses.
 """
 
 import asyncio
 from collections.abc import Sequence
+from uuid import UUID
 
 from chassis.data import Database, ParkError
 from chassis.data.database import retrying, unavailable
+from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, HandlerError, handle, labels, put_aside
+from chassis.messaging.consuming.streaks import StreakError, Streaks
 from chassis.messaging.events import Envelope, MalformedEventError
+from chassis.messaging.parked.parking import mark
 from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.telemetry import get_logger
 
@@ -21,8 +26,8 @@ HOPELESS = (ParkError, MalformedEventError)
 
 
 def undecided(error: Exception) -> bool:
-    """Whether events must be delivered again: the database is unavailable, or another instance has their partition."""
-    return unavailable(error) or isinstance(error, LostPartitionError)
+    """Whether events must be tried again: the database is away, the fault is systemic, or a partition has moved."""
+    return unavailable(error) or systemic(error) or isinstance(error, LostPartitionError)
 
 
 class Processor:
@@ -33,13 +38,14 @@ class Processor:
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
+        self.streaks = Streaks()
 
     async def process(self, envelopes: Sequence[Envelope]) -> None:
         """Handle these events in sequence. When it returns, the outcome of each is committed.
 
         If the handler of event k raises, events 0 to k-1 are repeated and committed, then event k alone, then the
-        others. Raises only if the database is unavailable for its `patience_seconds`, or if another instance has
-        taken over a partition. Then all events can be handled again.
+        others. Raises only if the database is unavailable for its `patience_seconds`, in a systemic fault, or if
+        another instance has taken over a partition. Then all events can be handled again.
         """
         try:
             await self._transact(envelopes)
@@ -61,14 +67,15 @@ class Processor:
             for envelope in envelopes:
                 await self.process([envelope])
 
-    async def park(self, envelope: Envelope, reason: str) -> None:
-        """Write the event into the inbox and park it, in one transaction. Raises as `process` does."""
+    async def park(self, envelope: Envelope, reason: str, streak: Sequence[UUID] = ()) -> None:
+        """Put the event into the inbox, park it and mark its streak, in one transaction. Raises as `process` does."""
         async for attempt in retrying(self._database.patience_seconds):
             with attempt, spans.processing(self._consumer.contract, [envelope]) as batch:
                 async with self._database.transaction("consumer", envelope.cause) as transaction:
                     found = await inbox.record(transaction, [envelope])
                     if envelope.id in found.fresh:
                         await put_aside(transaction, envelope, reason)
+                        await mark(transaction, streak)
                 batch.tell(["parked"])
         self._count([envelope], ["parked"])
 
@@ -85,7 +92,11 @@ class Processor:
                 if isinstance(reason, HOPELESS):
                     break
                 await asyncio.sleep(self.pause_seconds * attempt)
-        await self.park(envelope, f"{type(reason).__name__}: {reason}")
+        words = f"{type(reason).__name__}: {reason}"
+        streak = [] if isinstance(reason, HOPELESS) else self.streaks.failed(envelope, reason)
+        await self.park(envelope, words, streak)
+        if streak:
+            raise StreakError(f"one {envelope.type} after the other fails with {words}")
         return None
 
     async def _transact(self, envelopes: Sequence[Envelope]) -> None:
@@ -96,6 +107,8 @@ class Processor:
                     results = await handle(self._consumer, transaction, envelopes, batch)
                 batch.tell(results)
                 self._count(envelopes, results)
+                outcomes = zip(envelopes, results, strict=True)
+                self.streaks.succeeded({envelope.type for envelope, result in outcomes if result == "ok"})
 
     def _count(self, envelopes: Sequence[Envelope], results: Sequence[str]) -> None:
         contract = self._consumer.contract

@@ -9,7 +9,8 @@ far below the broker's delivery limit. A healthy event is parked only if a proce
 including two attempts with this event alone.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager
 from uuid import UUID
 
 from sqlalchemy import text
@@ -36,22 +37,31 @@ UNCOUNT = text("""
 async def try_first(processor: Processor, database: Database, envelopes: Sequence[Envelope]) -> int:
     """Handle or park the first events, as many as may share a transaction. Returns their number.
 
-    It needs one more transaction with two statements. Raises only if the database is unavailable for its
-    `patience_seconds`. Then the attempt is not counted, because the process has survived it.
+    It needs one more transaction with two statements. Raises as `Processor.process` does.
+    """
+    async with counted(database, envelopes) as group:
+        if not group:
+            await processor.park(envelopes[0], LETHAL)
+            return 1
+        await processor.process(group)
+        return len(group)
+
+
+@asynccontextmanager
+async def counted(database: Database, envelopes: Sequence[Envelope]) -> AsyncIterator[Sequence[Envelope]]:
+    """Count an attempt at the first events, and yield them; none if the very first has had all its attempts.
+
+    If the block raises, the attempt is not counted, because the process has survived it.
     """
     group: Sequence[Envelope] = await retrying(database.patience_seconds)(_count_first, database, envelopes)
-    if not group:
-        await processor.park(envelopes[0], LETHAL)
-        return 1
     try:
-        await processor.process(group)
+        yield group
     except Exception:
         async for attempt in retrying(database.patience_seconds):
             with attempt:
                 async with database.transaction("parking") as transaction:
                     await transaction.execute(UNCOUNT, _ids(group))
         raise
-    return len(group)
 
 
 async def _count_first(database: Database, envelopes: Sequence[Envelope]) -> Sequence[Envelope]:

@@ -3,38 +3,49 @@
 All queues share one in-memory queue, so that messages of several partitions can share a transaction, because most cost
 is per transaction. Messages of one queue are handled in sequence. There is no sequence between queues. Several
 instances of a service share the work by partitions. What arrives faster than it is handled waits at the broker
-(*queue-based load levelling*).
+(*queue-based load levelling*). So does everything while the database is away, or a systemic fault lasts.
 """
 
 import asyncio
 import random
 from collections import deque
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
+from contextlib import suppress
 from itertools import takewhile
 
 from aiormq.abc import DeliveredMessage
 
 from chassis.data import Database
+from chassis.data.systemic import systemic
 from chassis.messaging.consuming.delivery import Delivery, park_malformed
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import BATCH, Processor, undecided
+from chassis.messaging.consuming.streaks import StreakError
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.suspects import try_first
+from chassis.messaging.parked.recovery import Recovery
 from chassis.runtime.loop import BatchWindow
 from chassis.telemetry import get_logger
 
 BATCH_WINDOW_SECONDS = 0.02  # between batches under load: larger batches cost less per event
+MAX_FAULT_SECONDS = 5.0  # the longest pause in a systemic fault
+
+Batch = list[tuple[Subscription, Delivery]]
 
 
 class Worker:
     """Passes messages to the handlers."""
 
     outage_check_seconds = 2.0  # between checks whether the database is available again
+    first_fault_seconds = 0.25  # the first pause in a systemic fault; each further one is twice as long
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._contract = consumer.contract
         self._processor = Processor(consumer, database)
         self._database = database
+        self._fault = database.faults["consumer"]
+        self._fault_seconds = 0.0  # the last pause
+        self.recovery = Recovery(consumer, database, self._processor.streaks)
         self._receivers: list[Receiver] = []
         self._queue: deque[tuple[Subscription, DeliveredMessage]] = deque()
         self._arrived = asyncio.Event()
@@ -71,7 +82,9 @@ class Worker:
         """Handle messages until stopped, then close the connections. The broker requeues unacknowledged messages."""
         async with asyncio.TaskGroup() as group:
             receiving = [group.create_task(receiver.run()) for receiver in self._receivers]
+            group.create_task(self.recovery.loop.run())
             await self._work()
+            self.recovery.loop.stop()
             await self._pause()
             for task in receiving:
                 task.cancel()
@@ -79,15 +92,18 @@ class Worker:
     async def _work(self) -> None:
         while not self._stopping.is_set():
             batch = await self._next_batch()
+            filled = len(batch) / BATCH
             try:
                 await self._handle(batch)
             except Exception as error:
                 if not undecided(error):
                     raise
-                await self._wait_out(error)
-            self._window.end(len(batch) / BATCH)
+                await self._wait_out(error, batch)
+            else:
+                self._note_success()
+            self._window.end(filled)
 
-    async def _next_batch(self) -> list[tuple[Subscription, Delivery]]:
+    async def _next_batch(self) -> Batch:
         """Wait for messages and return their events; nothing if they were forgotten, or the worker stops.
 
         The last message may have more events than would fill the batch.
@@ -98,15 +114,15 @@ class Worker:
         await self._window.wait()
         if self._stopping.is_set():
             return []
-        batch: list[tuple[Subscription, Delivery]] = []
+        batch: Batch = []
         while self._queue and len(batch) < BATCH:
             subscription, message = self._queue.popleft()
             events = Delivery.all_in(message, self._contract, subscription.vhost)
             batch += [(subscription, event) for event in events]
         return batch
 
-    async def _handle(self, batch: Sequence[tuple[Subscription, Delivery]]) -> None:
-        """Handle all messages in sequence. Each group is acknowledged after its commit."""
+    async def _handle(self, batch: Batch) -> None:
+        """Handle all messages in sequence. Each group is acknowledged after its commit, and taken from the batch."""
         self._ended.clear()
         try:
             while batch:
@@ -114,11 +130,11 @@ class Worker:
                 complete = {subscription: event for subscription, event in batch[:done] if event.last}
                 for subscription, event in complete.items():  # the last message of each queue
                     await subscription.ack(event)
-                batch = batch[done:]
+                del batch[:done]
         finally:
             self._ended.set()
 
-    async def _handle_first(self, batch: Sequence[tuple[Subscription, Delivery]]) -> int:
+    async def _handle_first(self, batch: Batch) -> int:
         """Handle the first events, as many as may share a transaction. Returns their number."""
         subscription, first = batch[0]
         if first.envelope is None:
@@ -134,16 +150,58 @@ class Worker:
         await self._processor.process(envelopes)
         return len(envelopes)
 
-    async def _wait_out(self, error: Exception) -> None:
-        """Requeue all messages, and resume when the database is available again."""
-        get_logger().warning("requeueing all messages", error=repr(error))
+    async def _wait_out(self, error: Exception, batch: Batch) -> None:
+        """Requeue all messages, and resume when events can be handled again. `batch` is what has failed."""
+        if systemic(error):
+            self._fault.report(error)
+        else:
+            get_logger().warning("requeueing all messages", error=repr(error))
         await self._pause()
-        while not self._stopping.is_set():
-            await asyncio.sleep(self.outage_check_seconds * random.uniform(0.5, 1))  # noqa: S311  jitter, not cryptography
-            if await self._database.writable():
-                for receiver in self._receivers:
-                    receiver.resume()
-                return
+        while not await self._stops_within(self._next_pause(error)):
+            try:
+                if not await self._is_over(error, batch):
+                    continue
+            except Exception as another:
+                if not undecided(another):
+                    raise
+                if systemic(error := another):
+                    self._fault.report(error)
+                continue
+            self._note_success()
+            for receiver in self._receivers:
+                receiver.resume()
+            return
+
+    async def _is_over(self, error: Exception, batch: Batch) -> bool:
+        """Whether to resume. Only the events that have failed can show that a systemic fault is over.
+
+        They are tried from memory, because the broker counts each delivery, and gives a message up after too many.
+        Their messages come again later, as duplicates. Another instance may handle them meanwhile: it begins with the
+        same events, so that the inbox keeps them single and in sequence.
+        """
+        if not systemic(error):
+            return await self._database.writable()
+        while batch:
+            del batch[: await self._handle_first(batch)]
+        return True
+
+    def _next_pause(self, error: Exception) -> float:
+        seconds = self.outage_check_seconds
+        if systemic(error):
+            seconds = self._fault_seconds = min(MAX_FAULT_SECONDS, 2 * self._fault_seconds or self.first_fault_seconds)
+        return seconds * random.uniform(0.5, 1)  # noqa: S311  jitter, not cryptography
+
+    async def _stops_within(self, seconds: float) -> bool:
+        with suppress(TimeoutError):
+            await asyncio.wait_for(self._stopping.wait(), seconds)
+        return self._stopping.is_set()
+
+    def _note_success(self) -> None:
+        """End a systemic fault. One that a streak has shown lasts until an event of its type is handled."""
+        if not self._processor.streaks.lasting:
+            self._fault_seconds = 0.0
+        if self._fault.cause != StreakError.cause or not self._processor.streaks.lasting:
+            self._fault.end()
 
     async def _pause(self) -> None:
         await asyncio.gather(*(receiver.pause() for receiver in self._receivers))

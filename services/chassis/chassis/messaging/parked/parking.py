@@ -4,6 +4,7 @@ Its subject is quarantined in this service: later events of the subject are park
 affected.
 """
 
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from uuid import UUID
 
@@ -21,7 +22,12 @@ PARK = text("""
 """)
 QUARANTINE = text("INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT DO NOTHING")
 
+MARK = text("""
+    UPDATE parked SET reason = :mark || reason WHERE id = ANY(CAST(:ids AS uuid[])) AND NOT starts_with(reason, :mark)
+""")
+
 BEHIND = "waits behind an earlier parked event of its subject"
+ALIKE = "failed like others, and is tried again: "  # before the reason of an event that `recovery` replays
 
 
 @dataclass(frozen=True)
@@ -44,3 +50,9 @@ async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
     metrics.parked(parked.source, parked.type)
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
     get_logger().error("parked", reason=reason, **fields)
+
+
+async def mark(transaction: Transaction, ids: Sequence[UUID]) -> None:
+    """Mark parked events as victims of a systemic fault, so that they are replayed without a person."""
+    if ids:
+        await transaction.execute(MARK, {"ids": ids, "mark": ALIKE})

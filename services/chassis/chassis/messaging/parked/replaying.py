@@ -1,4 +1,4 @@
-"""Lists, replays and drops parked events and effects, for the command line.
+"""Lists, replays and drops parked events and effects.
 
 A replay locks the subject's quarantine row first, as the consumer does. An event that arrives meanwhile waits for the
 lock. Then it finds either the quarantine, or the subject in its new state. The last replay lifts the quarantine.
@@ -12,8 +12,10 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database, ParkError, Query, Transaction
 from chassis.data.database import retrying, unavailable
+from chassis.data.systemic import systemic
 from chassis.messaging.consuming.handling import Consumer, HandlerError, rehandle
 from chassis.messaging.events import Envelope
+from chassis.messaging.parked.parking import ALIKE, BEHIND, mark
 from chassis.values import printable
 
 EFFECT = "effect"  # the `source` of a parked effect
@@ -23,7 +25,7 @@ LIST = text("""
     WHERE (CAST(:id AS uuid) IS NULL OR id = :id OR subject = :id) ORDER BY position
 """)
 UP_TO = text("""
-    SELECT parked.id, parked.source, parked.subject, parked.body FROM parked
+    SELECT parked.id, parked.source, parked.subject, parked.reason, parked.body FROM parked
     LEFT JOIN parked AS asked ON asked.id = :id
     WHERE (CAST(:id AS uuid) IS NULL OR parked.id = :id OR parked.subject = :id
            OR (parked.subject = asked.subject AND parked.position < asked.position))
@@ -31,6 +33,7 @@ UP_TO = text("""
 """)
 LOCK = text("SELECT subject FROM quarantine WHERE subject = :subject FOR UPDATE")
 REMOVE = text("DELETE FROM parked WHERE id = :id RETURNING id")
+NEXT = text("SELECT id, reason FROM parked WHERE subject = :subject ORDER BY position LIMIT 1")
 LIFT = text("""
     DELETE FROM quarantine WHERE subject = :subject AND NOT EXISTS (SELECT FROM parked WHERE subject = :subject)
 """)
@@ -71,29 +74,36 @@ async def replay(database: Database, consumer: Consumer, id_: UUID | None = None
         if (subject := row.subject or row.id) in stuck:
             continue
         try:
-            replayed: bool = await retrying(database.patience_seconds)(_replay, database, consumer, row)
+            replayed: bool = await retrying(database.patience_seconds)(replay_one, database, consumer, row)
             if replayed:
                 done.append(row.id)
         except Exception as error:  # noqa: BLE001  no error may stop the replay of other subjects
-            failed[row.id] = _reason(error)
+            failed[row.id] = reason_of(error)
             stuck.add(subject)
-            if unavailable(error):
+            if unavailable(error) or systemic(error):
                 break  # the others would fail, too
     if failed:
         raise ReplayError(done, failed)
     return done
 
 
-async def _replay(database: Database, consumer: Consumer, row: Row[Any]) -> bool:
-    """Handle one parked row. Returns `False` if it was already replayed or dropped."""
+async def replay_one(database: Database, consumer: Consumer, row: Row[Any]) -> bool:
+    """Handle one parked row. Returns `False` if it was already replayed or dropped.
+
+    If it was marked for `recovery`, the mark passes to the event that has waited behind it.
+    """
     async with database.transaction("parking") as transaction:
         if taken := await _take(transaction, row):
             await _again(transaction, consumer, row)
+            if row.reason.startswith(ALIKE):
+                following = await transaction.execute(NEXT, {"subject": row.subject})
+                await mark(transaction, [each.id for each in following if each.reason == BEHIND])
             await transaction.execute(LIFT, {"subject": row.subject})
     return taken
 
 
-def _reason(error: Exception) -> str:
+def reason_of(error: Exception) -> str:
+    """Why a replay has failed, in one line."""
     cause = (error.__cause__ if isinstance(error, HandlerError) else None) or error
     return printable(f"{type(cause).__name__}: {cause}").partition("\n")[0]
 

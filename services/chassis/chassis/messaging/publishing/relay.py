@@ -24,6 +24,7 @@ from aio_pika.exceptions import AMQPError, DeliveryError, PublishError
 from sqlalchemy import Row, text
 
 from chassis.data import Changes, Database
+from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Contract
@@ -92,6 +93,7 @@ class Relay:
     def __init__(self, contract: Contract, database: Database, publisher: Publisher) -> None:
         self._contract = contract
         self._engine = database.engines["primary"]
+        self._fault = database.faults["relay"]
         self._publisher = publisher
         self._woken: set[int] = set()
         self._lenient = {event.type for event in contract.without_subscribers}
@@ -126,8 +128,14 @@ class Relay:
         woken, self._woken = self._woken, set()
         try:
             mine, filled = await self.publish(woken)
+        except Exception as error:
+            if systemic(error):
+                self._fault.report(error)
+            raise
         finally:
             self._ended = time.monotonic()
+        if filled or not woken:  # a pass over a few empty partitions proves nothing
+            self._fault.end()
         if busy := woken - mine:
             # Another process is publishing these partitions, and may have fetched its batch before our commit.
             self._woken |= busy

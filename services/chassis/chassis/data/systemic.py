@@ -1,0 +1,85 @@
+"""Systemic faults: the environment is broken, and no single event, outcome or request is the cause.
+
+A missing right fails every event that needs it. To park them one by one would leave them all to a person. So work that
+meets such an error waits, is tried again, and goes on by itself after the repair.
+"""
+
+import asyncio
+from contextvars import Context
+from typing import ClassVar, Literal, get_args
+
+from sqlalchemy.exc import DBAPIError
+
+from chassis.data import metrics
+from chassis.data.connect import ConnectError
+from chassis.data.errors import systemic_cause
+from chassis.telemetry import get_logger
+from chassis.telemetry.metrics import preset
+from chassis.values import printable
+
+Activity = Literal["consumer", "effects", "relay", "http"]
+ACTIVITIES: tuple[Activity, ...] = get_args(Activity)
+CAUSES = ("rights", "schema", "read_only", "resources", "connections", "login", "declared", "alike")
+
+
+class SystemicError(Exception):
+    """Raised where the environment is broken, for example a setting or a file is missing. The message says what.
+
+    An event or an outcome is tried again until it succeeds, and others wait meanwhile. A request is answered with 503.
+    """
+
+    cause: ClassVar[str] = "declared"
+
+
+def cause_of(error: BaseException) -> str | None:
+    """The one of `CAUSES` that this error has, or `None` if it may come from a single event."""
+    return error.cause if isinstance(error, SystemicError) else systemic_cause(_original(error))
+
+
+def systemic(error: BaseException) -> bool:
+    """Whether the environment is the cause of this error."""
+    return cause_of(error) is not None
+
+
+def _original(error: BaseException) -> BaseException:
+    """The server's own error, if this one wraps it."""
+    if isinstance(error, DBAPIError) and error.orig is not None:
+        return error.orig.__cause__ or error.orig
+    return (error.__cause__ if isinstance(error, ConnectError) else None) or error
+
+
+class SystemicFault:
+    """Whether one activity of this process has a systemic fault. It is logged once, and shown as long as it lasts."""
+
+    def __init__(self, activity: Activity) -> None:
+        self._activity = activity
+        self.cause: str | None = None
+        self._words = ""
+        self._expiry: asyncio.TimerHandle | None = None
+        preset(metrics.SYSTEMIC_FAULT, [activity], CAUSES)
+
+    def describe(self) -> str | None:
+        """The cause and the error's first line, or `None` without a fault."""
+        return self.cause and f"{self.cause}: {self._words}"
+
+    def report(self, error: BaseException, seconds: float | None = None) -> None:
+        """Record a systemic error. The fault lasts until `end`, or for so many seconds."""
+        cause, self._words = cause_of(error), printable(str(_original(error))).partition("\n")[0]
+        if cause != self.cause:
+            self._show(cause)
+            get_logger().error(f"{self._words}: a systemic fault", activity=self._activity, cause=cause)
+        if self._expiry is not None:
+            self._expiry.cancel()
+        if seconds is not None:
+            self._expiry = asyncio.get_running_loop().call_later(seconds, self.end, context=Context())
+
+    def end(self) -> None:
+        """Record that the activity works."""
+        if self.cause is not None:
+            get_logger().info("the systemic fault has ended", activity=self._activity, cause=self.cause)
+            self._show(None)
+
+    def _show(self, cause: str | None) -> None:
+        self.cause = cause
+        for each in CAUSES:
+            metrics.SYSTEMIC_FAULT.labels(self._activity, each).set(each == cause)

@@ -1,0 +1,289 @@
+"""A broken environment parks nothing for a person, and hides no poisonous event."""
+
+import asyncio
+import socket
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from functools import partial
+
+import pytest
+from chassis_broker import Broker
+from chassis_calls import Call, ask, start
+from chassis_kit import REFUSED, SettingsOf, Sql, contract_of, eventually
+from chassis_listening import Listening, noted, parked, said
+from chassis_queues import working
+from chassis_relays import emitting, pending
+from chassis_shop import ALONE, Shop
+from prometheus_client import REGISTRY
+from pydantic import SecretStr
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from chassis.data import Database, SystemicError, Transaction
+from chassis.data.ids import uuid7
+from chassis.data.systemic import Activity, cause_of
+from chassis.messaging.broker import Publisher
+from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.consuming.streaks import LENGTH, StreakError, Streaks
+from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
+from chassis.messaging.events import Envelope
+from chassis.messaging.link import BROKER_AWAY, BrokerSettings, Link
+from chassis.messaging.parked.parking import ALIKE, BEHIND
+from chassis.messaging.parked.recovery import Recovery
+from chassis.messaging.publishing.relay import Relay
+
+POISONED = "LookupError: no such thing"
+WORDS = [str(number) for number in range(LENGTH + 2)]
+ROW_POLICY = """
+    CREATE TEMPORARY TABLE secured (n int); ALTER TABLE secured ENABLE ROW LEVEL SECURITY;
+    GRANT INSERT ON secured TO pg_monitor; SET LOCAL ROLE pg_monitor; INSERT INTO secured VALUES (1)
+"""
+
+
+@pytest.fixture
+def listening(broker: Broker) -> Listening:
+    return Listening(broker.name)
+
+
+@asynccontextmanager
+async def missing(sql: Sql, table: str) -> AsyncIterator[None]:
+    """Inside, this table is not there."""
+    await sql.execute(f"ALTER TABLE {table} RENAME TO gone")
+    try:
+        yield
+    finally:
+        await sql.execute(f"ALTER TABLE gone RENAME TO {table}")
+
+
+async def has(database: Database, activity: Activity, cause: str | None) -> bool:
+    return database.faults[activity].cause == cause
+
+
+async def is_noted(sql: Sql, words: list[str]) -> bool:
+    return sorted(await noted(sql)) == sorted(words)
+
+
+async def wait_for_a_person(broker: Broker, partition: str, sql: Sql, poisons: list[Envelope]) -> bool:
+    """Whether just these are parked, without a mark. Good events go on arriving, as only they can show a poison."""
+    await broker.put(partition, *said("good"))
+    return await parked(sql) == [(each.id, POISONED) for each in poisons]
+
+
+async def was_called(listening: Listening, word: str, times: int) -> bool:
+    return listening.calls[word] >= times
+
+
+def shown(activity: str, cause: str) -> float | None:
+    return REGISTRY.get_sample_value("systemic_fault", {"activity": activity, "cause": cause})
+
+
+@pytest.mark.parametrize(
+    ("statements", "cause"),
+    [
+        ("SET LOCAL ROLE pg_monitor; UPDATE notes SET word = ''", "rights"),
+        ("SELECT FROM nowhere", "schema"),
+        ("SELECT nothing FROM notes", "schema"),
+        ("SELECT current_setting('no.such')", "schema"),
+        ("SET TRANSACTION READ ONLY; DELETE FROM notes", "read_only"),
+        ("DO $$ BEGIN RAISE EXCEPTION USING ERRCODE = '53100';END $$", "resources"),
+        (f"INSERT INTO notes (subject, word) VALUES (gen_random_uuid(), '{REFUSED}')", None),  # noqa: S608  a constant
+        ("SELECT 1 / 0", None),
+        (ROW_POLICY.replace(";\n", "; "), None),
+    ],
+)
+async def test_an_error_is_systemic_only_if_no_row_can_cause_it(
+    database: Database, statements: str, cause: str | None
+) -> None:
+    with pytest.raises(DBAPIError) as caught:
+        async with database.transaction("test") as transaction:
+            for statement in statements.split("; "):
+                await transaction.execute(text(statement))
+    assert cause_of(caught.value) == cause
+
+
+async def test_a_consumer_waits_for_the_repair_says_so_once_and_then_parks_the_poison_alone(
+    database: Database,
+    settings: SettingsOf,
+    broker: Broker,
+    partition: str,
+    sql: Sql,
+    listening: Listening,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    subject = uuid7()
+    events = [*said("a", "b", subject=subject), *said("park"), *said("c", subject=subject)]
+    async with working(listening.consumer, database, settings(), partition):
+        async with missing(sql, "notes"):
+            await broker.put(partition, *events)
+            await eventually(partial(was_called, listening, "a", 8))
+            await eventually(partial(broker.holds, partition, len(events)))
+            assert database.faults["consumer"].describe() == 'schema: relation "notes" does not exist'
+            assert shown("consumer", "schema") == 1
+            assert await sql.fetchval("SELECT count(*) FROM inbox") == 0
+        await eventually(partial(is_noted, sql, ["a", "b", "c"]))
+        await broker.put(partition, *said("last"))
+        await eventually(partial(is_noted, sql, ["a", "b", "c", "last"]))
+        assert shown("consumer", "schema") == 0
+    assert await noted(sql) == ["a", "b", "c", "last"]
+    assert await parked(sql) == [(events[2].id, "ParkError: impossible")]
+    assert await sql.fetchval("SELECT count(*) FROM suspects") == 0, "the broker has counted the tries"
+    assert capsys.readouterr().out.count(": a systemic fault") == 1
+
+
+async def test_a_handler_may_say_that_its_environment_is_broken(
+    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
+) -> None:
+    listening.broken = SystemicError("there is no price list")
+    await broker.put(partition, *said("a"))
+    async with working(listening.consumer, database, settings(), partition):
+        await eventually(partial(was_called, listening, "a", 7))
+        assert database.faults["consumer"].describe() == "declared: there is no price list"
+    assert await parked(sql) == []
+    await eventually(partial(broker.holds, partition, 1))
+
+
+async def test_events_that_fail_alike_pause_the_consumer_and_are_replayed_but_for_the_poison(
+    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
+) -> None:
+    listening.broken = KeyError("PRICE_LIST")
+    poison, *others = said("raise", *WORDS)
+    await broker.put(partition, poison, *others)
+    async with working(listening.consumer, database, settings(), partition):
+        await eventually(partial(has, database, "consumer", "alike"))
+        listening.broken = None
+        await eventually(partial(is_noted, sql, WORDS))
+        await eventually(partial(wait_for_a_person, broker, partition, sql, [poison]))
+        await eventually(partial(has, database, "consumer", None))
+
+
+async def test_many_poisonous_events_in_a_row_hold_up_nobody_for_good_and_end_with_a_person(
+    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
+) -> None:
+    poisons = said(*["raise"] * (LENGTH + 2))
+    await broker.put(partition, *poisons, *said("good"))
+    async with working(listening.consumer, database, settings(), partition):
+        await eventually(lambda: noted(sql))
+        await eventually(partial(wait_for_a_person, broker, partition, sql, poisons))
+        await eventually(partial(has, database, "consumer", None))
+
+
+async def process(processor: Processor, *events: Envelope) -> int:
+    """Handle each event by itself. Returns how many of them would pause the worker."""
+    processor.pause_seconds, pauses = 0, len(events)
+    for event in events:
+        with suppress(StreakError):
+            await processor.process([event])
+            pauses -= 1
+    return pauses
+
+
+async def test_failures_are_no_streak_if_they_differ_are_verdicts_or_have_a_success_between_them(
+    database: Database, sql: Sql, listening: Listening
+) -> None:
+    words = [*["raise"] * (LENGTH - 1), "good", *["raise"] * (LENGTH - 1), REFUSED, "raise", *["park"] * LENGTH]
+    assert await process(Processor(listening.consumer, database), *said(*words)) == 0
+    assert not await Recovery(listening.consumer, database, Streaks()).step()
+    assert [reason for _, reason in await parked(sql) if reason.startswith(ALIKE)] == []
+
+
+async def test_another_process_replays_a_streak_with_what_waits_behind_it_once_and_in_sequence(
+    database: Database, sql: Sql, listening: Listening
+) -> None:
+    listening.broken = KeyError("PRICE_LIST")
+    first, *behind = said("first", "second", "third", subject=uuid7())
+    assert await process(Processor(listening.consumer, database), first, *behind, *said(*WORDS)) == 4
+    recoveries = [Recovery(listening.consumer, database, Streaks()) for _ in range(2)]
+    before = await parked(sql)
+    assert [reason for _, reason in before[:2]] == [f"{ALIKE}KeyError: 'PRICE_LIST'", BEHIND]
+    for _ in range(3):
+        assert not await recoveries[0].step()
+    assert await parked(sql) == before
+
+    listening.broken = None
+    while any(await asyncio.gather(*(each.step() for each in recoveries))):
+        pass
+    assert await is_noted(sql, [*WORDS, "first", "second", "third"])
+    assert [word for word in await noted(sql) if word not in WORDS] == ["first", "second", "third"]
+    assert await sql.fetchval("SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)") == 0
+
+
+async def test_an_event_whose_replay_kills_the_process_is_left_to_a_person(
+    database: Database, sql: Sql, listening: Listening
+) -> None:
+    (deadly,) = said("wait")
+    await Processor(listening.consumer, database).park(deadly, "KeyError", [deadly.id])
+    for deaths in range(1, len(GROUP_SIZES) + 1):
+        replaying = asyncio.create_task(Recovery(listening.consumer, database, Streaks()).step())
+        await eventually(partial(was_called, listening, "wait", deaths))
+        replaying.cancel()
+        await asyncio.gather(replaying, return_exceptions=True)
+    await Recovery(listening.consumer, database, Streaks()).step()
+    assert await parked(sql) == [(deadly.id, LETHAL)]
+
+
+async def test_an_outcome_waits_for_the_repair_and_no_call_is_made_twice_or_begun(
+    database: Database, settings: SettingsOf, sql: Sql
+) -> None:
+    call = Call()
+
+    async with start(database, call, settings()) as runner:
+        async with missing(sql, "notes"):
+            await ask(database)
+            await eventually(partial(has, database, "effects", "schema"))
+            until = await sql.fetchval("SELECT leased_until FROM effects")
+            await eventually(lambda: sql.fetchval("SELECT leased_until > $1 FROM effects", until))
+            await ask(database)
+            await runner.polling.step()
+            assert await sql.fetchval("SELECT sum(attempt) FROM effects") == 1
+        await eventually(partial(is_noted, sql, ["ok", "ok"]))
+        await eventually(partial(has, database, "effects", None))
+    assert len(call.performed) == 2
+    assert await parked(sql) == []
+
+
+async def test_the_relay_names_its_fault_and_publishes_after_the_repair(
+    database: Database, sql: Sql, broker: Broker, publisher: Publisher, queue: str
+) -> None:
+    relay = Relay(contract_of(broker.name), database, publisher)
+    await emitting(database, 1)
+    async with missing(sql, "outbox_blocked"):
+        with pytest.raises(DBAPIError):
+            await relay._step()
+        assert shown("relay", "schema") == 1
+    await relay._step()
+    assert (shown("relay", "schema"), await pending(sql), len(await broker.take(queue))) == (0, 0, 1)
+
+
+async def test_a_request_is_told_to_try_again_and_succeeds_after_the_repair(
+    shop: Shop, database: Database, sql: Sql
+) -> None:
+    async with missing(sql, "things"):
+        for answer in (await shop.make(), await shop.ask("GET", "/things")):
+            assert (answer.status, answer.headers["retry-after"]) == (503, "2")
+            assert "things" not in answer.body["detail"]
+        assert await has(database, "http", "schema")
+    assert (await shop.make()).status == 201
+    database.faults["http"].end()
+
+
+async def test_a_request_does_not_wait_for_a_read_only_server_as_long_as_for_a_failover(
+    shop: Shop, database: Database
+) -> None:
+    async def read_only(transaction: Transaction) -> None:
+        await transaction.execute(text("SET TRANSACTION READ ONLY"))
+
+    database.systemic_seconds = 0
+    shop.plan(database, read_only)
+    assert (await shop.make(path=ALONE)).status == 503
+    assert await has(database, "http", "read_only")
+    database.faults["http"].report(SystemicError("again"), seconds=0)
+    await eventually(partial(has, database, "http", None))
+
+
+async def test_a_broker_that_is_away_is_raised_and_not_logged_by_the_library(caplog: pytest.LogCaptureFixture) -> None:
+    with socket.socket() as deaf:
+        deaf.bind(("127.0.0.1", 0))
+        settings = BrokerSettings(host="127.0.0.1", port=deaf.getsockname()[1], user="u", password=SecretStr("p"))
+        with pytest.raises(BROKER_AWAY):
+            await Link.opened(settings, "away", "consume")
+    assert caplog.messages == []
