@@ -23,7 +23,7 @@ endif
 
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest test-installed test-installed-all
-.PHONY: drill drills drills-all drill-list fault chaos new-service remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
+.PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -98,8 +98,10 @@ test-installed-all: dev  ## and a drill on both, and pipx
 	@infra/offline/engine start && $(PY) -m pytest tests/installed
 token:  ## a bearer token for curl: make token SUBJECT=me, or SCOPE=admin for the shop itself
 	@$(Q) token $(call typed,SUBJECT,$(or $(value SCOPE),me)) $(call option,--scope,SCOPE)
-new-service: tools  ## a service of your own: make new-service NAME=shipping (LISTENS_TO=, EMITS=, EFFECT=, DRY_RUN=1)
-	@$(Q) new-service $(call needed,NAME,what is it called? make new-service NAME=shipping) $(call option,--listens-to,LISTENS_TO) $(call option,--emits,EMITS) $(call option,--effect,EFFECT) $(if $(filter 1,$(DRY_RUN)),--dry-run)
+new-service: tools  ## a service of your own: make new-service NAME=shipping (LISTENS_TO=, EMITS=, EFFECT=, NAMES=, DRY_RUN=1)
+	@$(Q) new-service $(call needed,NAME,what is it called? make new-service NAME=shipping) $(call option,--listens-to,LISTENS_TO) $(call option,--emits,EMITS) $(call option,--effect,EFFECT) $(call option,--names,NAMES) $(if $(filter 1,$(DRY_RUN)),--dry-run)
+debug: tools  ## one service in this terminal instead of in the stack, started again when you save: make debug NAME=shipping
+	@$(Q) debug $(call needed,NAME,which service? make debug NAME=payment)
 remove-service: tools  ## take a service away again: make remove-service NAME=shipping (DRY_RUN=1)
 	@$(Q) remove-service $(call needed,NAME,which one? make remove-service NAME=shipping) $(if $(filter 1,$(DRY_RUN)),--dry-run)
 retire-service:  ## what a service that was taken away has left in the running stack: see it, and remove it (VOLUMES=1: its database, too)

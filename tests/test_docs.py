@@ -42,7 +42,7 @@ SETTING = re.compile(r"\bQS_[A-Z_]+[A-Z]\b")
 
 # Made when something runs, or the reader's own.
 ELSEWHERE = (
-    *("grafana/preview", "loadtest/runs", "services/shipping"),
+    *("grafana/preview", "loadtest/runs", "services/shipping", "shipping/", "tests/test_shipping"),
     *("docker-compose.override.yml", "panels.yml", "pip.conf", "test_notification_placed.py"),
 )
 TUTORIAL = {"shipping"}  # the service that its reader makes

@@ -1,4 +1,7 @@
-"""A new service is a folder: everything that has to know of it finds it there, or has it after `make generate`."""
+"""A new service is a folder: everything that has to know of it finds it there, or has it after `make generate`.
+
+The service is that of docs/your-own-service.md, with all examples of the page.
+"""
 
 import json
 import re
@@ -8,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from outside import examples
 from outside.checkout import copied, python, run
 from quicksand.checkout import CHECKOUT
 from quicksand.compose_files import below, merged
@@ -19,7 +23,15 @@ DECLARED = {  # instead of what the template says
     "replicas = 1": "replicas = 2",
     "256m": "128m",
     "cpus = 1.0": "cpus = 0.5",
-    "is told\n": 'is told\nQS_LABELS_URL = "http://{edge}/labels"\n',
+    "is told\n": """is told
+QS_LABELS_URL = "http://{edge}/labels"
+QS_CARRIER_URL = "http://{host}:9000"
+QS_LOG_LEVEL = "error"
+[environment.native]
+QS_LOG_LEVEL = "debug"
+[environment.swarm]
+QS_CARRIER_URL = "https://carrier.example"
+""",
 }
 # What reads the declarations when it runs, asked for what it makes of them.
 READERS = """
@@ -46,7 +58,9 @@ print(json.dumps({
 def copy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """A copy of this checkout with one more service, whose declaration was changed, after `make generate`."""
     with copied(tmp_path_factory.mktemp("new")) as checkout:
-        run(checkout, "make", "new-service", "NAME=shipping", "EMITS=parcel.sent", "EFFECT=carrier")
+        run(checkout, *examples.command("make new-service"))
+        for example in examples.of_page():
+            example.follow(checkout / "services" / "shipping")
         declaration = checkout / "services" / "shipping" / "service.toml"
         declaration.write_text(changed(declaration.read_text()))
         python(checkout, "-m", "quicksand.generate")
@@ -65,6 +79,8 @@ def test_compose_runs_it_with_all_that_it_declares(copy: Path) -> None:
     document = merged(below(copy))
     service = document["services"]["shipping"]
     assert service["environment"]["QS_LABELS_URL"] == "http://edge:8080/labels"
+    assert service["environment"]["QS_CARRIER_URL"] == "http://host.docker.internal:9000"
+    assert service["environment"]["QS_LOG_LEVEL"] == "error"
     assert service["environment"]["QS_BROKER_HOST"] == "rabbitmq"
     assert {"broker", "data", "edge", "mail"} <= set(service["networks"])
     assert (service["scale"], service["mem_limit"], service["cpus"]) == (2, "128m", 0.5)
@@ -91,15 +107,15 @@ def test_every_server_knows_its_users_and_their_passwords(copy: Path) -> None:
         "order": set(),
     }
     definitions = json.loads((copy / "infra" / "rabbitmq" / "definitions.json").read_text())
-    assert ("shipping", "parcels") in {(row["user"], row["vhost"]) for row in definitions["permissions"]}
+    assert ("shipping", "shipments") in {(row["user"], row["vhost"]) for row in definitions["permissions"]}
 
 
 def test_whoever_has_a_file_of_its_own_is_told(copy: Path) -> None:
     told = {
-        "infra/edge/haproxy.cfg": "str(shipping) if { path /parcels } || { path_beg /parcels/ }",
+        "infra/edge/haproxy.cfg": "str(shipping) if { path /shipments } || { path_beg /shipments/ }",
         "infra/edge/compose.cfg": "backend shipping from service",
-        "infra/postgres/pg_hba.conf": "host    parcels        shipping_app ",
-        "infra/postgres/services.sql": "\\set service shipping\n\\set database parcels\n",
+        "infra/postgres/pg_hba.conf": "host    shipments      shipping_app ",
+        "infra/postgres/services.sql": "\\set service shipping\n\\set database shipments\n",
         "infra/prometheus/compose.yml": "names: [order, payment, notification, shipping]",
         "infra/prometheus/rules/alerts.yml": "order|payment|notification|shipping",
         "infra/swarm/stack.yml": "\n  migrate-shipping:\n",
@@ -116,9 +132,11 @@ def test_whoever_reads_the_declarations_needs_nothing_else(copy: Path) -> None:
         "9062",
         "http://127.0.0.1:9000/labels",
     )
+    assert found["environment"]["QS_CARRIER_URL"] == "http://127.0.0.1:9000"
+    assert found["environment"]["QS_LOG_LEVEL"] == "debug"
     assert "server shipping 127.0.0.1:9060 check port 9061" in found["backend"]
     assert {"service": "shipping", "instance": "shipping"} in [target["labels"] for target in found["targets"]]
-    assert found["database"] == "parcels"
+    assert found["database"] == "shipments"
     assert found["hears"]
     assert found["job"]
     assert found["image"]
@@ -127,12 +145,15 @@ def test_whoever_reads_the_declarations_needs_nothing_else(copy: Path) -> None:
 @pytest.mark.parametrize(
     ("change", "sentence"),
     [
-        (("parcels", "orders"), "2 services declare the same vhost, orders"),
+        (("shipments", "orders"), "2 services declare the same vhost, orders"),
         (("port_offset = 60", "port_offset = 20"), "2 services declare the same port_offset, 20"),
-        (('["/parcels"]', '["/orders"]'), "2 services declare the same path, /orders"),
+        (('["/shipments"]', '["/orders"]'), "2 services declare the same path, /orders"),
         (("cpus", "cpu"), "service.toml: cpu, cpus is missing or unknown"),
         (("= 60", "= sixty"), "service.toml is no TOML"),
         (("= 60", "= 50"), "port_offset must be one of 20, 30"),
+        (("environment.native", "environment.docker"), r"\[environment.docker\] is no runtime: choose one of native"),
+        (("{host}", "{localhost}"), "QS_CARRIER_URL must be a text in quotes, which may name {host}, {edge}"),
+        (('"debug"', "3"), "QS_LOG_LEVEL must be a text in quotes"),
     ],
 )
 def test_a_declaration_that_cannot_be_is_one_sentence(
@@ -148,12 +169,32 @@ def test_a_declaration_that_cannot_be_is_one_sentence(
 
 
 def test_it_passes_the_checks_of_all_code(copy: Path) -> None:
-    python(copy, "-m", "quicksand.generate", "--check")
     python(copy, "-m", "ruff", "check", ".")
     python(copy, "-m", "ruff", "format", "--check", ".")
     python(copy, "-m", "mypy", "--cache-dir", str(CHECKOUT / ".mypy_cache"), "services/shipping")
     rules = ("tests/test_structure.py", "grafana/tests/test_generated.py", "infra/rabbitmq/tests")
     python(copy, "-m", "pytest", "-q", "-m", "not servers", *rules)
+
+
+def test_its_own_tests_and_those_of_the_page_pass(copy: Path) -> None:
+    assert "7 passed" in python(copy, "-m", "pytest", "-q", "services/shipping")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "options",
+    [
+        ("EMITS=points.granted",),
+        ("LISTENS_TO=payment.captured,order.cancelled,notification.sent", "EMITS=request.sent", "EFFECT=bank"),
+        ("LISTENS_TO=payment.voided,order.placed", "EMITS=order.refused", "NAMES=news,news", "EFFECT=press"),
+    ],
+    ids=" ".join,
+)
+def test_other_words_and_events_make_a_service_that_works(tmp_path: Path, options: tuple[str, ...]) -> None:
+    with copied(tmp_path) as checkout:
+        run(checkout, "make", "new-service", "NAME=loyalty", *options)
+        python(checkout, "-m", "mypy", "--cache-dir", str(CHECKOUT / ".mypy_cache"), "services/loyalty")
+        python(checkout, "-m", "pytest", "-q", "services/loyalty")
 
 
 def test_it_is_made_like_the_real_ones(copy: Path) -> None:
@@ -163,7 +204,8 @@ def test_it_is_made_like_the_real_ones(copy: Path) -> None:
         tomllib.loads((made / "pyproject.toml").read_text())["project"]["dependencies"]
         == (tomllib.loads((real / "pyproject.toml").read_text())["project"]["dependencies"])
     )
-    assert names(made) - names(real) == {"panels.yml", ".copier-answers.yml"}
+    of_the_page = {example.file.removeprefix("shipping/") for example in examples.of_page() if example.is_new}
+    assert names(made) - names(real) - of_the_page == {"client.py", "panels.yml", ".copier-answers.yml"}
     assert parts(made) == [part for part in parts(real) if part in parts(made)]
     assert comments(made) == comments(real)
 

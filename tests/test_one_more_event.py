@@ -1,4 +1,4 @@
-"""Whoever does what docs/your-own-service.md says under "Handle one more event" has a service that works."""
+"""Whoever does what docs/one-more-event.md says has a service that works."""
 
 import json
 import re
@@ -10,8 +10,7 @@ import pytest
 from outside.checkout import copied, python
 from quicksand.checkout import CHECKOUT
 
-PAGE = CHECKOUT / "docs" / "your-own-service.md"
-SECTION = re.compile(r"^## Handle one more event$(.*?)^## ", re.MULTILINE | re.DOTALL)
+PAGE = CHECKOUT / "docs" / "one-more-event.md"
 BLOCK = re.compile(r"^```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
 SERVICE = "services/notification/notification"
 TESTS = "services/notification/tests"
@@ -22,9 +21,7 @@ CHECKS = "loadtest/quicksand/verify"
 def copy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """A copy of this checkout in which somebody has followed the page. The blocks are the page's own."""
     with copied(tmp_path_factory.mktemp("more")) as checkout:
-        section = SECTION.search(PAGE.read_text())
-        assert section is not None
-        event, moves, handler, mail, test, expected, due, words, _ = BLOCK.findall(section[1])
+        event, moves, handler, mail, test, expected, due, words, _ = BLOCK.findall(PAGE.read_text())
         imported = ("OrderConfirmed, PaymentRefunded\n", "OrderConfirmed, OrderPlaced, PaymentRefunded\n")
         edits = {
             f"{SERVICE}/events.py": (

@@ -9,6 +9,7 @@ from outside.checkout import copied, run
 from quicksand.errors import StackError
 from quicksand.scaffold.answers import Answers
 from quicksand.scaffold.trial import apply
+from quicksand.scaffold.words import forms
 
 COMMIT = ("-c", "user.name=test", "-c", "user.email=test@quicksand.example", "commit", "--quiet", "--message", "all")
 
@@ -36,6 +37,11 @@ COMMIT = ("-c", "user.name=test", "-c", "user.email=test@quicksand.example", "co
         ("shipping", "order.confirmed", "payment.captured", None, "payment publishes payment.captured.v1 already"),
         ("shipping", "order.confirmed", "event.seen", None, "'event' means something else"),
         ("shipping", "order.confirmed", None, "the carrier", "'the carrier' cannot be an effect's name"),
+        ("shipping", "order.confirmed,order.lost", None, None, "nobody publishes 'order.lost'"),
+        ("shipping", "order.confirmed, order.confirmed.v1", None, None, "order.confirmed is named 2 times"),
+        ("shipping", ",", None, None, "nobody publishes ','"),
+        ("shipping", "order.confirmed", "order.shipped", None, "the service order has orders already: .* NAMES="),
+        ("shipping", "order.confirmed", "suspect.found", None, "'suspect' means something else"),
     ],
 )
 def test_what_cannot_be_is_refused_before_anything_is_written(
@@ -46,13 +52,31 @@ def test_what_cannot_be_is_refused_before_anything_is_written(
 
 
 def test_an_event_without_a_version_is_the_newest_one() -> None:
-    answers = Answers.parse("shipping", "payment.captured", "shipment.dispatched", "carrier")
-    assert (answers.listens_to, answers.publisher, answers.publisher_vhost) == (
-        "payment.captured.v1",
-        "payment",
-        "payments",
-    )
+    answers = Answers.parse("shipping", "payment.captured,order.cancelled.v1", "shipment.dispatched", "carrier")
+    assert [(each["type"], each["publisher"], each["vhost"]) for each in answers.listens_to] == [
+        ("payment.captured.v1", "payment", "payments"),
+        ("order.cancelled.v1", "order", "orders"),
+    ]
     assert answers.emits == "shipment.dispatched.v1"
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        *("point points", "loyalty loyalties", "key keys", "address addresses", "bonus bonuses", "box boxes"),
+        *("batch batches", "cache caches", "purchase purchases", "warehouse warehouses", "tie ties", "alias aliases"),
+    ],
+)
+def test_singular_and_plural_come_from_either(words: str) -> None:
+    one, several = words.split()
+    assert forms(one) == forms(several) == (one, several)
+
+
+def test_names_of_ones_own_count_instead() -> None:
+    answers = Answers.parse("loyalty", "order.confirmed", "event.seen", None, "person,people")
+    assert (answers.thing, answers.things) == ("person", "people")
+    with pytest.raises(StackError, match="'a,b,c' cannot be the names"):
+        Answers.parse("loyalty", "order.confirmed", None, None, "a,b,c")
 
 
 def test_a_change_that_fails_half_way_is_taken_back(tmp_path: Path) -> None:

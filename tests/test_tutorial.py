@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from urllib.parse import quote
 
 import aiohttp
 import pytest
 
+from outside import examples
 from outside.checkout import copied, run
 from outside.flowing import orders_flowing
 from outside.shop import Shop, fresh
@@ -46,19 +46,10 @@ def reader() -> Iterator[dict[str, str]]:
     Stack(NAME).down(volumes=True)
 
 
-def database() -> dict[str, str]:
-    """The running stack's own Postgres for the tests of a service, which saves starting another one."""
-    stack = Stack(NAME)
-    if not stack.running:
-        return {}
-    socket = quote(str(stack.layout.postgres_socket(stack.primary)), safe="")
-    return {"TEST_DATABASE_URL": f"postgresql://postgres@{socket}:{stack.ports[stack.primary]}"}
-
-
 def does_what_the_page_says(checkout: Path, reader: dict[str, str], step: int) -> None:
     """Run a step's commands; each line below them is printed, one after the other."""
     commands, printed = STEPS[step]
-    said = run(checkout, "bash", "-ec", commands, variables={"RUNTIME": "native", **reader, **database()})
+    said = run(checkout, "bash", "-ec", commands, variables={"RUNTIME": "native", **reader})
     for line in printed.splitlines():
         pattern = ".*".join(map(re.escape, line.split("..")))
         assert re.search(pattern, said), f"{line!r} is not in what was printed:\n{said}"
@@ -121,10 +112,15 @@ async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_t
         sku = await shop.stock_up()
         order_id = await shop.placed(customer, {sku: 1})
         shipment = await eventually(
-            lambda: shop.ask("GET", f"/shipments/{order_id}", customer="admin"),
+            lambda: shop.ask("GET", f"/shipments/{order_id}", customer=customer),
             lambda answer: answer.status == 200 and answer.json()["status"] == "dispatched",
         )
         assert shipment.json()["id"] == str(order_id)
+        posted = await shop.ask("POST", "/shipments", customer=customer, body={}, headers={"Idempotency-Key": "first"})
+        await eventually(
+            lambda: shop.ask("GET", posted.headers["Location"], customer=customer),
+            lambda answer: answer.status == 200 and answer.json()["status"] == "dispatched",
+        )
         counted = Prometheus(stack.url("prometheus")).at("shipments_dispatched_total", time.time())
         assert [series.labels["instance"] for series in counted] == ["shipping"]
 
@@ -134,7 +130,10 @@ async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_t
         for partition in range(4):
             broker.delete("queues", "orders", f"shipping.p{partition:02d}", "contents")
         run(checkout, "make", "start", "C=shipping", variables=reader)
+    [check] = [example for example in examples.of_page() if example.file.startswith("checks/")]
+    check.follow(checkout / "services" / "shipping")
     said = run(checkout, "make", "verify", status=2, variables=reader)
+    assert re.search(rf"RED +17  shipping: 1 checks\n +A confirmed order has no shipment:\n +{lost}\nRED", said), said
     assert re.search(rf"shipping never got order.confirmed.v1:\n.* of order {lost}\n", said), said
 
 

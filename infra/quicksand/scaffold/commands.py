@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 
-from quicksand.checkout import CHECKOUT, INFRA
+from quicksand.checkout import CHECKOUT
+from quicksand.cli.environment import find_packages
 from quicksand.errors import StackError
 from quicksand.scaffold import template
 from quicksand.scaffold.answers import Answers
@@ -39,7 +40,7 @@ def new(answers: Answers, *, dry_run: bool) -> None:
             " service, too: commit them first"
         )
     apply(changes)
-    _find_packages()
+    find_packages()
     _say(NEXT.format(name=answers.name))
 
 
@@ -58,7 +59,7 @@ def remove(name: str, *, dry_run: bool) -> None:
         _say("nothing was removed")
         return
     apply(changes)
-    _find_packages()
+    find_packages()
     _say(f"{name} is gone. In a running stack make up stops it, and make retire-service NAME={name} removes its queues")
 
 
@@ -123,8 +124,3 @@ def _show(changes: Changes, name: str) -> None:
 
 def _say_each(paths: Iterable[Path]) -> None:
     _say("\n".join(f"  {path}" for path in sorted(paths)))
-
-
-def _find_packages() -> None:
-    """Bring the Python path up to date with the folders that there are."""
-    subprocess.run([INFRA / "native" / "bootstrap", "dev"], check=True)  # noqa: S603  our own program

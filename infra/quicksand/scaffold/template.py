@@ -1,7 +1,8 @@
 """The template, filled in with Copier."""
 
+import json
 import shutil
-from dataclasses import asdict
+from dataclasses import asdict, fields
 from pathlib import Path
 
 import yaml
@@ -17,17 +18,21 @@ LIKE = "payment"  # has the dependencies of the template, and so its requirement
 def make(trial: Trial, answers: Answers) -> None:
     """Write the service's folder in the trial's copy. Linters put lines in order whose length depends on the names."""
     folder = f"services/{answers.name}"
-    told = [f"--data={name}={value}" for name, value in asdict(answers).items()]
+    told = [f"--data={name}={_written(value)}" for name, value in asdict(answers).items()]
     trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *told, TEMPLATE, folder)
     shutil.copy(trial.root / "services" / LIKE / "requirements.txt", trial.root / folder)
-    trial.python("-m", "ruff", "check", "--quiet", "--fix", folder)
+    trial.python("-m", "ruff", "check", "--quiet", "--fix-only", folder)
     trial.python("-m", "ruff", "format", "--quiet", folder)
 
 
+def _written(value: object) -> str:
+    return value if isinstance(value, str) else json.dumps(value)
+
+
 def made_from(folder: Path) -> Answers | None:
-    """What a service was made from; `None` where it was written by hand."""
+    """What a service was made from; `None` where it was written by hand, or made from an older template."""
     file = folder / RECORD
     if not file.is_file():
         return None
-    told = yaml.safe_load(file.read_text())
-    return Answers(**{name: value for name, value in told.items() if not name.startswith("_")})
+    told = {name: value for name, value in yaml.safe_load(file.read_text()).items() if not name.startswith("_")}
+    return Answers(**told) if told.keys() == {field.name for field in fields(Answers)} else None

@@ -16,7 +16,18 @@ from chassis.messaging import Consumer, Envelope, Event, emitted
 from chassis.messaging.consuming.handling import HandlerError, handle
 from chassis.testing.routes import Answer, call
 
-__all__ = ["Answer", "attempt_at", "call", "deliver", "emitted", "events_of", "requests", "settle", "uuid7"]
+__all__ = [
+    "Answer",
+    "apply_outcome",
+    "attempt_at",
+    "call",
+    "deliver",
+    "emitted",
+    "events_of",
+    "requests",
+    "settle",
+    "uuid7",
+]
 
 OutcomeT = TypeVar("OutcomeT")
 
@@ -51,12 +62,15 @@ def attempt_at(aggregate_id: UUID, *, number: int = 1) -> Attempt:
     return Attempt(uuid7(), "test", aggregate_id, aggregate_id, "{}", 0, uuid7(), None, number=number)
 
 
-async def settle(
+async def apply_outcome(
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
     """Apply the outcome of an effect as if `perform` had returned it. Nothing is called."""
     await performer.apply_outcome(attempt, outcome, session)
     await session.prepare()
+
+
+settle = apply_outcome  # its name in the tests of released services
 
 
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
