@@ -76,9 +76,9 @@ swarm-replace: tools  ## an empty machine may take the place of a lost one: make
 	@$(Q) swarm replace $(call needed,NUMBER,which machine? make swarm-replace NUMBER=2) $(call option,--manager,MANAGER)
 swarm-deploy: tools  ## the same on machines of your own: make swarm-deploy REGISTRY=registry.example/quicksand (MANAGER=ssh://root@10.0.0.1, ENCRYPTED=1)
 	@$(Q) swarm deploy $(call needed,REGISTRY,from which registry? make swarm-deploy REGISTRY=registry.example/quicksand) $(call option,--manager,MANAGER) $(if $(filter 1,$(ENCRYPTED)),--encrypted)
-test-swarm: dev  ## three machines on this one, which are lost, cut off and drained while orders flow
+test-swarm: dev  ## three machines on this one, of which one is lost while orders flow
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
-test-swarm-all: dev  ## and one that is replaced by an empty one
+test-swarm-all: dev  ## each is lost; they are cut off, drained, updated and replaced
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
 failover:  ## let the other Postgres node lead, while orders flow
 	@$(Q) failover

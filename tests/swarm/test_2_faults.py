@@ -26,6 +26,14 @@ def leading(stack: Stack) -> list[str]:
     return nodes
 
 
+async def test_nothing_is_lost_with_the_machine_that_leads(
+    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+) -> None:
+    async with under_load(swarm, shop, told, request) as watched:
+        await lost(watched, machine_of(swarm, swarm.primary))
+
+
+@pytest.mark.long
 async def test_nothing_is_lost_whatever_becomes_of_a_machine(
     swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
