@@ -11,7 +11,7 @@ from PIL import Image
 
 from front.chromium import Page
 
-FRAME_SECONDS = 0.08
+FRAME_SECONDS = 0.1
 COLOURS = 96
 EXACT = 8
 APART = 10  # a colour that is nearer to an exact one could be taken for it

@@ -47,6 +47,10 @@ class Room:
         await self.page.tell("Page.addScriptToEvaluateOnNewDocument", source=f"if (!window.said) {{{REMEMBER}}}")
         await self.page.run("document.body?.replaceChildren()")  # what was loaded before is not taken for it
         await self.page.open(self.url)
+        try:
+            await self.page.until("document.querySelector('#map svg')")
+        except AssertionError:  # Chromium gives up its requests when any container of the machine gets a network
+            await self.page.open(self.url)
         await self.page.until("document.querySelector('#breaking [data-drill]')", DRILL_SECONDS)
 
     async def says(self, pattern: str) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from typing import TypeVar
 
 import aiohttp
 
@@ -12,8 +13,9 @@ from quicksand.room.lanes import Lanes
 from quicksand.room.orders import Orders
 from quicksand.room.outside import FAILURES, Neighbours
 from quicksand.room.places import Places
-from quicksand.room.seen import Flow, Instance, Node, Seen
+from quicksand.room.seen import Flow, Instance, Node, Outside, Seen
 
+Server = TypeVar("Server", Node, Outside)
 START_SECONDS = 150.0  # what is missing for longer after the room's own start is broken
 
 
@@ -26,6 +28,7 @@ class Lookout:
         self._lanes = Lanes(self.databases)
         self._neighbours = Neighbours(http, places)
         self._flow = Flow()
+        self._last: dict[str, Node | Outside] = {}
         self._starting_until = time.monotonic() + START_SECONDS
 
     async def look(self, curve: str = "") -> Seen:
@@ -36,11 +39,11 @@ class Lookout:
         seen = Seen(
             services=services,
             requests=requests,
-            nodes=nodes,
-            broker=broker,
-            redis=redis,
-            provider=provider,
-            mails=mails,
+            nodes=[self._steady(node.name, node) for node in nodes],
+            broker=self._steady("broker", broker),
+            redis=self._steady("redis", redis),
+            provider=self._steady("provider", provider),
+            mails=self._steady("mails", mails),
             flow=self._flow,
             figures=self.figures.known,
             faults=self.figures.faults,
@@ -51,6 +54,11 @@ class Lookout:
             self._starting_until = 0.0
         seen.starting = time.monotonic() < self._starting_until
         return seen
+
+    def _steady(self, name: str, found: Server) -> Server:
+        """One late answer is a busy machine. A server hangs from the second one on."""
+        last, self._last[name] = self._last.get(name), found
+        return last if found.state == "silent" and isinstance(last, type(found)) and last.state == "ready" else found
 
     async def _ask_edge(self) -> tuple[dict[str, list[Instance]], float | None]:
         try:

@@ -68,7 +68,11 @@ export function curve() {
     pen.arc(across, up, 4 * pixel(), 0, 2 * Math.PI);
     pen.fill();
     Object.assign(pen, { fillStyle: colour("ink"), textAlign: "left", textBaseline: "alphabetic", font: `650 ${13 * pixel()}px ${FONT}` });
-    pen.fillText(words, Math.min(across + 6 * pixel(), box.left + box.width - pen.measureText(words).width), up - 7 * pixel());
+    const where = [Math.min(across + 6 * pixel(), box.left + box.width - pen.measureText(words).width), up - 7 * pixel()];
+    Object.assign(pen, { strokeStyle: colour("paper"), lineWidth: 4 * pixel(), lineJoin: "round" }); // the curve may run behind them
+    pen.setLineDash([]);
+    pen.strokeText(words, ...where);
+    pen.fillText(words, ...where);
   });
 
   function drawn(data, width) {
