@@ -1,18 +1,7 @@
 title: A queue has lost a binding
 pattern: Transactional outbox
 question: Is an event lost that no queue takes?
-fault:
-  server: rabbitmq
-  begin:
-    - eval
-    - >-
-      rabbit_binding:remove({binding, {resource, <<"orders">>, exchange, <<"events">>}, <<"p00.order.placed.v1">>,
-      {resource, <<"orders">>, queue, <<"payment.p00">>}, []}, <<"drill">>).
-  end:
-    - eval
-    - >-
-      rabbit_binding:add({binding, {resource, <<"orders">>, exchange, <<"events">>}, <<"p00.order.placed.v1">>,
-      {resource, <<"orders">>, queue, <<"payment.p00">>}, []}, <<"drill">>).
+fault: {vhost: orders, queue: payment.p00, unbound: p00.order.placed.v1}
 symptom:
   query: sum(rate(messages_published_total{result="returned"}[1m])) > 0
   panel: Published

@@ -8,7 +8,7 @@ from pathlib import Path
 import asyncpg
 from pydantic import Field
 
-from quicksand.drill.faults import Lasting, each, marked, named
+from quicksand.drill.faults import Lasting, each, marked, named, refuse_unable
 from quicksand.services import SERVICES
 from quicksand.stack import Extra, Stack, StackError
 
@@ -31,7 +31,7 @@ class Commanded(Lasting):
         return f"{self.server}: {' '.join(self.begin)}"
 
     def check(self, stack: Stack) -> None:
-        named(stack, [self.server])
+        refuse_unable(stack, "control", [self.server])
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
