@@ -18,7 +18,7 @@ from quicksand.services import SERVICES
 from quicksand.stack.ports import HOST
 
 BUILT = {*SERVICES, "provider", "postgres-1", "postgres-2", "etcd", "room"}
-OWN = {*BUILT, "loadtest", "loadtest-worker", *JOBS}
+OWN = {*BUILT, "hands", "loadtest", "loadtest-worker", *JOBS}
 PINNED = re.compile(r"^[a-z0-9./_-]+:v?\d+\.\d+(\.\d+)?([.-][a-z0-9.-]+)?(@sha256:[0-9a-f]{64})?$")
 DATABASES = {f"{name}-{number}" for name in ("postgres", "postgres-exporter") for number in (1, 2)}
 MIGRATIONS = {f"migrate-{name}" for name in SERVICES}
@@ -73,6 +73,14 @@ def test_production_has_no_control_room_and_nobody_has_its_rights() -> None:
         for environment in ("development", "production")
     }
     assert there["development"] - there["production"] == {"room"}
+
+
+def test_the_hands_alone_get_the_engine_and_only_where_somebody_names_it(services: dict[str, Document]) -> None:
+    assert (services["hands"]["profiles"], mounted(services["hands"])["/engine"]["source"]) == (["hands"], "/dev/null")
+    assert services["room"]["environment"]["HANDS_URL"] == ""
+    named = json.loads(compose_config("--profile", "*", HANDS_SOCKET="/own/engine").stdout)["services"]
+    sources = {name: {volume["source"] for volume in mounted(service).values()} for name, service in named.items()}
+    assert [name for name, found in sources.items() if "/own/engine" in found] == ["hands"]
 
 
 def test_no_container_runs_as_root_or_may_become_it(services: dict[str, Document]) -> None:
@@ -184,6 +192,7 @@ def test_public_keys_are_where_secrets_says_even_without_a_dot(directory: str) -
         ("edge", {"edge", *SERVICES, "prometheus"}),
         ("provider", {"provider", "payment"}),
         ("mail", {"mail", "notification"}),
+        ("hands", {"hands", "room"}),
         ("tracing", {"tempo", *SERVICES}),
         ("consensus", {"etcd", "postgres-1", "postgres-2"}),
         ("broker", {"rabbitmq", "topology", *SERVICES, "prometheus", "tools", "room"}),

@@ -1,6 +1,7 @@
 """One project's containers, by the engine's API: https://docs.docker.com/reference/api/engine/"""
 
 import json
+from collections import Counter
 from contextlib import AsyncExitStack
 from typing import Any, Literal
 
@@ -52,11 +53,13 @@ class Engine:
     async def _containers(self) -> dict[str, Row]:
         labels = [f"{LABEL}.project={self._project}", f"{LABEL}.oneoff=False"]
         rows = await self._ask("GET", "/containers/json", all="true", filters=json.dumps({"label": labels}))
-        return {
-            instance(service, int(row["Labels"][f"{LABEL}.container-number"])): row
-            for row in rows
-            if (service := row["Labels"][f"{LABEL}.service"]) not in SPARED
-        }
+        found: dict[str, Row] = {}
+        counted: Counter[str] = Counter()  # Compose gives a container that replaces another one a higher number
+        for row in sorted(rows, key=lambda row: int(row["Labels"][f"{LABEL}.container-number"])):
+            if (service := row["Labels"][f"{LABEL}.service"]) not in SPARED:
+                counted[service] += 1
+                found[instance(service, counted[service])] = row
+        return found
 
     async def _id(self, name: str) -> str:
         if row := (await self._containers()).get(name):

@@ -1,0 +1,41 @@
+"""The control room breaks containers over the network, without their engine, and nothing is lost."""
+
+import asyncio
+from pathlib import Path
+
+from front.chromium import chromium
+from front.room import Room
+from quicksand.compose import Stack
+
+
+async def test_payment_the_broker_and_the_leading_database_are_broken_from_the_page(
+    project: Stack, tmp_path: Path
+) -> None:
+    async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
+        await room.order()
+        await page.click("[data-part=broker]")
+        assert "only the container engine can kill rabbitmq" in await room.text("#part")
+        await page.press("Escape")
+        assert await page.run("fetch('/room/files/docs/runbooks/TargetDown.md').then((answer) => answer.ok)")
+
+        await room.play("payment-frozen")
+        await room.says(r"^Payment (hangs|is down)\. \d+ orders wait safely in its queue")
+        await room.repair()
+        await room.ends_well()
+
+        await room.play("broker-closed")
+        await room.says(r"^Nobody reaches RabbitMQ\. \d\d+ orders wait safely in Postgres")
+        await room.step("Alert: ")
+        await room.repair()
+        await room.ends_well()
+
+        led = await asyncio.to_thread(lambda: project.primary)
+        await room.play("primary-switched")
+        await room.has_said("has taken over")
+        await room.repair()
+        await room.ends_well()
+        assert await asyncio.to_thread(lambda: project.primary) != led
+        assert page.complaints == []
+
+    for name in project.containers:
+        await asyncio.to_thread(project.wait_ready, name)
