@@ -24,6 +24,7 @@ endif
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
+.PHONY: test-room test-room-drills test-room-soak
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -89,9 +90,9 @@ test-faults: dev  ## the long part of the fault suite: crash points, kills, free
 test-faults-all: dev  ## the same tests at full length: about an hour and a half
 	@FAULTS_LENGTH=full tests/run faults
 test-compose: dev  ## the Compose stack from its images to its end, on today's servers
-	@infra/offline/engine start && $(PY) -m pytest tests/containers
+	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest tests/containers
 test-compose-oldest: dev  ## the same on the oldest servers that it promises to run on, those of Debian 13
-	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
+	@infra/native/bootstrap browser && infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
 test-installed: dev  ## the command as pip and uvx install it, from an empty directory: in containers, and as plain processes
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/installed
 test-installed-all: dev  ## and a drill on both, and pipx
@@ -111,7 +112,13 @@ export-service: tools  ## a service as a repository of its own: make export-serv
 secrets: tools  ## passwords and a key of your own, for ENVIRONMENT=production under Compose: make secrets DIR=~/quicksand-secrets
 	@$(Q) secrets $(call needed,DIR,where? make secrets DIR=~/quicksand-secrets)
 test-front:  ## the pages for people in a headless browser, which this installs, and 10,000 requests made from openapi.json (SEED=)
-	@infra/native/bootstrap browser && $(PY) -m pytest tests/front -s
+	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/front -s
+test-room:  ## the control room in a browser: payment, the broker and the leading Postgres are broken (PICTURES=docs/control-room)
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
+test-room-drills:  ## everything that the control room can break, once
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py
+test-room-soak:  ## the control room stays open while orders flow, and does not grow (SOAK_MINUTES=60, SOAK_RATE=20)
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_soak.py -s
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s
 test-upgrade: dev  ## the last release's services: their tests with today's chassis, and beside today's while orders flow

@@ -26,6 +26,8 @@ RUN chmod -R go+rX /opt/quicksand && /opt/venv/bin/python -m compileall -q /opt/
     && printf '%s\n' /opt/quicksand/infra /opt/quicksand/services/* \
        > "$(/opt/venv/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')/quicksand.pth" \
     && install -d -o 10001 -g 10001 /data /opt/quicksand/loadtest/runs
+# The manual, which the control room links to, where the checkout has it.
+COPY --chmod=755 doc[s] /opt/quicksand/docs
 ENV PATH=/opt/venv/bin:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 USER 10001:10001
 WORKDIR /opt/quicksand/loadtest
