@@ -70,7 +70,11 @@ async def apply_outcome(
     await session.prepare()
 
 
-settle = apply_outcome  # its name in the tests of released services
+async def settle(
+    session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
+) -> None:
+    """The name of `apply_outcome` in the tests of released services."""
+    await apply_outcome(session, performer, attempt, outcome)
 
 
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
