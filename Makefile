@@ -107,8 +107,8 @@ remove-service: tools  ## take a service away again: make remove-service NAME=sh
 	@$(Q) remove-service $(call needed,NAME,which one? make remove-service NAME=shipping) $(if $(filter 1,$(DRY_RUN)),--dry-run)
 retire-service:  ## what a service that was taken away has left in the running stack: see it, and remove it (VOLUMES=1: its database, too)
 	@$(Q) retire-service $(call needed,NAME,which one? make retire-service NAME=shipping) $(DELETE)
-export-service: tools  ## a service as a repository of its own: make export-service NAME=payment DEST=../payment
-	@$(Q) export-service $(call needed,NAME,which one? make export-service NAME=payment DEST=../payment) $(call needed,DEST,where to? make export-service NAME=payment DEST=../payment)
+export-service: tools  ## a service as a repository of its own: make export-service NAME=payment DEST=../payment (CHASSIS=)
+	@$(Q) export-service $(call needed,NAME,which one? make export-service NAME=payment DEST=../payment) $(call needed,DEST,where to? make export-service NAME=payment DEST=../payment) $(call option,--chassis,CHASSIS)
 secrets: tools  ## passwords and a key of your own, for ENVIRONMENT=production under Compose: make secrets DIR=~/quicksand-secrets
 	@$(Q) secrets $(call needed,DIR,where? make secrets DIR=~/quicksand-secrets)
 test-front:  ## the pages for people in a headless browser, which this installs, and 10,000 requests made from openapi.json (SEED=)

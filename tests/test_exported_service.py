@@ -1,29 +1,37 @@
 """A service that is taken out of this repository stands on its own: installed from its locks, tested, started."""
 
 import asyncio
+import json
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
 import tomllib
 from collections.abc import Iterator
+from functools import reduce
+from operator import getitem
 from pathlib import Path
 
 import pytest
 
+from chassis.messaging.events import Envelope, read
 from chassis.service.metrics import VERSION
 from outside.checkout import run
 from outside.waiting import eventually
+from payment.events import CONTRACT
 from quicksand.checkout import CHECKOUT
 from quicksand.compose_files import below, merged, texts
 from quicksand.native import Stack
 from quicksand.plain_yaml import dump
+from quicksand.scaffold import dependency, documents, pruned
 from quicksand.services import SERVICES
 from quicksand.stack import probes
+from quicksand.topology.contracts import load
 from simulator.testing import free_port
 
-PACKAGES = ("chassis", "simulator", "payment")
+PACKAGES = ("simulator", "payment")
 TESTS = "services/payment/tests"
 
 
@@ -37,11 +45,12 @@ def repository(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def python(repository: Path) -> str:
-    """An environment with what its locks name, and nothing of this checkout."""
+    """An environment with what its locks name, the wheel of the chassis, and nothing of this checkout."""
     uv = (sys.executable, "-m", "uv", "--quiet")
     locks = ("-r", "services/payment/requirements.txt", "-r", "requirements-test.txt")
     run(repository, *uv, "venv", "--python", sys.executable, ".venv")
     run(repository, *uv, "pip", "install", "--python", ".venv", "--no-deps", "--require-hashes", *locks)
+    run(repository, *uv, "pip", "install", "--python", ".venv", "--no-deps", *map(str, repository.glob("wheels/*.whl")))
     return str(repository / ".venv" / "bin" / "python")
 
 
@@ -67,11 +76,47 @@ def copied(dockerfile: Path) -> Iterator[str]:
         yield from (path for line in lines for path in line.replace("${SERVICE}", service).split())
 
 
+@pytest.mark.parametrize("name", SERVICES)
+def test_the_compose_files_of_every_service_can_be_read(name: str, tmp_path: Path) -> None:
+    shutil.copytree(CHECKOUT / "infra" / "compose", tmp_path / "infra" / "compose")
+    pruned.write_compose({}, name, tmp_path)
+    assert name in merged(below(tmp_path))["services"]
+
+
 def test_it_knows_no_other_service(repository: Path) -> None:
     others = {name for name in SERVICES if name != "payment"}
     secrets = {path.name.partition("_")[0] for path in (repository / "infra" / "compose" / "secrets").rglob("*")}
     assert secrets & others == set()
     assert (repository / "infra" / "postgres" / "services.sql").read_text().count("\\set service") == 1
+
+
+def test_it_depends_on_the_chassis_and_has_no_copy_of_it(repository: Path) -> None:
+    project = tomllib.loads((repository / "services" / "payment" / "pyproject.toml").read_text())["project"]
+    assert project["dependencies"] == [f"quicksand-chassis[service,cache,tracing] @ {dependency.address()}"]
+    assert [file.name for file in (repository / "wheels").iterdir()] == [
+        f"quicksand_chassis-{VERSION}-py3-none-any.whl"
+    ]
+    assert not (repository / "services" / "chassis").exists()
+
+
+def test_it_has_the_documents_of_its_own_routes_and_events(repository: Path) -> None:
+    assert "/payments" in json.loads((repository / "docs" / "openapi.json").read_text())["paths"]
+    text = (repository / "docs" / "asyncapi.json").read_text()
+    events = json.loads(text)
+    assert {*events["channels"]} == {*CONTRACT.homes, *(event.type for event in CONTRACT.publishes)}
+    for reference in re.findall(r'"\$ref": "#/(.+)"', text):
+        assert reduce(getitem, reference.split("/"), events)
+
+
+@pytest.mark.parametrize("name", SERVICES)
+def test_each_sample_is_an_event_as_its_publisher_sends_it(name: str) -> None:
+    published = {event.type: (contract.service, event) for contract in load() for event in contract.publishes}
+    files = documents.files(name)
+    for type_ in documents.consumed(name):
+        source, event = published[type_]
+        envelope = Envelope.parse(files[f"samples/{type_}.json"])
+        assert (envelope.source, read(envelope, event).type) == (source, type_)
+    assert "$id" in documents.shown_at(name)
 
 
 @pytest.mark.long

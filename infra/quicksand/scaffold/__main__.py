@@ -21,7 +21,7 @@ def main() -> None:
             )
             commands.new(answers, dry_run=arguments.dry_run)
         elif arguments.command == "export":
-            commands.export(arguments.name, arguments.destination.expanduser().absolute())
+            commands.export(arguments.name, arguments.destination.expanduser().absolute(), arguments.chassis)
         elif arguments.command == "debug":
             debug(running(arguments.stack), arguments.name)
         elif arguments.command == "retire":
@@ -46,6 +46,9 @@ def _parser() -> Parser:
         each.add_argument("--stack", help="the running stack (env STACK; or the last one that this clone has started)")
     retire.add_argument("--volumes", action="store_true", help="delete its database, too")
     export.add_argument("destination", type=Path, help="a directory that is not there yet")
+    export.add_argument(
+        "--chassis", metavar="GIT_URL", help="the repository that has the chassis (origin, or this one)"
+    )
     for each in (new, remove):
         each.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
     new.add_argument(

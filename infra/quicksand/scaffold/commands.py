@@ -9,7 +9,7 @@ from pathlib import Path
 from quicksand.checkout import CHECKOUT
 from quicksand.cli.environment import find_packages
 from quicksand.errors import StackError
-from quicksand.scaffold import template
+from quicksand.scaffold import dependency, template
 from quicksand.scaffold.answers import Answers
 from quicksand.scaffold.trial import Changes, Trial, apply, files
 from quicksand.services import DECLARATION, SERVICES
@@ -63,23 +63,29 @@ def remove(name: str, *, dry_run: bool) -> None:
     _say(f"{name} is gone. In a running stack make up stops it, and make retire-service NAME={name} removes its queues")
 
 
-def export(name: str, destination: Path) -> None:
-    """Write a service as a repository of its own. Raises `StackError`."""
+def export(name: str, destination: Path, repository: str | None = None) -> None:
+    """Write a service as a repository of its own, which takes the chassis from `repository`. Raises `StackError`."""
     _refuse_unknown(name)
     if destination.exists():
         raise StackError(f"{destination} is there already: name a directory that is not")
+    chassis = dependency.address(repository)
     with Trial.begin() as trial:
         for other in SERVICES.keys() - {name}:
             (trial.root / "services" / other / DECLARATION).unlink()
-        _say(f"writing {name}, the chassis and what they need to run")
+        _say(f"writing {name} and what it needs to run")
         made = trial.root.parent / name
-        trial.python("-m", "quicksand.scaffold.repository", name, str(made))
+        trial.python("-m", "quicksand.scaffold.repository", name, str(made), chassis)
+        wheel = ("--wheel", "--no-config", "--no-create-gitignore", "--out-dir", str(made / "wheels"))
+        trial.python("-m", "uv", "build", "--quiet", *wheel, dependency.FOLDER)
         partial = destination.with_name(f".{destination.name}.partial")  # a move to another disk copies
         try:
             shutil.copytree(made, partial)
             partial.rename(destination)
         finally:
             shutil.rmtree(partial, ignore_errors=True)
+    _say(f"its chassis comes from {chassis}")
+    if dependency.is_changed():
+        _say(f"warning: {dependency.FOLDER} has changes that are not committed: its wheel has them, that address not")
     _say(f"{destination} is a repository of its own: its README.md says how to start and test it")
 
 

@@ -56,7 +56,8 @@ def keeping(text: str, **kept: set[str]) -> str:
 
 def entries(section: str, keep: Callable[[str], bool]) -> str:
     """The section with these entries only."""
-    return ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
+    left = ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
+    return left if ENTRY.search(left) else re.sub(r"^([\w-]+):$", r"\1: {}", left, flags=re.MULTILINE)  # not null
 
 
 def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:

@@ -1,9 +1,11 @@
-"""`python -m quicksand.scaffold.repository NAME DIRECTORY`: write one service as a repository of its own.
+"""`python -m quicksand.scaffold.repository NAME DIRECTORY CHASSIS`: write one service as a repository of its own.
 
 It runs in a copy of the checkout in which no other service is declared. So what is generated from the declarations is
-for this one, and the Compose file is ours without the components that it does not need.
+for this one, and the Compose file is ours without the components that it does not need. CHASSIS is where pip finds the
+chassis.
 """
 
+import json
 import re
 import shutil
 import sys
@@ -16,14 +18,15 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from quicksand.checkout import CHECKOUT
-from quicksand.scaffold import pruned
+from quicksand.compose_files import ROOT
+from quicksand.scaffold import dependency, documents, pruned
 from quicksand.services import SERVICES, generated
-from quicksand.topology.files import dump_definitions, read_definitions, vhosts_of
+from quicksand.topology.files import dump_definitions, read_definitions
 
 TEMPLATE = CHECKOUT / "infra" / "templates" / "repository"
 COPIED = (
     *(".dockerignore", ".editorconfig", ".gitattributes", ".gitignore", "LICENSE", "services/Dockerfile"),
-    *("services/chassis", "services/simulator"),
+    "services/simulator",
     *("infra/compose", "infra/etcd", "infra/postgres", "infra/rabbitmq", "infra/redis"),
     *("infra/quicksand/failover", "infra/quicksand/topology", "infra/quicksand/compose/prepare.py"),
 )
@@ -34,7 +37,7 @@ LINK = re.compile(r"\[([^\]]+)\]\((?!\w+://|#)([^)#\s]+)[^)\s]*\)")
 
 def main() -> None:
     """Copy, generate, and add what only a repository has."""
-    name, out = sys.argv[1], Path(sys.argv[2])
+    name, out, chassis = sys.argv[1], Path(sys.argv[2]), sys.argv[3]
     service = SERVICES[name]
     simulators = [each for each in service.depends_on if (CHECKOUT / "services" / each).is_dir()]
     for place in (*COPIED, *(f"services/{each}" for each in (name, *simulators))):
@@ -50,20 +53,39 @@ def main() -> None:
         stale.unlink()
     (out / "infra" / "rabbitmq" / "definitions.json").write_text(dump_definitions(definitions))
     (out / "requirements-test.txt").write_text("".join(locked(name)))
-    vhosts = [vhost for vhost in vhosts_of(definitions) if vhost != service.vhost]
-    answers = {"name": name, "simulators": simulators, "listens_to": vhosts}
+    dependency.depend(out, chassis)
+    for path, document in documents.files(name).items():
+        (out / path).parent.mkdir(exist_ok=True)
+        (out / path).write_text(json.dumps(document, indent=2) + "\n")
+    include_tools(out / ROOT)
+    answers = {
+        "name": name,
+        "simulators": simulators,
+        "consumes": documents.consumed(name),
+        "shown_at": documents.shown_at(name),
+        "chassis": chassis,
+        "version": dependency.version(),
+    }
     copier.run_copy(str(TEMPLATE), out, data=answers, defaults=True, quiet=True, overwrite=True)
     for page in out.rglob("*.md"):
         page.write_text(without_dead_links(page))
 
 
+def include_tools(compose: Path) -> None:
+    """The repository has tools of its own, in the place of ours."""
+    before, jobs, after = compose.read_text().partition("      - infra/compose/jobs.yml")
+    assert jobs
+    compose.write_text(f"{before}      - infra/compose/tools.yml       # a token, and a sample event\n{jobs}{after}")
+
+
 def copy(source: Path, target: Path, *, tests: bool) -> None:
-    """A file or a folder; most tests need more than one service."""
+    """A file or a folder. Most tests need more than one service, and so do the checks for `verify`."""
     if source.is_file():
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
     else:
         shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", *([] if tests else ["tests"])))
+        shutil.rmtree(target / "checks", ignore_errors=True)
 
 
 def without_dead_links(page: Path) -> str:

@@ -1,8 +1,6 @@
-"""The chassis' fixtures for the service's tests. Programs that these start find the same packages."""
+"""Programs that the service's tests start find the same packages as the tests."""
 
 import os
 import sys
-
-pytest_plugins = ["chassis.fixtures"]
 
 os.environ["PYTHONPATH"] = os.pathsep.join(sys.path)

@@ -4,4 +4,7 @@ _envops: {keep_trailing_newline: true, trim_blocks: true, lstrip_blocks: true}
 
 name: {type: str, help: "The service that it is for: payment"}
 simulators: {type: yaml, default: [], help: "The simulators of the outside world that it needs: [provider]"}
-listens_to: {type: yaml, default: [], help: "The vhosts from which it consumes: [orders]"}
+consumes: {type: yaml, default: [], help: "The events that it consumes: [order.placed.v1]"}
+shown_at: {type: str, help: "The path that shows what became of the first of them, whose subject is $id"}
+chassis: {type: str, help: "Where pip finds the chassis"}
+version: {type: str, help: "The chassis' version: 1.0.0"}

@@ -1,16 +1,17 @@
-"""A service that was taken out of this repository starts with its own Compose file, from images that this builds."""
+"""A service that was taken out of this repository starts with its own Compose file, and does what its README says."""
 
-import subprocess
-from collections.abc import Iterator
+import asyncio
+import re
+from collections.abc import Callable, Iterator
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
 from containers.live.conftest import say
 from outside.checkout import run
+from outside.waiting import eventually
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import Stack, ports
+from quicksand.compose import Stack, images, ports
 from quicksand.native import free_base
 from simulator.testing import free_port
 
@@ -18,23 +19,29 @@ NAME = "quicksand-exported"
 
 
 @pytest.fixture
-def started(project: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[int]:
-    """Payment, in a directory of its own; its port."""
+def shell(project: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Callable[[str], str]]:
+    """Runs commands beside payment, which is started in a directory of its own. Returns what they print."""
     repository = tmp_path / "payment"
     run(CHECKOUT, "make", "export-service", "NAME=payment", f"DEST={repository}")
     published = {**ports.block(free_base()), "HTTP_PORT": str(port := free_port())}
-    environment = {**project.environment(), **published, "COMPOSE_PROJECT_NAME": NAME}
-    offline = [word for file in project.image_set.files[1:] for word in ("--env-file", str(file))]
-    compose = ("docker", "compose", "--env-file", ".env", *offline)
+    offline = {name: value for file in project.image_set.files[1:] for name, value in images.variables(file).items()}
+    environment = {**offline, **project.environment(), **published, "COMPOSE_PROJECT_NAME": NAME}
+
+    def shell(commands: str) -> str:
+        here = commands.replace("localhost:8080", f"127.0.0.1:{port}")
+        return run(repository, "bash", "-ec", here, variables=environment)
+
     try:
-        run(repository, *compose, "up", "--build", "--wait", "--quiet-pull", variables=environment)
-        yield port
+        shell("docker compose up --build --wait --quiet-pull")
+        yield shell
     finally:
-        say(request, run(repository, *compose, "ps", "--all", variables=environment))
-        run(repository, *compose, "down", "--volumes", "--rmi", "local", variables=environment)
+        say(request, shell("docker compose ps --all"))
+        shell("docker compose down --volumes --rmi local")
 
 
-def test_an_exported_service_is_built_and_started_by_its_own_compose_file(started: int) -> None:
-    url = f"http://127.0.0.1:{started}/payments?order_id={uuid4()}"
-    answer = subprocess.run(["curl", "--silent", "--include", url], capture_output=True, text=True, check=False)
-    assert answer.stdout.startswith("HTTP/1.1 401"), answer  # the service is there, and asks who wants to know
+async def test_its_first_request_and_its_first_event_work_as_printed(shell: Callable[[str], str]) -> None:
+    _, first, outbox, *_ = re.findall(r"^```sh\n(.*?)^```", shell("cat README.md"), re.MULTILINE | re.DOTALL)
+    *once, read = first.splitlines()
+    shell("\n".join([*once, "declare -p token id > variables"]))
+    await eventually(lambda: asyncio.to_thread(shell, f". ./variables; {read}"), lambda said: '"captured"' in said)
+    assert "first payment.captured.v1" in shell(outbox)
