@@ -2,6 +2,7 @@
 
 import os
 import re
+import sys
 from collections import defaultdict
 from collections.abc import Mapping
 from pathlib import Path
@@ -42,7 +43,7 @@ def difference(before: Mapping[str, float], after: Mapping[str, float]) -> dict[
 
 def _machine_seconds() -> float:
     """Everything but idling and waiting for the disk."""
-    if not (PROC / "stat").exists():  # the engine is in a machine of its own
+    if sys.platform != "linux":  # the engine is in a machine of its own
         return 0.0
     user, nice, system, _, __, irq, soft_irq = map(int, (PROC / "stat").read_text().split()[1:8])
     return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")
