@@ -14,7 +14,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [test-faults, test-surge, test-front, test-upgrade]
+        part:
+          - test-faults
+          - test-surge
+          - test-front
+          - test-upgrade
+          - test-oncall
+          - test-installed-all
+          - test-room-drills
+          - test-room-soak
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
