@@ -15,8 +15,8 @@ from outside.waiting import eventually
 from quicksand.checkout import PYTHON
 from quicksand.doctor import database, signals
 from quicksand.doctor.__main__ import lines
-from quicksand.doctor.examination import Patient, Report, examine
-from quicksand.doctor.findings import broken
+from quicksand.doctor.examination import Patient, Report, arranged, examine
+from quicksand.doctor.findings import broken, warning
 from quicksand.doctor.overdue import Overdue
 from quicksand.native import Stack
 from quicksand.observe.runbooks import DIRECTORY
@@ -74,6 +74,17 @@ def test_doctor_fits_on_one_screen_and_says_what_it_leaves_out() -> None:
     assert len(screen) <= 24
     assert {"and 28 more: see --all", "40 overdue orders have something outstanding: see --all"} < set(screen)
     assert len(list(lines(report, everything=True))) == 40 + 3 * 40 + 1
+
+
+def test_doctor_does_not_advise_to_restart_a_node_while_etcd_is_away() -> None:
+    etcd, node = broken("etcd", "is stopped", "EtcdAway"), broken("postgres-2", "is unready", "NoSynchronousStandby")
+    assert arranged([node], []) == [node]
+    found = arranged([warning("order", "logs errors"), etcd, node], [warning("alert", "etcd is away", "EtcdAway")])
+    assert [(one.where, one.runbook) for one in found] == [
+        ("etcd", "EtcdAway"),
+        ("postgres-2", "EtcdAway"),
+        ("order", ""),
+    ]
 
 
 def test_the_runbooks_that_doctor_names_exist() -> None:

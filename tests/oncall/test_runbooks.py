@@ -4,8 +4,8 @@ from faults.system import System
 from oncall import typed
 from outside.waiting import eventually
 
-# The containers' own forms need containers. A policy can only be removed by the incident that has set one.
-COMMANDS = [each for each in typed.commands() if not each.startswith("docker") and "POLICY" not in each]
+# The containers' own forms need containers. A policy or a limit can only be cleared where there is one.
+COMMANDS = [each for each in typed.commands() if not each.startswith("docker") and " clear_" not in each]
 DISTURBING = ("quicksand restart", "quicksand stop")  # last, because `status` and `doctor` would see what they do
 
 

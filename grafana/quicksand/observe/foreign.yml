@@ -3,7 +3,6 @@ Prometheus:
   up: 1 where the last scrape of a target succeeded.
   ALERTS: 1 for every alert that is pending or firing.
 the services:
-  systemic_fault: 1 while an instance has paused because its environment is broken.
   process_cpu_seconds_total: CPU time a service has used.
   process_resident_memory_bytes: Memory a service holds.
   process_start_time_seconds: When a process was started.

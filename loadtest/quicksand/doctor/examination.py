@@ -21,6 +21,12 @@ from quicksand.verify.addresses import Addresses
 
 ANSWER_SECONDS = 5.0
 ONE_INSTANCE = 31  # connections, with pools of the default size: what a service needs of which no instance can tell
+# Where the first runbook applies, the advice of the second one is wrong.
+INSTEAD = (
+    ("EtcdAway", "NoSynchronousStandby"),
+    ("NoPrimary", "NoSynchronousStandby"),
+    ("BrokerAlarm", "BrokerConnectionDown"),
+)
 BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
 
 
@@ -85,14 +91,15 @@ async def examine(patient: Patient) -> Report:
     )
     explained = {(sign.where, sign.runbook) for sign in signs}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
-    return Report(_arranged([*gone, *obstacles, *at_broker, *unready, *signs], alerts), orders)
+    return Report(arranged([*gone, *obstacles, *at_broker, *unready, *signs], alerts), orders)
 
 
-def _arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
+def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
     """Worst first, each once, and only those alerts that say something new."""
     named = {finding.runbook for finding in found if finding.where != "machine"}
-    if "NoPrimary" in named:  # then the node that is missing is no standby
-        found = [replace(one, runbook="NoPrimary") if one.runbook == "NoSynchronousStandby" else one for one in found]
+    for cause, misleading in INSTEAD:
+        if cause in named:
+            found = [replace(one, runbook=cause) if one.runbook == misleading else one for one in found]
     news = [alert for alert in alerts if alert.runbook not in named]
     return sorted(dict.fromkeys([*found, *news]), key=lambda finding: list(Severity).index(finding.severity))
 

@@ -89,7 +89,7 @@ SIGNS = (
         warning,
         f"topk by (service) (1, sum by (service, event, error) ({RECENT}) >= 1)",
         "{service}",
-        "most often in its log, {value:.0f} times in two minutes: '{event}' {error}",
+        "most often in the last two minutes of its log ({value:.0f}): '{event}' {error}",
     ),
     Sign(
         warning,
