@@ -36,6 +36,7 @@ export function showBooks({ seen, books, run }, offers) {
   const all = Object.entries(offers?.rules ?? {});
   const open = books.checking || Boolean(run?.busy);
   show(title, headline(books, all.length, open), (words) => ["The books ", make("small", {}, words)]);
+  sum.classList.toggle("long", confirmed + cancelled + pending >= 10_000); // smaller type leaves room for the signs
   show(sum, [confirmed, cancelled, pending], () => [part("", confirmed + cancelled + pending, "accepted"),
     part("is", confirmed, "confirmed"), part("plus", cancelled, "cancelled"), part("plus", pending, "on the way", many)]);
   show(rules, [all.length, books.at, open], () => all.map((each) => rule(each, books, open)));
