@@ -133,9 +133,9 @@ class Stack(remote.Stack):
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
         raise StackError(f"{service} needs new containers for other settings: use make drill")
 
-    def control(self, server: str, *words: str) -> str:
+    def control(self, server: str, *words: str, stdin: str = "") -> str:
         """What Redis answers; other servers take commands inside their containers only."""
-        if server != REDIS:
+        if server != REDIS or stdin:
             raise StackError(f"{server} takes such commands inside its container only: use make drill")
         with self._redis() as ask:
             return ask(*words)

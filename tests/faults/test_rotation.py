@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -16,8 +15,7 @@ from chassis.data.connect import Connector, NoNodeError
 from chassis.messaging.link import BrokerSettings, Link
 from chassis.runtime.settings import SecretFile
 from faults.clustered import clustered
-from outside.http import Answer
-from outside.shop import Shop
+from outside.rotated import BUSY, reasons
 from outside.waiting import eventually
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, passwords, postgres
@@ -29,13 +27,6 @@ ORDERS = 10
 REDIS_SECONDS = 5.0  # this machine may be busy
 PAUSE_SECONDS = 0.05
 PER_SECOND = 4.0
-# What a machine that is busy with other things answers, whatever its passwords are.
-BUSY = {
-    "the service is overloaded; try again",
-    "the service has more to do than it can do in time; try again",
-    "events of accepted requests are not published yet; try again",
-    "accepted requests take too long to complete; try again",
-}
 
 
 @asynccontextmanager
@@ -77,20 +68,6 @@ async def connecting(stack: Stack) -> AsyncIterator[Counter[str]]:
         yield opened
         for task in tasks:
             task.cancel()
-
-
-def reasons(shop: Shop) -> Counter[str]:
-    """Why orders are refused from now on."""
-    place, found = shop.place, Counter[str]()
-
-    async def noting(*words: Any, **options: Any) -> Answer:
-        answer = await place(*words, **options)
-        if answer.status != 202:
-            found[answer.json()["detail"]] += 1
-        return answer
-
-    shop.place = noting  # type: ignore[method-assign]  # of this one alone
-    return found
 
 
 @pytest.mark.long

@@ -1,9 +1,9 @@
 """Passwords that are replaced: whenever that is interrupted, everybody still gets in, and it can be repeated."""
 
+import json
 import re
 import time
-from base64 import b64decode
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from hashlib import sha256
 from itertools import count
 from pathlib import Path
@@ -11,14 +11,13 @@ from typing import cast
 
 import pytest
 
-from quicksand.compose.production import make_secrets
-from quicksand.stack import Stack, rotation
+from quicksand.compose.preflight import SIGNING_KEY, TOKEN_KEYS
+from quicksand.compose.production import make_secrets, rotate_key
+from quicksand.stack import Stack, StackError
 from quicksand.stack.passwords import FILES
-from quicksand.stack.rotation import KINDS, TOKENS, read, rotate
-from quicksand.topology.management import ManagementError
-from quicksand.topology.users import password_hash
+from quicksand.stack.rotation import KINDS, read, rotate
 
-PASSWORDS = [kind for kind in KINDS if kind != TOKENS]
+MANY = 1000  # steps: more than any rotation has
 
 
 class Interrupted(BaseException):
@@ -43,26 +42,21 @@ class Servers:
         for role, password in re.findall(r"ROLE (\w+) PASSWORD '(.+)'", stdin):
             self._accepted[f"postgres/{role}"] = {password}
 
-    def control(self, _: str, *words: str) -> None:
+    def control(self, server: str, *words: str, stdin: str = "") -> None:
         self._step()
+        if server == "rabbitmq":
+            self._accepted[f"rabbitmq/{words[1]}"] = {stdin.strip()}
+            return
         known = self._accepted[f"redis/{words[2]}"]
         if "resetpass" in words:
             known.clear()
         known.add(words[-1])
 
-    def url(self, _: str) -> str:
-        return ""
+    def names(self) -> list[str]:
+        return []
 
-    def management(self, _: str, user: str, password: str) -> "Servers":
-        """RabbitMQ's, if it lets this user in."""
-        if not self.accept(f"rabbitmq/{user}", password):
-            raise ManagementError("refused")
-        return self
-
-    def post(self, _: str, *, body: dict[str, list[dict[str, str]]]) -> None:
-        self._step()
-        for user in body["users"]:
-            self._accepted[f"rabbitmq/{user['name']}"] = {user["password_hash"]}
+    def rotate_key(self, tell_services: Callable[[], None]) -> None:
+        rotate_key(self.own_secrets, tell_services)
 
     def tell_servers(self, _: Collection[str]) -> None:
         self._step()
@@ -76,26 +70,28 @@ class Servers:
 
     def accept(self, place: str, password: str) -> bool:
         """Whether this user gets in."""
-        return any(_kept(place, password, salted=kept) == kept for kept in self._accepted[place])
+        return _kept(place, password) in self._accepted[place]
 
 
-def _kept(place: str, password: str, salted: str = "") -> str:
+def _kept(place: str, password: str) -> str:
     """How the server keeps this password."""
-    if place.startswith("redis/"):
-        return f"#{sha256(password.encode()).hexdigest()}"
-    return password_hash(password, b64decode(salted)[:4] or b"salt") if place.startswith("rabbitmq/") else password
+    return f"#{sha256(password.encode()).hexdigest()}" if place.startswith("redis/") else password
 
 
-def test_whenever_it_is_interrupted_everybody_gets_in(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture
+def servers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Servers:
     monkeypatch.setattr(time, "sleep", lambda _: None)
     make_secrets(tmp_path)
-    servers = Servers(tmp_path)
-    monkeypatch.setattr(rotation, "Management", servers.management)
+    return Servers(tmp_path)
+
+
+def test_whenever_it_is_interrupted_everybody_gets_in(servers: Servers, tmp_path: Path) -> None:
     first = {place: read(tmp_path / place)[0] for place in FILES.values()}
+    key = json.loads((tmp_path / SIGNING_KEY).read_text())["kid"]
     for steps in count():
         servers.steps = steps
         try:
-            rotate(cast("Stack", servers), PASSWORDS)
+            rotate(cast("Stack", servers), KINDS)
             break
         except Interrupted:
             for place in FILES.values():
@@ -106,3 +102,24 @@ def test_whenever_it_is_interrupted_everybody_gets_in(tmp_path: Path, monkeypatc
         (new,) = read(tmp_path / place)
         assert servers.accept(place, new)
         assert not servers.accept(place, old)
+    assert key in (tmp_path / TOKEN_KEYS).read_text()
+    assert key not in (tmp_path / SIGNING_KEY).read_text()
+
+
+def test_a_rotation_of_another_kind_finishes_one_that_was_interrupted(servers: Servers, tmp_path: Path) -> None:
+    (old,), untouched = read(tmp_path / "postgres/replicator"), read(tmp_path / "redis/order")
+    with pytest.raises(Interrupted):
+        rotate(cast("Stack", servers), ["postgres"])
+    servers.steps = MANY
+    rotate(cast("Stack", servers), ["patroni"])
+    (new,) = read(tmp_path / "postgres/replicator")
+    assert servers.accept("postgres/replicator", new)
+    assert not servers.accept("postgres/replicator", old)
+    assert read(tmp_path / "redis/order") == untouched
+
+
+def test_a_second_rotation_at_the_same_time_is_refused(servers: Servers, monkeypatch: pytest.MonkeyPatch) -> None:
+    servers.steps = MANY
+    monkeypatch.setattr(servers, "tell_services", lambda: rotate(cast("Stack", servers), ["redis"]))
+    with pytest.raises(StackError, match=r"another command replaces the secrets in .*: wait until it has ended"):
+        rotate(cast("Stack", servers), ["postgres"])

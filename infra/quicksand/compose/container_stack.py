@@ -1,6 +1,5 @@
 """What stacks of containers have in common, whoever has started these: Compose or Swarm."""
 
-import os
 from abc import abstractmethod
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
@@ -14,10 +13,12 @@ from quicksand.compose.containers import Container
 from quicksand.stack import Component, StackError
 
 SWITCH_SECONDS = 120.0
+CLIENT_SECONDS = 180.0  # each of RabbitMQ's clients starts an Erlang machine, beside a broker that may be busy
 # Inside its container PostgreSQL's superuser has a socket and no password.
 SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
 PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1")
-CLIENTS = {"rabbitmq": ("rabbitmqctl", "--quiet"), "redis": ("redis-cli", "-e")}
+REDIS_CLI = r"""REDISCLI_AUTH=$(head -n 1 /run/secrets/redis | tr -d '\r\n') exec redis-cli -e "$@" """
+CLIENTS = {"rabbitmq": ("rabbitmqctl",), "redis": ("sh", "-c", REDIS_CLI, "redis-cli")}
 
 
 class Stack(stack.Stack):
@@ -72,9 +73,10 @@ class Stack(stack.Stack):
             raise StackError(
                 f"{server} has no client of its own: choose one of {', '.join([*CLIENTS, *self.postgres])}"
             )
-        password = {**os.environ, "REDISCLI_AUTH": self.secret("redis")}  # not in the command, where everybody sees it
-        options = ("--env", "REDISCLI_AUTH")
-        return self.server(server).execute(*CLIENTS[server], *words, options=options, environment=password, stdin=stdin)
+        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
+        return self.server(server).execute(
+            *CLIENTS[server], *quiet, *words, stdin=stdin, timeout_seconds=CLIENT_SECONDS
+        )
 
     def server(self, name: str) -> Container:
         """The container of `rabbitmq` or `redis`; of a cluster, one that is ready."""
@@ -87,7 +89,12 @@ class Stack(stack.Stack):
     @property
     def own_secrets(self) -> Path:
         production.refuse_committed(self.secrets)
+        self._refuse_rotation()
         return self.secrets
+
+    @abstractmethod
+    def _refuse_rotation(self) -> None:
+        """Raises `StackError` where replacing what `secrets` holds would lock somebody out."""
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         production.rotate_key(self.secrets, tell_services or self.tell_services)

@@ -90,6 +90,11 @@ class Container:
         words = (*self.engine, "exec", "--interactive", *options, self.id, *command)
         return docker.run(*words, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
 
+    def mounted(self, target: str) -> Path:
+        """The host's file or directory that it sees at this place."""
+        mounts = json.loads(docker.run(*self.engine, "inspect", "--format", "{{json .Mounts}}", self.id))
+        return Path(next(mount["Source"] for mount in mounts if mount["Destination"] == target))
+
     def cpu_seconds(self) -> float:
         """What it has used since it was started, as its control group counts. Asking costs it a millisecond or two."""
         text = self.execute("sh", "-c", CPU)

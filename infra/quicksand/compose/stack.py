@@ -153,6 +153,11 @@ class Stack(container_stack.Stack):
         else:
             docker.show("compose", *options, environment=self.environment())
 
+    def _refuse_rotation(self) -> None:
+        mounted = self.find(self.postgres[0]).mounted("/run/secrets/patroni").parents[1]
+        if mounted.resolve() != self.secrets.resolve():
+            raise StackError(f"'{self.name}' runs with the secrets in {mounted}, not those in SECRETS={self.secrets}")
+
     def tell_services(self) -> None:
         """They have the files mounted."""
 

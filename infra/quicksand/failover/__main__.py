@@ -17,7 +17,7 @@ def main() -> None:
     parser.add_argument("--password-file", type=Path, required=True, help="the password of the REST API")
     arguments = parser.parse_args()
     try:
-        password = arguments.password_file.read_text().strip()
+        password = arguments.password_file.read_text().strip().partition("\n")[0].strip()  # an old one may follow
         switch_over([Node(url) for url in arguments.node], password, lambda line: print(line, flush=True))
     except OSError as error:
         sys.exit(f"cannot read {arguments.password_file}: {error.strerror}")

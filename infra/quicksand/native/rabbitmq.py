@@ -119,9 +119,10 @@ def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:
     }
 
 
-def control(layout: Layout, plan: Plan, *words: str) -> str:
+def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
     """What rabbitmqctl answers: `control(layout, plan, *NO_MEMORY)`."""
-    return jobs.run(layout, "rabbitmqctl", [CONTROL, "--quiet", *words], env=environment(layout, plan))
+    quiet = [] if stdin else ["--quiet"]  # with an option it reads no input
+    return jobs.run(layout, "rabbitmqctl", [CONTROL, *quiet, *words], env=environment(layout, plan), stdin=stdin)
 
 
 def _answers(layout: Layout, plan: Plan) -> bool:

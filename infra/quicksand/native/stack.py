@@ -235,13 +235,13 @@ class Stack(stack.Stack):
     def footprint(self) -> tuple[dict[str, float], dict[str, float]]:
         return usage.footprint(self.supervisor.pids())
 
-    def control(self, server: str, *words: str) -> str:
+    def control(self, server: str, *words: str, stdin: str = "") -> str:
         if server in self.nodes:
-            return postgres.execute(self.layout, self.plan, "psql", *words, node=server)
+            return postgres.execute(self.layout, self.plan, "psql", *words, node=server, stdin=stdin)
         clients = {"rabbitmq": rabbitmq.control, "redis": redis.control}
         if server not in clients:
             raise StackError(f"{server} has no client of its own: choose one of {', '.join([*clients, *self.nodes])}")
-        return clients[server](self.layout, self.plan, *words)
+        return clients[server](self.layout, self.plan, *words, stdin=stdin)
 
     @property
     def secrets(self) -> Path:

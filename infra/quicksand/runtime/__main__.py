@@ -157,9 +157,12 @@ def _rotate(arguments: argparse.Namespace) -> None:
     if unknown := [kind for kind in kinds if kind not in (*KINDS, ALL)]:
         raise StackError(f"no secrets are called {unknown[0]}: choose from {', '.join((*KINDS, ALL))}")
     stack = running(arguments.stack, _say)
-    if stack.runtime != "native" and {*kinds} != {TOKENS}:
-        raise StackError("passwords of containers cannot be replaced while they run: only the tokens' key can")
-    rotation.rotate(stack, KINDS if ALL in kinds else kinds)
+    if stack.runtime == "swarm" and {*kinds} != {TOKENS}:
+        raise StackError("passwords cannot be replaced on Swarm: only the tokens' key can")
+    try:
+        rotation.rotate(stack, KINDS if ALL in kinds else kinds)
+    except KeyboardInterrupt:
+        raise StackError("interrupted: old secrets may still be accepted, so repeat the command") from None
     if {TOKENS, ALL} & {*kinds}:
         print("tokens are signed with a new key; those signed with the one before are valid until the next rotation")
     if {*kinds} != {TOKENS}:

@@ -3,18 +3,21 @@
 Postgres and RabbitMQ know one password for each user, so the services are told the new one first, and try both. Redis
 accepts both, and the services accept tokens of both keys.
 
-1. Redis accepts the new passwords, too.
-2. Each file has the new password in its first line, and the old one below it. The services read it, and the new public
-   key. Tokens are signed with the new key from now on.
+1. The services get the new public key. Redis accepts the new passwords, too.
+2. Each file has the new password in its first line, and the old one below it. The services read it.
 3. Postgres and RabbitMQ get the new passwords, and all servers will start with them.
 4. Each file has the new password only. Redis refuses the old one.
+5. Tokens are signed with the new key. This comes last, so that a repetition does not end the tokens that are in use.
 
 Interrupted, it has locked nobody out. Repeated, it begins with what the files hold then.
 """
 
+import fcntl
 import os
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from secrets import token_urlsafe
@@ -23,43 +26,66 @@ from quicksand.errors import StackError
 from quicksand.stack.keys import SEEN_SECONDS
 from quicksand.stack.passwords import FILES
 from quicksand.stack.stack import Stack
-from quicksand.topology.management import Management, ManagementError
-from quicksand.topology.users import user
 
-TOKENS = "tokens"
+TOKENS, ROOM = "tokens", "room"
 KINDS = (TOKENS, *dict.fromkeys(place.partition("/")[0] for place in FILES.values()))  # postgres, rabbitmq, ..
 Lines = Mapping[str, list[str]]  # by the file's place: the password, and those that it replaces
 
 
 def rotate(stack: Stack, kinds: Collection[str]) -> None:
-    """Replace the secrets of these kinds, and return when no password of before is needed. Raises `StackError`."""
+    """Replace the secrets of these kinds, and return when no password of before is needed. Raises `StackError`.
+
+    Passwords whose replacement was interrupted are replaced, too.
+    """
     directory = stack.own_secrets
-    old = {place: read(directory / place) for place in FILES.values() if place.partition("/")[0] in kinds}
-    new = {place: token_urlsafe(24) for place in old}
+    with _alone(directory):
+        found = {place: read(directory / place) for place in FILES.values()}
+        wanted = {*kinds, *(_kind(place) for place, lines in found.items() if len(lines) > 1)}
+        old = {place: lines for place, lines in found.items() if _kind(place) in wanted}
+        replace = partial(_replace, stack, directory, old) if old else stack.tell_services
+        if TOKENS in kinds:
+            stack.rotate_key(replace)
+        else:
+            replace()
+    if ROOM in stack.names():  # it reads passwords and the key once
+        stack.restart(ROOM)
 
-    def offer() -> None:
-        write(directory, {place: [password, *old[place]] for place, password in new.items()})
-        stack.tell_services()
 
+def _replace(stack: Stack, directory: Path, old: Lines) -> None:
+    new, kinds = {place: token_urlsafe(24) for place in old}, set(map(_kind, old))
     _redis(stack, new)
-    if TOKENS in kinds:
-        stack.rotate_key(offer)
-    else:
-        offer()
-        time.sleep(SEEN_SECONDS)  # for whoever has read a file before, and connects now
-    if new:
-        _postgres(stack, new)
-        _rabbitmq(stack, new, old)
-        stack.tell_servers(kinds)
-        write(directory, {place: [password] for place, password in new.items()})
-        stack.tell_services()
-        stack.tell_exporters(kinds)
-        _redis(stack, new, "resetpass")
+    write(directory, {place: [password, *old[place]] for place, password in new.items()})
+    stack.tell_services()
+    time.sleep(SEEN_SECONDS)  # for whoever has read a file before, and connects now
+    _postgres(stack, new)
+    _rabbitmq(stack, new)
+    stack.tell_servers(kinds)
+    write(directory, {place: [password] for place, password in new.items()})
+    stack.tell_services()
+    stack.tell_exporters(kinds)
+    _redis(stack, new, "resetpass")
+
+
+@contextmanager
+def _alone(directory: Path) -> Iterator[None]:
+    """Two rotations at once would leave the files with one's passwords, and the servers with the other's."""
+    descriptor = os.open(directory, os.O_RDONLY)
+    try:
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise StackError(f"another command replaces the secrets in {directory}: wait until it has ended") from None
+        yield
+    finally:
+        os.close(descriptor)
 
 
 def read(file: Path) -> list[str]:
-    """The password, and those that it replaces where a rotation was interrupted."""
-    return [line.strip() for line in file.read_text().splitlines() if line.strip()]
+    """The password, and those that it replaces where a rotation was interrupted. Raises `StackError`."""
+    try:
+        return [line.strip() for line in file.read_text().splitlines() if line.strip()]
+    except OSError as error:
+        raise StackError(f"{file} cannot be read ({error.strerror})") from None
 
 
 def write(directory: Path, passwords: Lines) -> None:
@@ -76,9 +102,13 @@ def write(directory: Path, passwords: Lines) -> None:
             raise StackError(f"{error.filename} cannot be written ({error.strerror})") from None
 
 
+def _kind(place: str) -> str:
+    return place.partition("/")[0]
+
+
 def _of(kind: str, passwords: Mapping[str, str]) -> dict[str, str]:
     """Those of one server, by the user's name there."""
-    return {Path(place).name: password for place, password in passwords.items() if place.startswith(f"{kind}/")}
+    return {Path(place).name: password for place, password in passwords.items() if _kind(place) == kind}
 
 
 def _postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
@@ -90,16 +120,9 @@ def _postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
         stack.execute("psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", stdin=script)
 
 
-def _rabbitmq(stack: Stack, passwords: Mapping[str, str], old: Lines) -> None:
-    if users := _of("rabbitmq", passwords):
-        body = {"users": [user(name, password, os.urandom(4)) for name, password in users.items()]}
-        for known in old["rabbitmq/topology"]:  # one, unless a rotation was interrupted
-            try:
-                return Management(stack.url("rabbitmq"), "topology", known).post("definitions", body=body)
-            except ManagementError as error:
-                reason = error
-        raise StackError(f"rabbitmq keeps its passwords: {reason}")
-    return None
+def _rabbitmq(stack: Stack, passwords: Mapping[str, str]) -> None:
+    for name, password in _of("rabbitmq", passwords).items():
+        stack.control("rabbitmq", "change_password", name, stdin=f"{password}\n")
 
 
 def _redis(stack: Stack, passwords: Mapping[str, str], *before: str) -> None:

@@ -231,7 +231,7 @@ class Stack(Protocol):
         """Bytes of memory, and bytes written to disk so far, by component, as far as they can be seen."""
         return {}, {}
 
-    def control(self, server: str, *words: str) -> str:
+    def control(self, server: str, *words: str, stdin: str = "") -> str:
         """What a server's own client answers, asked as administrator.
 
         `control("rabbitmq", "list_queues")`, `control("redis", "INFO")`, `control("postgres-2", "-c", "SELECT 1")`.
@@ -245,7 +245,7 @@ class Stack(Protocol):
 
     @property
     def own_secrets(self) -> Path:
-        """The same, to be changed. Raises `StackError` where they belong to others, too."""
+        """The same, to be changed. Raises `StackError` where they are not this stack's alone, or it is not whole."""
         return self.secrets
 
     def secret(self, user: str) -> str:

@@ -273,6 +273,9 @@ class Stack(container_stack.Stack):
         for one in wanted:
             docker.show(*one.engine, "logs", *options, one.id)
 
+    def _refuse_rotation(self) -> None:
+        """Only the tokens' key is replaced here, and the one before stays valid."""
+
     def tell_services(self) -> None:
         """Swarm's secrets never change: whoever reads them gets others with the next `up`."""
 

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from outside.books import Books, open_books
+from outside.rotated import use_copy_of_secrets
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack, docker, engine, images
 from quicksand.native import StackError, free_base
@@ -24,6 +25,7 @@ def project(request: pytest.FixtureRequest) -> Iterator[Stack]:
     """Everything, up."""
     say(request, engine.refuse_unfit())
     project = Stack(NAME, report=lambda line: say(request, line))
+    use_copy_of_secrets(request, NAME, anew=not project.running)
     if not project.running:
         project = Stack(NAME, base_port=free_base(), report=lambda line: say(request, line))
         project.down(volumes=True)  # what a run that was broken off has left
@@ -33,6 +35,13 @@ def project(request: pytest.FixtureRequest) -> Iterator[Stack]:
     if "KEEP_STACK" not in os.environ:
         project.down(volumes=True)
         assert not project.exists
+
+
+@pytest.fixture(scope="package", autouse=True)
+def _secrets_of_this_folder() -> Iterator[None]:
+    """The tests of other folders do not see the project's SECRETS."""
+    yield
+    os.environ.pop("SECRETS", None)
 
 
 @pytest.fixture(scope="session")
