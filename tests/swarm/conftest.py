@@ -16,6 +16,7 @@ import pytest
 from containers.live.conftest import have_images, say
 from outside.http import Answer
 from outside.recording import RecordingShop
+from outside.rotated import use_copy_of_secrets
 from quicksand.bearer import Tokens
 from quicksand.stack import StackError
 from quicksand.swarm import Stack, lab
@@ -56,6 +57,7 @@ def swarm(request: pytest.FixtureRequest) -> Iterator[Stack]:
     stack = Stack(NAME, report=lambda line: say(request, line))
     if "KEEP_STACK" not in os.environ:
         stack.down(volumes=True)  # what a run that was broken off has left
+    use_copy_of_secrets(request, NAME, anew=not stack.exists)
     stack.up()
     yield stack
     if "KEEP_STACK" not in os.environ:

@@ -18,6 +18,7 @@ from quicksand.stack import Component, StackError, addresses, remembered, rotati
 from quicksand.stack.ports import BLOCK, parse_base
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
+from quicksand.swarm import own
 
 ALL = "all"  # kinds of secrets
 
@@ -75,6 +76,8 @@ def _parser() -> Parser:
         command(name, text).add_argument("component")
     rotate = command("rotate", "replace secrets while requests flow: the key of bearer tokens, or passwords")
     rotate.add_argument("kinds", nargs="*", metavar="kind", help=f"{', '.join((*KINDS, ALL))} ({TOKENS})")
+    machine = "a machine of your own swarm, such as ssh://root@10.0.0.1; once for each of them"
+    rotate.add_argument("--manager", action="append", default=[], help=machine)
     secrets = command("secrets", "make a directory of secrets of your own, for production")
     secrets.add_argument("directory", type=Path)
     return root
@@ -156,9 +159,7 @@ def _rotate(arguments: argparse.Namespace) -> None:
     kinds = arguments.kinds or [TOKENS]
     if unknown := [kind for kind in kinds if kind not in (*KINDS, ALL)]:
         raise StackError(f"no secrets are called {unknown[0]}: choose from {', '.join((*KINDS, ALL))}")
-    stack = running(arguments.stack, _say)
-    if stack.runtime == "swarm" and {*kinds} != {TOKENS}:
-        raise StackError("passwords cannot be replaced on Swarm: only the tokens' key can")
+    stack = own.find(arguments.stack, arguments.manager, _say) if arguments.manager else running(arguments.stack, _say)
     try:
         rotation.rotate(stack, KINDS if ALL in kinds else kinds)
     except KeyboardInterrupt:

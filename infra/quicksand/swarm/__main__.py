@@ -3,16 +3,20 @@
 import os
 import sys
 from collections.abc import Callable
+from pathlib import Path
 
 from quicksand.cli.parser import Parser
 from quicksand.compose import docker, engine, preflight
 from quicksand.stack import DEFAULT_STACK, StackError
+from quicksand.stack.passwords import FILES, POSTGRES_ROLES
 from quicksand.stack.ports import parse_base
 from quicksand.swarm import encryption, images
 from quicksand.swarm.clusters import MEMBERS
-from quicksand.swarm.deploy import deploy, images_of
+from quicksand.swarm.deploy import deploy, images_of, name_of
 
 LABEL = '{{index .Spec.Labels "quicksand"}}'
+MOUNTED = "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.SecretName}} {{end}}"
+PORTS = "{{(index .Spec.EndpointSpec.Ports 0).PublishedPort}}"
 
 
 def main() -> None:
@@ -37,10 +41,12 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     preflight.refuse_secrets(secrets := preflight.secrets_directory(), (*preflight.SECRETS, *preflight.ETCD))
     ask = docker.at(manager)
     refuse_unlabelled(ask)
+    refuse_other_passwords(name, ask, secrets)
+    port = os.environ.get("EDGE_PORT") or edge_port(name, ask)  # the only one: it may be 443
     certificate = encryption.certificate(secrets)
     encrypted = encryption.networks_are_encrypted(name, ask, wanted=encrypted)
     variables = images.build(name, parse_base(os.environ.get("BASE_PORT")))
-    variables["EDGE_PORT"] = os.environ.get("EDGE_PORT", variables["EDGE_PORT"])  # the only one: it may be 443
+    variables["EDGE_PORT"] = port or variables["EDGE_PORT"]
     print("the images are built", flush=True)
     pushed = {key: images.push(image, registry) for key, image in images.named(images_of(), variables).items()}
     print(f"{registry} has them", flush=True)
@@ -78,6 +84,29 @@ def refuse_unlabelled(ask: Callable[..., str]) -> None:
         raise StackError(
             f"no machine of the swarm is number {missing}: docker node update --label-add quicksand={missing} NAME"
         )
+
+
+def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) -> None:
+    """Raises `StackError` where the stack runs with other database passwords: its databases would refuse these."""
+    used = _of_service(f"{name}_postgres-1", ask, MOUNTED).split()
+    for role in POSTGRES_ROLES:
+        key = f"postgres-{role}"
+        wanted = name_of(name, key, (secrets / FILES[role]).read_bytes())
+        if wanted not in used and any(each.endswith(f"_{key}") for each in used):
+            raise StackError(
+                f"'{name}' runs with another {FILES[role]} than {secrets} has: let SECRETS name the directory that it"
+                " runs with, or repeat a rotation that was interrupted, or see 'Other secrets' in docs/secrets.md"
+            )
+
+
+def edge_port(name: str, ask: Callable[..., str]) -> str:
+    """The one that the stack's edges have now; empty where it does not run."""
+    return _of_service(f"{name}_edge", ask, PORTS).strip()
+
+
+def _of_service(service: str, ask: Callable[..., str], template: str) -> str:
+    there = service in ask("service", "ls", "--format", "{{.Name}}").split()
+    return ask("service", "inspect", "--format", template, service) if there else ""
 
 
 if __name__ == "__main__":

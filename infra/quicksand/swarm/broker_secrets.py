@@ -13,12 +13,21 @@ from quicksand.topology.users import boot_definitions, user
 
 
 def write(secrets: Path, directory: Path) -> None:
+    for name, text in rendered(secrets).items():
+        (directory / name).write_text(text)
+
+
+def rendered(secrets: Path) -> dict[str, str]:
+    """Both, by the name of their file."""
     definitions = read_definitions()
     found = {name: passwords.read(secrets, name) for name in users_of(definitions)}
     users = [user(name, password, _derived(password, name)[:4]) for name, password in found.items()]
-    (directory / "users.json").write_text(dump_definitions(boot_definitions(definitions, users)))
-    # Whoever has this password may do everything with the broker anyway.
-    (directory / "cookie").write_text(_derived(found["topology"], "cookie").hex())
+    return {"users.json": dump_definitions(boot_definitions(definitions, users)), "cookie": cookie(secrets)}
+
+
+def cookie(secrets: Path) -> str:
+    """It follows from the administrator's password: whoever has that may do everything with the broker anyway."""
+    return _derived(passwords.read(secrets, "topology"), "cookie").hex()
 
 
 def _derived(password: str, purpose: str) -> bytes:

@@ -72,5 +72,9 @@ def named(stack: str, key: str, place: str, places: Mapping[str, str]) -> Row:
     for variable, directory in places.items():
         place = place.replace(variable, directory)
     file = (FILE.parent / place).resolve()
-    digest = hashlib.sha256(file.read_bytes()).hexdigest()[:12]
-    return {"file": str(file), "name": f"{stack}_{digest}_{key}"[:NAME_LENGTH]}
+    return {"file": str(file), "name": name_of(stack, key, file.read_bytes())}
+
+
+def name_of(stack: str, key: str, content: bytes) -> str:
+    """What a swarm calls the config or secret of infra/swarm/stack.yml while it holds this."""
+    return f"{stack}_{hashlib.sha256(content).hexdigest()[:12]}_{key}"[:NAME_LENGTH]

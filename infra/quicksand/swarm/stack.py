@@ -3,17 +3,17 @@
 import os
 import time
 import urllib.request
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
-from quicksand.compose import container_stack, docker, engine, preflight
+from quicksand.compose import docker, engine, preflight
 from quicksand.compose import images as sets
 from quicksand.compose.containers import Container
 from quicksand.services import SERVICES
 from quicksand.stack import Component, Settings, StackError
 from quicksand.stack.waiting import until
-from quicksand.swarm import images, lab, nodes, ports, services, tasks
+from quicksand.swarm import deployed, images, lab, nodes, ports, services, tasks
 from quicksand.swarm.clusters import MEMBERS
 from quicksand.swarm.machine import HOME
 from quicksand.swarm.tasks import Task
@@ -24,12 +24,10 @@ OWNER = HOME / "stack"  # whose data the lab has: `down` for another name must n
 START_SECONDS = 420.0  # three brokers and three databases, on two cores that do much else
 STOP_SECONDS = 120.0
 POLL_SECONDS = 3.0  # each look asks three engines for all of their containers
-STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
 
 
-class Stack(container_stack.Stack):
+class Stack(deployed.Stack):
     runtime = "swarm"
-    postgres = tuple(f"postgres-{member}" for member in MEMBERS)
 
     # -- up and down
 
@@ -247,6 +245,10 @@ class Stack(container_stack.Stack):
     def containers(self) -> dict[str, Task]:
         return tasks.of(self.name)
 
+    @property
+    def manager(self) -> Sequence[str]:
+        return lab.manager().engine
+
     def components(self) -> list[Component]:
         machines = [Component(one.name, nodes.state(one), 0, 0.0, ()) for one in lab.MACHINES]
         return machines + [one.shown_as(f"{name}@{one.machine.name}") for name, one in self.containers.items()]
@@ -272,32 +274,6 @@ class Stack(container_stack.Stack):
         wanted: list[Container] = [self.find(component)] if component else [*self.containers.values()]
         for one in wanted:
             docker.show(*one.engine, "logs", *options, one.id)
-
-    def _refuse_rotation(self) -> None:
-        """Only the tokens' key is replaced here, and the one before stays valid."""
-
-    def tell_services(self) -> None:
-        """Swarm's secrets never change: whoever reads them gets others with the next `up`."""
-
-    def tell_servers(self, kinds: object) -> None:
-        """Likewise."""
-
-    tell_exporters = tell_servers
-
-    def server(self, name: str) -> Container:
-        members = {name, *(f"{name}-{member}" for member in MEMBERS)}
-        for one in self.containers.values():
-            if one.service in members and one.ready:
-                return one
-        raise StackError(f"{name} is not ready: see make status")
-
-    @property
-    def nodes(self) -> tuple[str, str]:
-        """The one that leads, and its synchronous standby."""
-        leader = self.primary
-        if standby := self.control(leader, "-Atc", STANDBY).strip():
-            return leader, standby
-        raise StackError(f"{leader} has no synchronous standby now")
 
 
 def _sells(edge: str) -> bool:

@@ -7,12 +7,16 @@ import pytest
 import yaml
 
 from quicksand.checkout import CHECKOUT
+from quicksand.compose.preflight import ETCD
+from quicksand.compose.production import make_secrets
 from quicksand.stack import StackError
 from quicksand.stack.certificates import new_pair
+from quicksand.stack.passwords import FILES
 from quicksand.swarm import Stack, broker_secrets, encryption
 from quicksand.swarm.__main__ import _deploy as deploy_on
-from quicksand.swarm.__main__ import refuse_development, refuse_unlabelled
-from quicksand.swarm.deploy import FILE, NAME_LENGTH, deploy, named
+from quicksand.swarm.__main__ import edge_port, refuse_development, refuse_other_passwords, refuse_unlabelled
+from quicksand.swarm.deploy import FILE, NAME_LENGTH, deploy, name_of, named
+from quicksand.swarm.handover import Handover
 
 STACK: dict[str, Any] = yaml.safe_load(FILE.read_text())
 SECRETS = CHECKOUT / "infra" / "compose" / "secrets"
@@ -64,6 +68,28 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
 def test_a_swarm_in_which_a_machine_has_no_number_is_refused(labels: str, missing: int) -> None:
     with pytest.raises(StackError, match=f"no machine of the swarm is number {missing}"):
         refuse_unlabelled(lambda *words: labels if "inspect" in words else "a b c")
+
+
+def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path: Path) -> None:
+    used = name_of("shop", "postgres-order_app", (SECRETS / "postgres" / "order_app").read_bytes())
+
+    def ask(*words: str) -> str:
+        return {"shop_edge": "443\n", "shop_postgres-1": used}.get(words[-1], "shop_edge\nshop_postgres-1\n")
+
+    make_secrets(tmp_path)
+    refuse_other_passwords("shop", ask, SECRETS)
+    refuse_other_passwords("new", ask, tmp_path)
+    with pytest.raises(StackError, match=r"'shop' runs with another postgres/order_app than .* docs/secrets.md"):
+        refuse_other_passwords("shop", ask, tmp_path)
+    assert (edge_port("shop", ask), edge_port("new", ask)) == ("443", "")
+
+
+def test_a_rotation_hands_over_every_secret_but_etcds() -> None:
+    readers = {name for name, one in STACK["services"].items() if "secrets" in one and not name.startswith("etcd-")}
+    assert set(Handover("shop", (), SECRETS, newest=True).services) == readers
+    known = {f"${{SECRETS}}/{place}" for place in (*FILES.values(), *ETCD)}
+    known |= {f"${{RENDERED}}/{name}" for name in broker_secrets.rendered(SECRETS)}
+    assert {one["file"] for one in STACK["secrets"].values()} == known
 
 
 def test_without_a_manager_nothing_is_built() -> None:
