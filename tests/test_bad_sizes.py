@@ -118,3 +118,16 @@ async def test_a_client_that_dribbles_its_body_is_given_up_before_a_service_hear
     writer.close()
 
     assert answering.result().startswith(b"HTTP/1.1 408 ")  # without a token a service would say 401
+
+
+async def test_a_client_that_dribbles_its_headers_is_given_up(stack: Stack) -> None:
+    reader, writer = await asyncio.open_connection("127.0.0.1", stack.ports["edge"])
+    writer.write(b"GET /products HTTP/1.1\r\nHost: shop\r\nEndless: ")
+    answering = asyncio.create_task(reader.readuntil(b"\r\n"))
+    async with asyncio.timeout(GIVEN_UP_SECONDS):
+        while not answering.done():
+            writer.write(b"x")
+            await asyncio.wait([answering], timeout=DRIBBLE_SECONDS)
+    writer.close()
+
+    assert answering.result().startswith(b"HTTP/1.1 408 ")
