@@ -11,10 +11,15 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
     && /installer/bin/python -m pip --python /opt/venv/bin/python install --quiet --disable-pip-version-check \
        --only-binary :all: --no-user --no-deps --require-hashes -r /requirements.txt
 
-FROM ${IMAGE_PYTHON}
+FROM ${IMAGE_PYTHON} AS declarations
+COPY services /services
+RUN for file in /services/*/service.toml; do cd "${file%/*}" && rm -r "${PWD##*/}" || exit; done
+
+# The control room. It has no code of the services, so that it stays when that changes.
+FROM ${IMAGE_PYTHON} AS room
 COPY --from=dependencies /opt/venv /opt/venv
 # As in the checkout, because the code finds its files by their places there.
-COPY services /opt/quicksand/services
+COPY --from=declarations /services /opt/quicksand/services
 COPY infra/quicksand /opt/quicksand/infra/quicksand
 COPY infra/rabbitmq/definitions.json /opt/quicksand/infra/rabbitmq/definitions.json
 COPY infra/redis/rights /opt/quicksand/infra/redis/rights
@@ -32,3 +37,10 @@ ENV PATH=/opt/venv/bin:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 USER 10001:10001
 WORKDIR /opt/quicksand/loadtest
 CMD ["python", "-m", "quicksand.tools"]
+
+# `parked` and `outbox` import the services.
+FROM room
+USER root
+COPY services /opt/quicksand/services
+RUN chmod -R go+rX /opt/quicksand/services && python -m compileall -q /opt/quicksand/services
+USER 10001:10001

@@ -15,16 +15,26 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
     && /installer/bin/python -m pip --python /opt/venv/bin/python install --quiet --disable-pip-version-check \
        --only-binary :all: --no-user --no-deps --require-hashes -r /requirements.txt
 
+# For the jobs `secrets` and `topology`, whose code is mounted. Compose replaces the servers when this image changes, so it
+# has nothing of a service, and of the chassis one module.
+FROM ${IMAGE_PYTHON} AS jobs
+COPY services/chassis/chassis/runtime/crash_points.py /opt/service/chassis/runtime/
+RUN chmod -R go+rX /opt/service && install -d -o 10001 -g 10001 /data /rendered
+ENV PYTHONPATH=/opt/service PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 PYTHONSAFEPATH=1
+USER 10001:10001
+
 FROM ${IMAGE_PYTHON}
 ARG SERVICE
-RUN install -d -o 10001 -g 10001 /data /rendered
+RUN install -d -o 10001 -g 10001 /data
 COPY --from=dependencies /opt/venv /opt/venv
 COPY services/chassis/chassis /opt/service/chassis
 COPY services/simulator/simulator /opt/service/simulator
 COPY services/${SERVICE}/${SERVICE} /opt/service/${SERVICE}
 # Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
 # where it runs.
-RUN chmod -R go+rX /opt/service && /opt/venv/bin/python -m compileall -q /opt/service
+# With infra/compose/watch.yml the OWNER is the container's user, who removes the files that were deleted.
+ARG OWNER=root
+RUN chmod -R go+rX /opt/service && /opt/venv/bin/python -m compileall -q /opt/service && chown -R "$OWNER" /opt/service
 ENV SERVICE=${SERVICE} PATH=/opt/venv/bin:$PATH
 ENV PYTHONPATH=/opt/service PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 PYTHONSAFEPATH=1
 USER 10001:10001

@@ -13,7 +13,7 @@ from quicksand.compose.containers import JOBS
 from quicksand.compose.preflight import SIGNING_KEY, TOKEN_KEYS
 from quicksand.compose.production import COMMITTED
 from quicksand.compose.reconfigure import override, overriding
-from quicksand.compose_files import merged
+from quicksand.compose_files import ROOT, merged
 from quicksand.services import SERVICES
 from quicksand.stack.ports import HOST
 
@@ -152,6 +152,14 @@ def test_who_has_a_password_starts_after_all_of_them_were_checked(services: dict
     assert services["redis"]["depends_on"]["secrets"]["condition"] == "service_completed_successfully"
 
 
+def test_no_change_of_a_service_makes_compose_replace_anybody_else(services: dict[str, Document]) -> None:
+    """It replaces whoever depends on a container that it has replaced."""
+    for name in SERVICES:
+        same = {other for other, one in services.items() if one["image"] == services[name]["image"]}
+        assert same == {name, f"migrate-{name}"}
+        assert {other for other, one in services.items() if same & set(one.get("depends_on", ()))} == {name}
+
+
 def test_each_user_of_a_server_is_one_service_alone(services: dict[str, Document]) -> None:
     servers = {"secrets", "postgres-1", "postgres-2", "redis"}
     people = {"tools", "room"}  # who runs them may read every file anyway
@@ -241,6 +249,23 @@ def test_those_with_data_keep_their_host_names(services: dict[str, Document]) ->
 def test_grafana_opens_with_a_dashboard_that_it_has(services: dict[str, Document]) -> None:
     home = PurePosixPath(services["grafana"]["environment"]["GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"])
     assert (Path(mounted(services["grafana"])[str(home.parent)]["source"]) / home.name).is_file()
+
+
+def test_the_manuals_override_changes_containers_of_the_root_file_and_of_an_included_one(tmp_path: Path) -> None:
+    [example] = re.findall(r"```yaml\n(.*?)```", (CHECKOUT / "docs" / "compose.md").read_text(), re.DOTALL)
+    (tmp_path / "override.yml").write_text(example)
+    services = json.loads(compose_config("-f", ROOT, "-f", str(tmp_path / "override.yml")).stdout)["services"]
+    assert (services["order"]["scale"], int(services["postgres-1"]["mem_limit"])) == (2, 1024 * MIB)
+    assert {"QS_ORDER_TTL_SECONDS", "QS_BROKER_HOST"} <= set(services["order"]["environment"])
+
+
+def test_what_is_watched_is_copied_to_where_the_image_has_it() -> None:
+    services = json.loads(compose_config("-f", ROOT, "-f", "infra/compose/watch.yml").stdout)["services"]
+    assert {name for name, one in services.items() if not one.get("read_only")} == set(SERVICES)
+    for name in SERVICES:
+        dockerfile = (CHECKOUT / "services" / "Dockerfile").read_text().replace("${SERVICE}", name)
+        for rule in services[name]["develop"]["watch"]:
+            assert f" {(CHECKOUT / rule['path']).relative_to(CHECKOUT)} {rule['target']}\n" in dockerfile
 
 
 def mounted(service: Document) -> dict[str, Document]:

@@ -14,7 +14,8 @@ from quicksand.stack.ports import DEFAULT_BASE, Ports
 def test_no_dockerfile_names_a_registry_or_an_image() -> None:
     for file in CHECKOUT.glob("*/Dockerfile"):
         sources = [line.split()[1] for line in file.read_text().splitlines() if line.startswith("FROM")]
-        assert set(sources) == {"${IMAGE_PYTHON}"}, file
+        stages = re.findall(r"^FROM .* AS (.+)$", file.read_text(), re.MULTILINE)
+        assert set(sources) - set(stages) == {"${IMAGE_PYTHON}"}, file
 
 
 def test_every_committed_secret_is_marked_and_none_is_used_twice() -> None:

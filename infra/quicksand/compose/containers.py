@@ -4,8 +4,9 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import datetime
+from itertools import groupby
 from pathlib import Path
 from typing import Any, Self
 
@@ -36,6 +37,9 @@ class Container:
     ports: dict[int, int]  # its own port -> the host's
     pid: int
     started: float  # UNIX time
+    restarts: int = 0  # by the engine, after it has ended by itself
+    version: tuple[str, str] = ("", "")  # its image's id, and Compose's hash of its settings
+    environment: Mapping[str, str] = field(default_factory=dict, repr=False)
     engine: Sequence[str] = ()  # tells the `docker` command where it runs
 
     @classmethod
@@ -76,6 +80,15 @@ class Container:
         """Run `docker <words> <its id>`."""
         docker.run(*self.engine, *words, self.id)
 
+    def now(self) -> "Container":
+        """The same container of this machine's engine, as it is by now."""
+        return _container(json.loads(docker.run("inspect", self.id))[0])
+
+    def remove(self) -> None:
+        """Stop it gracefully, and remove it."""
+        self.tell("stop")
+        self.tell("rm")
+
     def execute(
         self,
         *command: str,
@@ -103,10 +116,25 @@ class Container:
 
 
 def of(project: str) -> dict[str, Container]:
-    """By name; jobs are left out, and what was started by hand beside the project."""
-    found = [_container(row) for row in _rows(project) if row["Config"]["Labels"].get(f"{LABEL}.oneoff") != "True"]
-    wanted = [container for container in found if container.service not in JOBS]
-    return {container.name: container for container in sorted(wanted, key=lambda one: (one.service, one.number))}
+    """By name; jobs are left out, and what was started by hand beside the project.
+
+    A service's instances are counted from 1, the oldest first. Compose's own numbers grow with each replacement.
+    """
+    found = sorted((one for one in _all(project) if one.service not in JOBS), key=lambda one: (one.service, one.number))
+    services = (same for _, same in groupby(found, key=lambda one: one.service))
+    counted = (replace(one, number=number) for same in services for number, one in enumerate(same, 1))
+    return {one.name: one for one in counted}
+
+
+def remove_idle(project: str) -> None:
+    """Remove the jobs that do not run, and the services' containers that were never started."""
+    idle = [
+        one.id
+        for one in _all(project)
+        if (one.service in JOBS and not one.runs) or (one.service in SERVICES and one.state == "created")
+    ]
+    if idle:
+        docker.run("rm", *idle)
 
 
 def in_production(project: str) -> bool:
@@ -135,17 +163,23 @@ def inspected(label: str, *engine: str) -> list[Row]:
 
 def culprit(project: str) -> str:
     """Which container, jobs included, has failed or is not healthy, and what it and its check said last."""
-    for row in _rows(project):
+    # What is still starting may only wait for another one, as the edge does for the services.
+    for row in sorted(_rows(project), key=lambda row: _health(row["State"]) == "starting"):
         state = row["State"]
         failed = state["Status"] == "exited" and state["ExitCode"] != 0
         if failed or _health(state) not in {"healthy", ""}:
             how = f"exit status {state['ExitCode']}" if failed else _health(state)
-            lines = docker.both("logs", "--tail", str(TAIL_LINES), row["Id"]).splitlines()
-            lines += [check["Output"].strip() for check in ((state.get("Health") or {}).get("Log") or [])[-1:]]
-            said = "\n".join(f"    {line}" for line in lines)
+            checked = [check["Output"].strip() for check in ((state.get("Health") or {}).get("Log") or [])[-1:]]
+            said = last_words(row["Id"], *checked)
             service = row["Config"]["Labels"][f"{LABEL}.service"]
             return f"{service}, {how}; correct what it says, then: make up\n{said}"
     return "see docker compose ps -a"
+
+
+def last_words(container: str, *more: str) -> str:
+    """The end of the log of the container with this id, and more lines, indented."""
+    lines = docker.both("logs", "--tail", str(TAIL_LINES), container).splitlines()
+    return "\n".join(f"    {line}" for line in (*lines, *more))
 
 
 @contextmanager
@@ -175,11 +209,21 @@ def _rows(project: str) -> list[Row]:
     return inspected(f"{LABEL}.project={project}")
 
 
+def _all(project: str) -> list[Container]:
+    return [_container(row) for row in _rows(project) if row["Config"]["Labels"].get(f"{LABEL}.oneoff") != "True"]
+
+
 def _container(row: Row) -> Container:
     labels, bindings = row["Config"]["Labels"], row["HostConfig"]["PortBindings"] or {}
     ours = {inside: outside for inside, outside in bindings.items() if outside and outside[0]["HostIp"] == HOST}
     return Container.read(
-        row, ours, service=labels[f"{LABEL}.service"], number=int(labels[f"{LABEL}.container-number"])
+        row,
+        ours,
+        service=labels[f"{LABEL}.service"],
+        number=int(labels[f"{LABEL}.container-number"]),
+        restarts=row.get("RestartCount", 0),
+        version=(row.get("Image", ""), labels.get(f"{LABEL}.config-hash", "")),
+        environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
     )
 
 

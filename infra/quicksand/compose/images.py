@@ -13,7 +13,7 @@ from quicksand.stack import StackError
 OFFICIAL = CHECKOUT / ".env"
 OFFLINE = CHECKOUT / "infra" / "offline" / "images.env"
 TODAY = CHECKOUT / "infra" / "offline" / "today.env"  # what differs from OFFLINE
-BUILT = (*SERVICES, "provider", "postgres", "etcd", "loadtest", "tools", "room")
+BUILT = (*SERVICES, "provider", "postgres", "etcd", "loadtest", "tools", "room", "stack-jobs")
 OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # and the profile that asks for it
 PATIENCE_SECONDS = 8.0
 

@@ -8,8 +8,7 @@ import os
 from pathlib import Path
 from typing import NoReturn
 
-from chassis.runtime.settings import secrets_directory
-from quicksand.topology.environment import read_secret
+from quicksand.topology.environment import read_secret, secrets_directory
 from quicksand.topology.files import dump_definitions, read_definitions
 from quicksand.topology.users import boot_definitions
 

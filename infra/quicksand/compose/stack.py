@@ -8,6 +8,7 @@ from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import container_stack, containers, docker, engine, images, ports, preflight
+from quicksand.compose.changing import WAITING, Change, NotUpError, reload_edge
 from quicksand.compose.containers import Container
 from quicksand.compose.extra import Extra
 from quicksand.compose.images import Images
@@ -17,8 +18,8 @@ from quicksand.stack import Settings, StackError
 from quicksand.stack.alarms import alarm
 from quicksand.stack.settings import refuse_production
 
-START_SECONDS = 180
 STOP_SECONDS = 60
+ROUTED = "EDGE_SERVICES"
 SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # where Debian and its kin keep it
 
 
@@ -43,10 +44,18 @@ class Stack(container_stack.Stack):
         variables = self.environment()
         preflight.refuse(self.name, variables, chosen)
         self._unpause()
-        options = ["--detach", "--wait", "--wait-timeout", str(START_SECONDS), "--build", "--remove-orphans"]
+        change, before = Change(self, chosen.options, variables, self._report), self.containers
         scale = [word for service in SERVICES if replicas for word in ("--scale", f"{service}={replicas}")]
-        if docker.show("compose", *chosen.options, "up", *options, *scale, environment=variables):
-            raise StackError(self._alarm() or f"'{self.name}' did not come up: {containers.culprit(self.name)}")
+        try:
+            if self.has_data:
+                change.prepare()
+                change.up(*WAITING, *scale)
+            else:
+                change.up(*WAITING, "--build", *scale)
+        except NotUpError:
+            culprit = self._alarm() or f"'{self.name}' did not come up: {containers.culprit(self.name)}"
+            raise StackError(culprit) from None
+        change.reread(before)
         self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
         return True
 
@@ -98,6 +107,18 @@ class Stack(container_stack.Stack):
         self.find(component).tell("start")
         self.wait_ready(component)
 
+    def restart(self, component: str) -> None:
+        """The shop stays open: the edge reloads, and a service's only ready instance gets a stand-in meanwhile."""
+        one = self.find(component)
+        ready = [each for each in self.containers.values() if each.service == one.service and each.ready]
+        if one.service == "edge" and one.ready:
+            reload_edge(one)
+        elif one.service in SERVICES and one.ready and len(ready) == 1:
+            with Change(self, self.image_set.options, self.environment(), self._report).stand_in(one):
+                super().restart(component)
+        else:
+            super().restart(component)
+
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
         return containers.cut(self.find(instance), map(self.find, servers))
 
@@ -136,6 +157,8 @@ class Stack(container_stack.Stack):
         """
         chosen = ports.block(self._base_port) if self._base_port else ports.kept(self.published)
         found = {**os.environ, "COMPOSE_PROJECT_NAME": self.name, **chosen}
+        if (edge := self.containers.get("edge")) and edge.runs and ROUTED in edge.environment:
+            found[ROUTED] = edge.environment[ROUTED]  # so that it stays: `up` lets it read the new routes itself
         if not _is_ours(os.environ.get("COMPOSE_FILE", "")):
             found.pop("COMPOSE_FILE", None)
         bundle = os.environ.get("BUILD_CA") or os.environ.get("PIP_CERT")

@@ -27,8 +27,7 @@ def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
 
     `generated` has the files that differ from the checkout's. `out` has everything that containers mount.
     """
-    image = "${COMPOSE_PROJECT_NAME}-"  # the jobs run in that of a service
-    ours = texts(lambda path: (generated.get(path) or HERE(path)).replace(f"{image}order", f"{image}{name}"))
+    ours = texts(lambda path: generated.get(path) or HERE(path))
     services: dict[str, Any] = merged(ours.__getitem__)["services"]
     kept = needed(services, name) | needed(services, "redis")
     networks = {network for each in kept for network in services[each].get("networks", [])}

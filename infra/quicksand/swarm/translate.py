@@ -19,7 +19,7 @@ KEPT = (
     *("ulimits", "logging", "healthcheck", "stop_signal", "stop_grace_period"),
 )
 TRANSLATED = ("restart", "scale", "mem_limit", "cpus", "pids_limit", "volumes", "tmpfs", "shm_size", "secrets", "ports")
-DROPPED = ("build", "pull_policy", "env_file", "depends_on", "security_opt", "profiles")
+DROPPED = ("build", "pull_policy", "env_file", "depends_on", "security_opt", "profiles", "extra_hosts")
 EDGE = "edge"
 MONITORING = ("prometheus", "alertmanager", "pushgateway", "postgres-exporter", "redis-exporter")
 REPLICAS = 2  # of each service at least: one may go with its machine

@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-# The chassis' own. It is not imported: the command line asks `flaw`, on systems where the chassis does not run.
+# The chassis' own. It is not imported: neither the jobs' image nor every system with the command line can run that.
 DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
 KNOWN = {"QS_SECRETS_DIR", "QS_MANAGEMENT_URL"}
 
@@ -15,9 +15,11 @@ def refuse_unknown() -> None:
         raise SystemExit(f"unknown setting {', '.join(unknown)}: remove it or correct its spelling")
 
 
-def secret(user: str) -> str:
-    from chassis.runtime.settings import secrets_directory  # noqa: PLC0415  see DEV_SECRET_MARK
+def secrets_directory() -> Path:
+    return Path(os.environ.get("QS_SECRETS_DIR", "/run/secrets"))
 
+
+def secret(user: str) -> str:
     return read_secret(secrets_directory() / f"{user}_password")
 
 

@@ -14,12 +14,12 @@ from quicksand.compose.images import BUILT
 from quicksand.swarm import images
 
 PROXY = "http://127.0.0.1:9"
-SERVICES = [name for name in BUILT if name not in {"postgres", "loadtest", "tools"}]
+SERVICES = [name for name in BUILT if name not in {"postgres", "loadtest", "tools", "stack-jobs"}]
 CHILDREN = "cat /proc/1/task/1/children"
 
 
 def test_what_is_built_here_is_not_pulled(project: Stack) -> None:
-    done = compose(project, "pull", *SERVICES, "postgres-1", "postgres-2")
+    done = compose(project, "pull", *SERVICES, "secrets", "postgres-1", "postgres-2")
     assert done.returncode == 0, done.stderr
 
 

@@ -1,0 +1,76 @@
+"""A line of a service's code is changed: only that service is replaced, and with `make up` no request fails."""
+
+import asyncio
+import json
+import os
+import shutil
+from pathlib import Path
+
+import aiohttp
+import pytest
+
+from containers.live.conftest import compose, inside
+from faults import capacity
+from faults.load import Load
+from outside.recording import RecordingShop
+from quicksand.bearer import Tokens
+from quicksand.checkout import CHECKOUT
+from quicksand.compose import Stack
+
+LINE = "# One more line."
+MANY = 1_000_000
+
+
+def change_order(directory: Path, monkeypatch: pytest.MonkeyPatch, line: str) -> None:
+    """From now on the order service is built from a copy of the code, with one more line."""
+    shutil.copy(CHECKOUT / ".dockerignore", directory)
+    shutil.copytree(
+        CHECKOUT / "services", directory / "services", ignore=shutil.ignore_patterns("__pycache__", "tests")
+    )
+    with (directory / "services" / "order" / "order" / "app.py").open("a") as code:
+        code.write(f"{line}\n")
+    override = directory / "changed.yml"
+    override.write_text(json.dumps({"services": {"order": {"build": {"context": str(directory)}}}}))
+    monkeypatch.setenv("COMPOSE_FILE", os.pathsep.join(["docker-compose.yml", str(override)]))
+
+
+def has_line(project: Stack) -> bool:
+    return LINE in inside(project, "order", "cat", "/opt/service/order/app.py").stdout
+
+
+def starts(project: Stack) -> set[tuple[str, float]]:
+    """Each component, and when it was started."""
+    return {(name, one.started) for name, one in project.containers.items()}
+
+
+def started_since(project: Stack, before: set[tuple[str, float]]) -> list[str]:
+    return [name for name, _ in starts(project) - before]
+
+
+async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
+    project: Stack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
+    shop.told = told
+    load = Load(shop, told, [await shop.stock_up(MANY)], "changing")
+    change_order(tmp_path, monkeypatch, LINE)
+
+    async with asyncio.TaskGroup() as group:
+        group.create_task(load.run(MANY, capacity.LEAST_PER_SECOND, {"tok_ok": 1}))
+        for change in (project.up, lambda: project.restart("order")):
+            before = await asyncio.to_thread(starts, project)
+            await asyncio.to_thread(change)
+            assert await asyncio.to_thread(started_since, project, before) == ["order"]
+        load.stop()
+
+    assert has_line(project)
+    assert set(load.answers) == {202}, load.answers
+
+
+def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project: Stack) -> None:
+    """It takes out the line that the test above has added. Without that line, it replaces nothing."""
+    before, changed = starts(project), ["order"] if has_line(project) else []
+    done = compose(project, "up", "--build", "--wait")
+    assert done.returncode == 0, done.stderr
+    assert started_since(project, before) == changed
+    assert not has_line(project)
