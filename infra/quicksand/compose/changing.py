@@ -23,6 +23,7 @@ from quicksand.stack.waiting import until
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAITING = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
+MAY_LOG_IN = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
 EDGE_FILES = [word for name in ("haproxy", "front", "compose") for word in ("-f", f"/etc/edge/{name}.cfg")]
 WORKERS = ("cat", "/proc/1/task/1/children")
 
@@ -51,7 +52,9 @@ class Change:
         if docker.show("compose", *self.options, "build", environment=self.environment):
             raise StackError("the images could not be built: see above; what runs goes on")
         containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
+        self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
+        self._add_roles()
         self._replace_services()
 
     def reread(self, since: Mapping[str, Container]) -> None:
@@ -75,6 +78,21 @@ class Change:
         _start(new)
         yield  # after an error it stays, and the shop stays open
         new.remove()
+
+    def _replace_postgres(self) -> None:
+        """The standby first. If it was replaced, it takes the lead, so that the other node can be replaced, too."""
+        before = self.stack.containers
+        if not all(node in before and before[node].ready for node in self.stack.postgres):
+            return
+        _, standby = self.stack.nodes
+        self.up(*WAITING, standby)
+        if self.stack.find(standby).id != before[standby].id:
+            self.stack.failover()
+
+    def _add_roles(self) -> None:
+        """A cluster makes roles and databases only when it is made itself."""
+        if {f"{service}_owner" for service in SERVICES} - {*self.stack.sql(MAY_LOG_IN).split()}:
+            self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
 
     def _replace_services(self) -> None:
         """Only a container that Compose has made tells how it wants one: `config --hash` leaves `env_file` out."""
