@@ -18,7 +18,6 @@ from quicksand.stack import Component, StackError, addresses, remembered, rotati
 from quicksand.stack.ports import BLOCK, parse_base
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
-from quicksand.swarm import own
 
 ALL = "all"  # kinds of secrets
 
@@ -159,7 +158,12 @@ def _rotate(arguments: argparse.Namespace) -> None:
     kinds = arguments.kinds or [TOKENS]
     if unknown := [kind for kind in kinds if kind not in (*KINDS, ALL)]:
         raise StackError(f"no secrets are called {unknown[0]}: choose from {', '.join((*KINDS, ALL))}")
-    stack = own.find(arguments.stack, arguments.manager, _say) if arguments.manager else running(arguments.stack, _say)
+    if arguments.manager:
+        from quicksand.swarm import own  # noqa: PLC0415  `status` starts without it
+
+        stack = own.find(arguments.stack, arguments.manager, _say)
+    else:
+        stack = running(arguments.stack, _say)
     try:
         rotation.rotate(stack, KINDS if ALL in kinds else kinds)
     except KeyboardInterrupt:

@@ -12,8 +12,6 @@ accepts both, and the services accept tokens of both keys.
 Interrupted, it has locked nobody out. Repeated, it begins with what the files hold then.
 """
 
-import fcntl
-import os
 import time
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
@@ -23,6 +21,7 @@ from pathlib import Path
 from secrets import token_urlsafe
 
 from quicksand.errors import StackError
+from quicksand.locks import try_lock
 from quicksand.stack.keys import SEEN_SECONDS
 from quicksand.stack.passwords import FILES
 from quicksand.stack.stack import Stack
@@ -69,15 +68,10 @@ def _replace(stack: Stack, directory: Path, old: Lines) -> None:
 @contextmanager
 def _alone(directory: Path) -> Iterator[None]:
     """Two rotations at once would leave the files with one's passwords, and the servers with the other's."""
-    descriptor = os.open(directory, os.O_RDONLY)
-    try:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise StackError(f"another command replaces the secrets in {directory}: wait until it has ended") from None
+    with try_lock(directory / ".rotation") as held:
+        if not held:
+            raise StackError(f"another command replaces the secrets in {directory}: wait until it has ended")
         yield
-    finally:
-        os.close(descriptor)
 
 
 def read(file: Path) -> list[str]:
