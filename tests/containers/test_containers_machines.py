@@ -52,7 +52,8 @@ def test_what_containers_see_of_the_checkout_is_looked_at_by_the_first_job(servi
         for name, service in services.items()
         if name != "secrets"
         for each in service.get("volumes", [])
-        if each["type"] == "bind" and each["target"] != "/token-keys"  # a secret is looked at as one
+        if each["type"] == "bind" and Path(each["source"]).is_relative_to(CHECKOUT)
+        if each["target"] != "/token-keys"  # a secret is looked at as one
     }
     assert {path for path in seen if not looked_at & {path, *path.parents}} == set()
 
@@ -133,7 +134,7 @@ def test_a_checkout_with_windows_line_ends_has_none(tmp_path: Path) -> None:
         return subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True).stdout
 
     git("checkout-index", "--all", f"--prefix={tmp_path}/")
-    files = [file for file in tmp_path.rglob("*") if file.is_file() and file.suffix != ".png"]
+    files = [file for file in tmp_path.rglob("*") if file.is_file() and file.suffix not in {".png", ".gif"}]
     assert len(files) > 500
     assert [str(file.relative_to(tmp_path)) for file in files if b"\r\n" in file.read_bytes()] == []
 

@@ -13,6 +13,7 @@ SOURCES = ("infra", "grafana", "loadtest", "services/chassis", "services/payment
 TABLE = Path("infra/quicksand/cli/commands.toml")
 TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in releases without that table, its help lists the container's
 EXPERIMENTS = ".experiments."  # they are run without this part of their name
+NOT_OFFERED = {"tests", "templates"}
 OPTIONAL = ("?", "*")
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
 VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
@@ -75,7 +76,8 @@ def _commands(tree: Path) -> dict[str, Words]:
     found: defaultdict[str, Words] = defaultdict(Words)
     for source in SOURCES:
         for file in sorted((tree / source).rglob("*.py")):
-            if "tests" in file.parts or "add_argument" not in (text := file.read_text()):
+            text = file.read_text()
+            if NOT_OFFERED & {*file.relative_to(tree).parts} or "add_argument" not in text:
                 continue
             words = found[f"python -m {_module(tree / source, file).replace(EXPERIMENTS, '.')}"]
             for node in ast.walk(ast.parse(text)):
