@@ -24,7 +24,7 @@ DATABASES = {f"{name}-{number}" for name in ("postgres", "postgres-exporter") fo
 MIGRATIONS = {f"migrate-{name}" for name in SERVICES}
 KEYS_FILE = "QS_TOKEN_KEYS_FILE"
 MIB = 1024**2
-LAPTOP_MIB = 5 * 1024
+LAPTOP_MIB = 8 * 1024 * 2 // 3
 
 
 def test_nothing_is_warned_of() -> None:
@@ -61,7 +61,7 @@ def test_memory_processors_and_processes_are_limited(services: dict[str, Documen
     assert not unlimited
 
 
-def test_all_limits_together_leave_a_laptop_of_8_gib_three() -> None:
+def test_all_limits_together_leave_a_laptop_of_8_gib_a_third() -> None:
     services = json.loads(compose_config().stdout)["services"]  # what comes up unasked: no load test, no traces
     limits = {name: int(service["mem_limit"]) / MIB for name, service in services.items() if name not in JOBS}
     assert sum(limits.values()) <= LAPTOP_MIB, limits

@@ -52,4 +52,4 @@ async def document(*words: str) -> Any:
 def last_words(errors: bytes) -> str:
     """The sentence with which a command has ended."""
     lines = errors.decode(errors="replace").strip().splitlines()
-    return lines[-1] if lines else "it ended without a word"
+    return lines[-1] if lines else "it ended without a word, as when it is killed for lack of memory"
