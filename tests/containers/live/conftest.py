@@ -44,9 +44,9 @@ def _secrets_of_this_folder() -> Iterator[None]:
     os.environ.pop("SECRETS", None)
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 async def books(project: Stack) -> AsyncIterator[Books]:
-    """The three databases."""
+    """The three databases. The last module replaces the password that they are read with."""
     async with open_books(project) as books:
         yield books
 

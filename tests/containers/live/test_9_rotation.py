@@ -63,8 +63,9 @@ async def test_secrets_are_replaced_while_orders_flow(
 
     # Without a restart, the nodes hand over and follow with the new passwords, and the services connect with them.
     await asyncio.to_thread(project.failover)
-    again = (*RESTARTED, project.nodes[1])
-    await asyncio.gather(*(asyncio.to_thread(project.restart, name) for name in again))
+    servers = ("rabbitmq", "redis", project.nodes[1])
+    await asyncio.gather(*(asyncio.to_thread(project.restart, name) for name in servers))
+    await asyncio.to_thread(project.restart, "order")  # it does not start without the broker
     assert await admitted(project, old) == set()
 
     # The key before is accepted until the next rotation.
