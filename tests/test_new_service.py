@@ -85,7 +85,7 @@ def test_compose_runs_it_with_all_that_it_declares(copy: Path) -> None:
     assert {"broker", "data", "edge", "mail"} <= set(service["networks"])
     assert (service["scale"], service["mem_limit"], service["cpus"]) == (2, "128m", 0.5)
     assert {"migrate-shipping", "topology", "mail"} == set(service["depends_on"])
-    assert "shipping" in document["services"]["edge"]["depends_on"]
+    assert "shipping" in document["services"]["edge"]["environment"]["EDGE_SERVICES"]
 
 
 def test_every_server_knows_its_users_and_their_passwords(copy: Path) -> None:

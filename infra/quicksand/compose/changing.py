@@ -8,6 +8,7 @@ depend on it, among those they were asked for. And `--no-deps` gives a container
 replaces it again.
 """
 
+import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,7 +17,6 @@ from pathlib import Path
 from quicksand.checkout import INFRA
 from quicksand.compose import container_stack, containers, docker
 from quicksand.compose.containers import Container
-from quicksand.compose_files import merged
 from quicksand.services import SERVICES
 from quicksand.stack import READY_SECONDS, StackError
 from quicksand.stack.waiting import until
@@ -124,7 +124,8 @@ class Change:
 
     def _while_serving(self, job: str) -> str:
         """Run a job, as far as the instances that run can work with that. Returns what it prints."""
-        command = (*merged()["services"][job]["command"], "--while-serving")
+        declared = json.loads(self._compose("config", "--format", "json"))["services"][job]
+        command = (*declared["command"], "--while-serving")
         try:
             return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command).strip()
         except StackError as error:
