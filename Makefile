@@ -22,7 +22,7 @@ DELETE := --volumes
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-oldest test-installed test-installed-all
+.PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
 .PHONY: test-room test-room-drills test-room-soak
 
@@ -90,6 +90,8 @@ test-faults: dev  ## the long part of the fault suite: crash points, kills, free
 test-faults-all: dev  ## the same tests at full length: about an hour and a half
 	@FAULTS_LENGTH=full tests/run faults
 test-compose: dev  ## the Compose stack from its images to its end, on today's servers
+	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest -m "not long" tests/containers
+test-compose-all: dev  ## and changes of code, and new secrets, while orders flow
 	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest tests/containers
 test-compose-oldest: dev  ## the same on the oldest servers that it promises to run on, those of Debian 13
 	@infra/native/bootstrap browser && infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers

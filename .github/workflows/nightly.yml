@@ -20,6 +20,7 @@ jobs:
           - test-front
           - test-upgrade
           - test-oncall
+          - test-compose-all
           - test-installed-all
           - test-room-drills
           - test-room-soak

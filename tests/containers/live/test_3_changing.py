@@ -18,6 +18,8 @@ from quicksand.bearer import Tokens
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack
 
+pytestmark = pytest.mark.long
+
 LINE = "# One more line."
 MANY = 1_000_000
 

@@ -19,6 +19,8 @@ from quicksand.compose import Stack
 from quicksand.compose.production import COMMITTED
 from quicksand.stack.rotation import rotate
 
+pytestmark = pytest.mark.long
+
 MANY = 1_000_000
 PER_SECOND = 4.0
 RESTARTED = ("rabbitmq", "redis", "order")
