@@ -13,6 +13,7 @@ import asyncpg
 import pytest
 from redis.asyncio import Redis
 from redis.exceptions import AuthenticationError
+from yarl import URL
 
 from outside.http import Answer
 from outside.shop import Shop
@@ -105,11 +106,13 @@ async def _into_postgres(address: str, role: str, password: str) -> bool:
 
 async def _into_rabbitmq(address: str, user: str, password: str) -> bool:
     vhost = next(row["vhost"] for row in read_definitions()["permissions"] if row["user"] == user)
+    connection = aio_pika.Connection(URL(f"amqp://{user}:{password}@{address}/{vhost}"))
     try:
-        connection = await aio_pika.connect(f"amqp://{user}:{password}@{address}/{vhost}")
+        await connection.connect()
     except aio_pika.exceptions.ProbableAuthenticationError:
         return False
-    await connection.close()
+    finally:
+        await connection.close()  # one that was refused, too: else it warns when it is collected
     return True
 
 
