@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
+import asyncpg
 import pytest
 from verify_world import World, harmed
 
@@ -20,6 +21,7 @@ from quicksand.verify.quiescence import Sample, take, wait
 from quicksand.verify.replication import differences
 
 pytest_plugins = ("verify_fixtures",)
+STEPS = 100
 
 
 @asynccontextmanager
@@ -79,6 +81,22 @@ async def test_a_replica_that_shows_nothing_new_is_red(world: World, monkeypatch
     assert not report.of(8).ok
     assert report.of(8).counts["behind"] == 3
     assert (await world.check()).ok
+
+
+async def test_commits_that_do_not_wait_for_the_log_are_no_difference(world: World) -> None:
+    write = "UPDATE partitions SET generation = generation + $1 FROM set_config('synchronous_commit', 'off', true)"
+    writer = await asyncpg.connect(world.stack.dsn("order_owner", "orders"))
+
+    async def restless() -> None:
+        for _ in range(STEPS):
+            await writer.execute(write, 1)
+            await asyncio.sleep(0.01)
+        await writer.execute(write, -STEPS)
+
+    async with database.connect(world.addresses) as databases:
+        result, _ = await asyncio.gather(replication.check_replica(databases), restless())
+    await writer.close()
+    assert result.ok
 
 
 def test_differences_between_primary_and_replica_are_named_by_table() -> None:

@@ -2,13 +2,14 @@
 
 import asyncio
 import time
+from collections.abc import Container
 
 from quicksand.verify.database import DATABASES, Connection, Databases, snapshot
 from quicksand.verify.report import Result
 
 REPLAY_SECONDS = 10.0
 POLL_SECONDS = 0.02
-TRIES = 3  # something that is no order's, such as hourly upkeep, may be written between the two snapshots
+AGAIN_SECONDS = 0.2  # Postgres' wal_writer_delay
 
 TABLES = """
     SELECT relname FROM pg_class
@@ -54,15 +55,25 @@ def differences(database: str, ours: Sums, theirs: Sums) -> list[str]:
 
 
 async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums | None]:
-    """Both nodes' sums; a difference counts only if it is there every time."""
-    for _ in range(TRIES):
+    """Both nodes' sums; a table differs only if it does at every look for `REPLAY_SECONDS`.
+
+    A stack at rest still writes: partitions change their holder, old days are dropped. Such commits do not wait for the
+    log, so the primary shows them before its position has moved, and before the replica can have them.
+    """
+    ours: Sums = {}
+    theirs: Sums = {}
+    deadline = None
+    while True:
         caught_up = await _caught_up(replica, await primary.fetchval(POSITION))
-        ours, theirs = await asyncio.gather(_sums(primary), _sums(replica))
+        agreed = {name: sums for name, sums in ours.items() if theirs.get(name) == sums}
+        others = await asyncio.gather(_sums(primary, agreed), _sums(replica, agreed))
+        ours, theirs = agreed | others[0], agreed | others[1]
         if not caught_up:
             return ours, None
-        if ours == theirs:
-            break
-    return ours, theirs
+        if ours == theirs or (deadline is not None and time.monotonic() > deadline):
+            return ours, theirs
+        deadline = deadline or time.monotonic() + REPLAY_SECONDS
+        await asyncio.sleep(AGAIN_SECONDS)
 
 
 async def _caught_up(replica: Connection, position: int) -> bool:
@@ -74,10 +85,10 @@ async def _caught_up(replica: Connection, position: int) -> bool:
     return True
 
 
-async def _sums(connection: Connection) -> Sums:
+async def _sums(connection: Connection, without: Container[str]) -> Sums:
     async with snapshot(connection):
-        names = [row[0] for row in await connection.fetch(TABLES)]
-        rows = await connection.fetch(" UNION ALL ".join(map(_query, names)))
+        names = [row[0] for row in await connection.fetch(TABLES) if row[0] not in without]
+        rows = await connection.fetch(" UNION ALL ".join(map(_query, names))) if names else []
     return {name: (count, checksum) for name, count, checksum in rows}
 
 
