@@ -20,6 +20,7 @@ jobs:
           - test-front
           - test-upgrade
           - test-oncall
+          - test-restore
           - test-compose-all
           - test-installed-all
           - test-room-drills

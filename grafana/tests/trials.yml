@@ -141,6 +141,10 @@ NoSynchronousStandby:
   silent: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_sync_standby{name="postgres-2"}': 1}
   silent while etcd is away: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': 100}
   fires while etcd is there: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': "0+5"}
+BackupBehind:
+  fires: {backup_age_seconds: "100000+5", backup_log_waiting_seconds: 0}
+  silent: {backup_age_seconds: "86000+5", backup_log_waiting_seconds: 1}
+  fires while the log waits: {backup_age_seconds: 600, backup_log_waiting_seconds: "100+5"}
 ReplicaNotStreaming:
   fires: {'patroni_postgres_streaming{name="postgres-1"}': 0}
   silent: {'patroni_postgres_streaming{name="postgres-1"}': 0, 'patroni_postgres_streaming{name="postgres-2"}': 1}

@@ -11,7 +11,8 @@
 #   secrets, files readable by the user  /run/secrets/<role> for each role of pg_hba.conf, and `patroni`: the password of
 #                                        its REST API's user `patroni`, without which one may only ask
 #   volume, one per node                 /var/lib/postgresql/data
-#   ports                                5432; 8008, Patroni's REST API
+#   volume, one for all nodes            /var/lib/pgbackrest, the backups; BACKUP_NAME is the stack's name there
+#   ports                                5432; 8008, Patroni's REST API; 8009, the backups' metrics
 #   read-only root                       with tmpfs on /run/postgresql and /tmp; no capability is needed
 #   to stop                              give it 30 s and more: a checkpoint, and the last WAL to the other node
 # Patroni is process 1: when it ends, however it does, the server ends with it. Healthy = leads, or follows synchronously.
@@ -21,7 +22,7 @@ ARG IMAGE_POSTGRES=postgres:17.11-trixie
 FROM ${IMAGE_POSTGRES} AS python
 RUN --mount=type=secret,id=ca \
     if [ -s /run/secrets/ca ]; then set -- -o Acquire::https::CAInfo=/run/secrets/ca; fi \
-    && apt-get update -qq "$@" && apt-get install -qq -y --no-install-recommends "$@" python3 \
+    && apt-get update -qq "$@" && apt-get install -qq -y --no-install-recommends "$@" ca-certificates pgbackrest python3 \
     && rm -rf /var/lib/apt/lists/*
 
 # The environment that is kept has neither pip nor a compiler. (python-etcd has no wheel: it is pure Python, and made into one.)
@@ -40,22 +41,27 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
 FROM python
 COPY --from=patroni /opt/patroni /opt/patroni
 COPY infra/quicksand/failover /opt/tools/quicksand/failover
+COPY infra/quicksand/archive /opt/tools/quicksand/archive
 COPY infra/postgres/patroni.yml /etc/quicksand/patroni/10-patroni.yml
 COPY infra/postgres/postgresql.conf infra/postgres/pg_hba.conf infra/postgres/*.sql infra/postgres/*.sh \
-     infra/postgres/renew_settings.py /etc/quicksand/
+     infra/postgres/pgbackrest.conf infra/postgres/renew_settings.py /etc/quicksand/
 # Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
 # where it runs, so Patroni's passwords are written elsewhere.
 RUN chmod -R go+rX /opt/tools /etc/quicksand && /opt/patroni/bin/python -m compileall -q /opt/tools \
     && ln -s /tmp/passwords.yml /etc/quicksand/patroni/30-passwords.yml \
-    && install -d -o postgres -g postgres -m 1777 /var/lib/postgresql/data
-# PYTHONPATH: `python -m quicksand.failover` and the health check. PGDATA: for people; Patroni has it from patroni.yml.
+    && install -d -o postgres -g postgres -m 1777 /var/lib/postgresql/data \
+    && install -d -o postgres -g postgres -m 0750 /var/lib/pgbackrest && install -d /etc/pgbackrest/conf.d
+# PYTHONPATH: `python -m quicksand.failover`, the backups and the health check.
 ENV SECRETS=/run/secrets PASSWORDS=/tmp/passwords.yml \
     PATRONI_POSTGRESQL_BIN_DIR=/usr/lib/postgresql/17/bin PGDATA=/var/lib/postgresql/data/cluster \
+    PGBACKREST_CONFIG=/etc/quicksand/pgbackrest.conf PGBACKREST_CONFIG_INCLUDE_PATH=/etc/pgbackrest/conf.d \
+    PGBACKREST_PG1_SOCKET_PATH=/run/postgresql PGBACKREST_PG1_PORT=5432 \
+    BACKUP_NAME=quicksand BACKUP_METRICS=0.0.0.0:8009 \
     PYTHONPATH=/opt/tools PYTHONSAFEPATH=1 PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 USER postgres
 WORKDIR /var/lib/postgresql
 VOLUME /var/lib/postgresql/data
-EXPOSE 5432 8008
+EXPOSE 5432 8008 8009
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=3s --timeout=5s --start-period=60s \
     CMD ["/opt/patroni/bin/python", "-m", "quicksand.failover.serves", "http://127.0.0.1:8008"]

@@ -49,6 +49,9 @@ bootstrap:
     - encoding: UTF8
     - locale: C.UTF-8                     # the same order of text everywhere, whatever the machine's language
     - auth: reject                        # what initdb would write to pg_hba.conf is never read
+  restored:                               # instead of initdb, where renew_settings.py has found a restored cluster
+    command: sh -c 'mv -T "$(dirname "$PGDATA")/successor" "$PGDATA"'
+    no_params: true
   post_bootstrap: psql -X -q -f /etc/quicksand/bootstrap.sql -d  # Patroni adds where to connect. Once; SECRETS has the passwords
 
 postgresql:
@@ -75,6 +78,9 @@ postgresql:
   parameters:
     hba_file: /etc/quicksand/pg_hba.conf  # Patroni would write one of its own otherwise
     unix_socket_directories: /run/postgresql
+    archive_mode: "on"                    # the leader copies its log into the store of backups (pgbackrest.conf)
+    archive_command: sh "$(dirname "$PGBACKREST_CONFIG")/pgbackrest-push.sh" %p
+    archive_timeout: 5min                 # so much is lost with all nodes at most. Each time it begins a new file of 16 MB
 
 watchdog:
   mode: "off"                             # a node ends with its Patroni: as PID 1 of a container, or see native/reaper.py

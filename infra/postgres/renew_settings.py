@@ -2,6 +2,8 @@
 
 `bootstrap.dcs` in patroni.yml is read only when a cluster is made. After that, etcd has what its nodes have in common.
 A cluster of an earlier release gets what is new since then, and what has changed. What somebody has chosen stays.
+
+A node that has a restored cluster and no live one makes the cluster anew, by Patroni's custom bootstrap.
 """
 
 import base64
@@ -52,6 +54,19 @@ def renew(etcd: str, scope: str, today: Settings) -> None:
             _ask(f"{etcd}/v3/kv/txn", {"compare": [unchanged], "success": [put]})
 
 
+def forget(etcd: str, scope: str) -> None:
+    """Delete all that this etcd knows of a cluster. Raises `OSError` if it does not answer."""
+    _ask(
+        f"{etcd}/v3/kv/deleterange",
+        {"key": _encoded(f"/service/{scope}/"), "range_end": _encoded(f"/service/{scope}0")},
+    )
+
+
+def _is_restored() -> bool:
+    live = Path(os.environ.get("PGDATA", "/"))
+    return not (live / "PG_VERSION").exists() and (live.parent / "successor").exists()
+
+
 def _encoded(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
 
@@ -79,14 +94,22 @@ def main(configuration: Path) -> None:
     patroni = yaml.safe_load(file.read_text())
     hosts = os.environ.get("PATRONI_ETCD3_HOSTS", patroni["etcd3"]["hosts"]).split(",")
     protocol = os.environ.get("PATRONI_ETCD3_PROTOCOL", "http")
+    if restored := _is_restored():
+        with Path(os.environ["PASSWORDS"]).open("a") as written:  # start.sh writes this file anew at every start
+            written.write("bootstrap: {method: restored}\n")
     for attempt in range(ATTEMPTS):
+        etcd = f"{protocol}://{hosts[attempt % len(hosts)]}"
         try:
-            renew(f"{protocol}://{hosts[attempt % len(hosts)]}", patroni["scope"], patroni["bootstrap"]["dcs"])
+            if restored:
+                forget(etcd, patroni["scope"])
+            renew(etcd, patroni["scope"], patroni["bootstrap"]["dcs"])
         except OSError as error:
             reason = error
             time.sleep(PAUSE_SECONDS)
         else:
             return
+    if restored:
+        sys.exit(f"the restored cluster waits, because etcd does not answer: {reason}")
     print(f"the cluster's settings stay as they are, because etcd does not answer: {reason}", file=sys.stderr)
 
 

@@ -58,6 +58,11 @@ scrape_configs:
       - {targets: ["postgres-1:8008"], labels: {instance: postgres-1}}
       - {targets: ["postgres-2:8008"], labels: {instance: postgres-2}}
 
+  - job_name: backups
+    static_configs:
+      - {targets: ["postgres-1:8009"], labels: {instance: postgres-1}}
+      - {targets: ["postgres-2:8009"], labels: {instance: postgres-2}}
+
   - job_name: redis
     static_configs: [{targets: ["redis-exporter:9121"], labels: {instance: redis}}]
 

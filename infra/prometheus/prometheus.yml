@@ -38,6 +38,10 @@ scrape_configs:
   - job_name: patroni
     file_sd_configs: [{files: [targets/patroni.json]}]
 
+  # How old the backups are, from the node that leads.
+  - job_name: backups
+    file_sd_configs: [{files: [targets/backups.json]}]
+
   # The faults that the payment provider was asked for.
   - job_name: provider
     file_sd_configs: [{files: [targets/provider.json]}]

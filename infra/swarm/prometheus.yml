@@ -80,6 +80,14 @@ scrape_configs:
     labels: {instance: postgres-2}
   - targets: ['postgres-3:8008']
     labels: {instance: postgres-3}
+- job_name: backups
+  static_configs:
+  - targets: ['postgres-1:8009']
+    labels: {instance: postgres-1}
+  - targets: ['postgres-2:8009']
+    labels: {instance: postgres-2}
+  - targets: ['postgres-3:8009']
+    labels: {instance: postgres-3}
 - job_name: redis
   static_configs:
   - targets: ['redis-exporter:9121']

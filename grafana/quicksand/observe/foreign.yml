@@ -32,6 +32,9 @@ Redis:
   redis_evicted_keys_total: Keys thrown out because memory was short.
   redis_expired_keys_total: Keys whose time was over.
   redis_up: 1 while Redis answers its exporter.
+the leading Postgres node:
+  backup_age_seconds: Since the last base backup ended; since the cluster was made, where it has none.
+  backup_log_waiting_seconds: How long the oldest finished file of the log has waited to be archived.
 Patroni:
   patroni_primary: 1 for the node that leads.
   patroni_replica: 1 for a node that follows.

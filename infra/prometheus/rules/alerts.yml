@@ -274,6 +274,15 @@ groups:
           summary: "no standby is synchronous: if the primary is lost now, nobody can write until it is back"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
           dashboard_url: http://127.0.0.1:8094/d/data
+      # A base backup is due each day, and the log is archived within a second.
+      - alert: BackupBehind
+        expr: max(backup_age_seconds) > 26 * 3600 or max(backup_log_waiting_seconds) > 120
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the backups are {{ $value | humanizeDuration }} behind: what is newer may not be restorable"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BackupBehind"
+          dashboard_url: http://127.0.0.1:8094/d/data
       - alert: ReplicaNotStreaming
         expr: sum(patroni_postgres_streaming) == 0
         for: 10s

@@ -16,6 +16,7 @@ SWITCH_SECONDS = 120.0
 CLIENT_SECONDS = 180.0  # each of RabbitMQ's clients starts an Erlang machine, beside a broker that may be busy
 # Inside its container PostgreSQL's superuser has a socket and no password.
 SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
+ARCHIVE = ("/opt/patroni/bin/python", "-m", "quicksand.archive")
 PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1")
 REDIS_CLI = r"""REDISCLI_AUTH=$(head -n 1 /run/secrets/redis | tr -d '\r\n') exec redis-cli -e "$@" """
 CLIENTS = {"rabbitmq": ("rabbitmqctl",), "redis": ("sh", "-c", REDIS_CLI, "redis-cli")}
@@ -109,6 +110,16 @@ class Stack(stack.Stack):
                 if found[node].execute("psql", "-Atc", query, options=SUPERUSER).strip() == "t":
                     return node
         raise StackError("no Postgres node leads: see make status, and make logs C=postgres-1")
+
+    @property
+    def postgres_nodes(self) -> tuple[str, ...]:
+        return self.postgres
+
+    def archive(self, node: str, command: str) -> list[str]:
+        one = self.find(node)
+        if one.state != "running":
+            raise StackError(f"{node} does not run: start it with: make start C={node}")
+        return docker.words(*one.engine, "exec", "--interactive", one.id, *ARCHIVE, command)
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
         return self.find(self.primary).execute(program, *arguments, options=SUPERUSER, stdin=stdin)

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Any
+from typing import IO, Any
 
 from quicksand.checkout import CHECKOUT
 from quicksand.stack import StackError
@@ -67,16 +67,21 @@ def both(*arguments: str) -> str:
     return done.stdout
 
 
-def show(*arguments: str, environment: Mapping[str, str] | None = None) -> int:
+def show(*arguments: str, environment: Mapping[str, str] | None = None, stdin: IO[bytes] | None = None) -> int:
     """Run `docker <arguments>` on this terminal; its exit status."""
     return subprocess.run(  # noqa: S603  likewise
-        [_binary(), *arguments], cwd=CHECKOUT, env=environment, check=False
+        [_binary(), *arguments], cwd=CHECKOUT, env=environment, stdin=stdin, check=False
     ).returncode
 
 
 def rows(*arguments: str) -> list[dict[str, Any]]:
     """What a listing command prints with `--format json`, one object a line."""
     return [json.loads(line) for line in run(*arguments, "--format", "{{json .}}").splitlines() if line]
+
+
+def words(*arguments: str) -> list[str]:
+    """The command line, for who runs it another way."""
+    return [_binary(), *arguments]
 
 
 def _binary() -> str:

@@ -4,7 +4,9 @@ import os
 import time
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import AbstractContextManager, suppress
+from functools import partial
 from pathlib import Path
+from typing import IO
 
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import container_stack, containers, docker, engine, images, ports, preflight
@@ -104,8 +106,11 @@ class Stack(container_stack.Stack):
         docker.run("stop", "--time", str(STOP_SECONDS), self.find(component).id, timeout_seconds=2 * STOP_SECONDS)
 
     def start(self, component: str) -> None:
-        self.find(component).tell("start")
+        self.launch(component)
         self.wait_ready(component)
+
+    def launch(self, component: str) -> None:
+        self.find(component).tell("start")
 
     def restart(self, component: str) -> None:
         """The shop stays open: the edge reloads, and a service's only ready instance gets a stand-in meanwhile."""
@@ -205,6 +210,22 @@ class Stack(container_stack.Stack):
         with suppress(StackError):
             return (first, second) if self.primary == first else (second, first)
         return first, second
+
+    def up_from(self, cluster: IO[bytes]) -> None:
+        compose = partial(
+            docker.show, "compose", "--progress=quiet", *self.image_set.options, environment=self.environment()
+        )
+        python, *module = container_stack.ARCHIVE
+        receive = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", python, self.postgres[0], *module, "receive")
+        if (
+            compose("build", "secrets", "etcd", self.postgres[0])
+            or compose(*receive, stdin=cluster)
+            or compose("create", *self.postgres)
+            or compose("start", "etcd")
+        ):
+            raise StackError(f"'{self.name}' has not got the cluster: see above")
+        for node in self.postgres:
+            self.start_node(node)
 
     def _alarm(self) -> str:
         port = self.published.get("rabbitmq-management")

@@ -19,6 +19,7 @@ class Layout:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.config = root / "etc"  # made anew by every `up`
+        self.backups = root / "backups"  # pgBackRest's store
         self.logs = root / "logs"  # one file per component, rotated
         self.secrets = root / "secrets"  # generated passwords, mode 0700
         self.supervisor_socket = root / "supervisor.sock"  # only its user may use it

@@ -91,6 +91,15 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     return True
 
 
+def supervise(layout: Layout, plan: Plan) -> None:
+    """Configure a new stack, and start its supervisor. No component is started."""
+    supervisor, supervised = Supervisor(layout), components.supervised(layout, plan)
+    components.configure(layout, plan, supervised)
+    supervisor.config.write_text(render(layout, supervised.values()))
+    supervisor.start_daemon()
+    plan.write(layout, complete=False)
+
+
 @contextmanager
 def configured(layout: Layout, plan: Plan, settings: Settings) -> Iterator[None]:
     """Inside, the stack runs with these settings instead of the plan's. The next `up` would undo that, too."""

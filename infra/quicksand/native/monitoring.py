@@ -109,6 +109,7 @@ def targets(plan: Plan) -> dict[str, list[dict[str, object]]]:
         **{name: [_group(ports[port], instance=name)] for name, port in SINGLE.items()},
         "services": [_group(ports.internal(name), service=service, instance=name) for service, name in instances],
         "patroni": [_group(ports[f"{node}-api"], instance=node) for node in NODES if plan.patroni],
+        "backups": [_group(ports[f"{node}-backups"], instance=node) for node in NODES if plan.patroni],
     }
 
 

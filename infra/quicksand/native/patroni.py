@@ -23,11 +23,12 @@ from quicksand.stack.ports import HOST
 
 ETCD = "etcd"
 COPIED = (
-    *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf", "renew_settings.py")),
+    *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf", "pgbackrest.conf", "renew_settings.py")),
     *CONFIGURATION.glob("*.sh"),
     *CONFIGURATION.glob("*.sql"),
     INFRA / "quicksand" / "native" / "reaper.py",
 )
+ARCHIVE = INFRA / "quicksand" / "archive"
 SECRETS = (*POSTGRES_ROLES, "patroni")
 # Patroni reads a directory's files in order, the later ones win.
 OWN, NATIVE, PASSWORDS = (f"patroni/{name}.yml" for name in ("10-patroni", "20-native", "30-passwords"))
@@ -41,7 +42,10 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
 def configure(layout: Layout, plan: Plan) -> None:
     shared = {file.name: file.read_text() for file in COPIED}
     shared |= {f"secrets/{secret}": passwords.password(layout, secret) for secret in SECRETS}
+    shared |= {f"quicksand/archive/{file.name}": file.read_text() for file in ARCHIVE.glob("*.py")}
     shared[OWN] = (CONFIGURATION / "patroni.yml").read_text()
+    layout.backups.mkdir(mode=0o700, exist_ok=True)
+    postgres.own(layout.backups)
     for node in NODES:
         postgres.configure(layout, node, shared | {NATIVE: places(layout, node)})
 
@@ -75,7 +79,23 @@ def environment(layout: Layout, plan: Plan, node: str) -> dict[str, str]:
         "PGDATA": str(cluster(layout, node)),
         "PATRONI_POSTGRESQL_BIN_DIR": str(binaries(layout)),
         "PATRONI_POSTGRESQL_PGPASS": str(directory(layout, node) / "pgpass"),
+        "PYTHONPATH": str(directory(layout, node)),
+        "BACKUP_NAME": layout.root.name,
+        "BACKUP_METRICS": f"{HOST}:{plan.ports[f'{node}-backups']}",
+        "PGBACKREST_CONFIG": str(directory(layout, node) / "pgbackrest.conf"),
+        "PGBACKREST_REPO1_PATH": str(layout.backups),
+        "PGBACKREST_LOCK_PATH": str(layout.postgres_socket(node)),
+        "PGBACKREST_PG1_SOCKET_PATH": str(layout.postgres_socket(node)),
+        "PGBACKREST_PG1_PORT": str(port),
     }
+
+
+def archive(layout: Layout, plan: Plan, node: str, command: str) -> list[str]:
+    """The words that run `quicksand.archive` as this node would."""
+    variables = jobs.environment(layout) | environment(layout, plan, node)
+    owner = ["setpriv", f"--reuid={user()}", f"--regid={user()}", "--clear-groups"] if user() else []
+    alone = ["env", "--ignore-environment", "--chdir=/", *(f"{name}={value}" for name, value in variables.items())]
+    return [*alone, *owner, str(interpreter(layout)), "-m", "quicksand.archive", command]
 
 
 def reload(layout: Layout, plan: Plan, node: str, pid: int) -> None:
@@ -133,7 +153,7 @@ def _node(layout: Layout, plan: Plan, node: str) -> Program:
         command=(*reaper, "/bin/sh", f"{place}/start.sh", *patroni),
         waits_for="leads, or follows synchronously",
         ready=lambda: probes.http_ok(api, "/primary") or probes.http_ok(api, "/sync"),
-        ports={node: plan.ports[node], f"{node}-api": api},
+        ports={node: plan.ports[node], f"{node}-api": api, f"{node}-backups": plan.ports[f"{node}-backups"]},
         environment=environment(layout, plan, node),
         user=user(),
         files=tuple(place / name for name in STARTED_WITH),

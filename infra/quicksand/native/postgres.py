@@ -95,7 +95,8 @@ def directory(layout: Layout, node: str) -> Path:
 def configure(layout: Layout, node: str, files: Mapping[str, str]) -> None:
     """Make the node's directories and write its configuration, all for the server's user only."""
     written = {directory(layout, node) / name: text for name, text in files.items()}
-    for place in sorted({layout.data(node), layout.postgres_socket(node), *(file.parent for file in written)}):
+    folders = {directory(layout, node) / folder for name in files for folder in Path(name).parents}
+    for place in sorted({layout.data(node), layout.postgres_socket(node), *folders}):
         place.mkdir(mode=0o700, parents=True, exist_ok=True)
         own(place)
     for file, text in written.items():

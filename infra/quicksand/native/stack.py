@@ -12,6 +12,7 @@ import subprocess
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import AbstractContextManager
 from pathlib import Path
+from typing import IO
 
 from quicksand import stack
 from quicksand.checkout import INFRA
@@ -120,9 +121,12 @@ class Stack(stack.Stack):
         self.supervisor.stop([component])
 
     def start(self, component: str) -> None:
+        self.launch(component)
+        self.wait_ready(component)
+
+    def launch(self, component: str) -> None:
         self._program(component)
         self.supervisor.start(component)
-        self.wait_ready(component)
 
     def restart(self, component: str) -> None:
         """As any stack does; a service's only instance goes on until another one stands in for it."""
@@ -287,6 +291,22 @@ class Stack(stack.Stack):
             switch_over(nodes, self.secret("patroni"), self._report)
         except FailoverError as error:
             raise StackError(str(error)) from None
+
+    # -- backups
+
+    def archive(self, node: str, command: str) -> list[str]:
+        if not self.plan.patroni:
+            raise StackError(f"'{self.name}' has a plain pair of Postgres nodes, which keep no backups")
+        return patroni.archive(self.layout, self.plan, node, command)
+
+    def up_from(self, cluster: IO[bytes]) -> None:
+        with lifecycle.alone(self.layout):
+            lifecycle.supervise(self.layout, Plan(self._base_port or DEFAULT_BASE))
+            if subprocess.run(self.archive(postgres.NODES[0], "receive"), stdin=cluster, check=False).returncode:  # noqa: S603  no shell
+                raise StackError(f"'{self.name}' has not got the cluster: see above")
+            self.start(patroni.ETCD)
+            for node in postgres.NODES:
+                self.start_node(node)
 
     def _program(self, component: str) -> Program:
         return self._find(component, self.programs if self.running else {})

@@ -43,6 +43,8 @@ OFFSETS = {
     "etcd-peers": 53,
     "collector": 54,  # of traces, in tests
     "room": 55,
+    "postgres-1-backups": 56,
+    "postgres-2-backups": 57,
 }
 PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}  # a stack has these nodes or those
 

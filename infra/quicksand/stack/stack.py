@@ -5,12 +5,15 @@ that is only described here.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from contextlib import AbstractContextManager, contextmanager
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
-from typing import ClassVar, Protocol, TypeVar
+from typing import IO, ClassVar, Protocol, TypeVar
 
 from quicksand.errors import StackError
+from quicksand.services import SERVICES
 from quicksand.stack import addresses, passwords
 from quicksand.stack.ports import HOST
 from quicksand.stack.waiting import until
@@ -18,6 +21,7 @@ from quicksand.stack.waiting import until
 DEFAULT_STACK = "quicksand"
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
 READY_SECONDS = 180.0  # what a component may take to start, on a slow machine that does much else
+COPY_SECONDS = 3600.0  # and a Postgres node, to copy the databases of another
 
 Report = Callable[[str], None]
 Settings = Mapping[str, Mapping[str, str]]  # by service: QS_ variables that all its instances get
@@ -135,6 +139,10 @@ class Stack(Protocol):
 
     def start(self, component: str) -> None:
         """Start it and wait until it serves."""
+
+    def launch(self, component: str) -> None:
+        """Start it, without waiting for that where the runtime can."""
+        self.start(component)
 
     def restart(self, component: str) -> None:
         """Stop it gracefully, start it, and wait until it serves."""
@@ -278,6 +286,11 @@ class Stack(Protocol):
     def nodes(self) -> tuple[str, str]:
         """Both Postgres nodes, the one that leads now first."""
 
+    @property
+    def postgres_nodes(self) -> tuple[str, ...]:
+        """All Postgres nodes, however they are."""
+        return self.nodes
+
     def failover(self) -> None:
         """Let the synchronous standby lead, and wait until the old primary follows it synchronously."""
 
@@ -295,3 +308,41 @@ class Stack(Protocol):
         """
         address = f"{role}:{self.secret(role)}@{self.places[self.nodes[0]]}/{database}"
         return f"postgresql://{address}?sslmode=disable&target_session_attrs=any"
+
+    # -- backups
+
+    def archive(self, node: str, command: str) -> list[str]:
+        """The words that run a command of `quicksand.archive` on a Postgres node."""
+        raise StackError(f"the backups of '{self.name}' are reached where it was started, by the command quicksand")
+
+    def close(self) -> Callable[[], None]:
+        """Stop all instances of all services. Returns what starts as many again, and waits until they serve."""
+        instances = [name for service in SERVICES for name in self.instances(service)]
+        _at_once(self.stop, instances)
+        return partial(_at_once, self.start, instances)
+
+    def stop_node(self, node: str) -> None:
+        """Stop a Postgres node gracefully."""
+        self.stop(node)
+
+    def start_node(self, node: str) -> None:
+        """Start a Postgres node, and wait until it leads or follows. It may have to copy the databases first."""
+        self.launch(node)
+        query = f"SELECT count(*) FROM pg_stat_replication WHERE application_name = '{node}' AND state = 'streaming'"  # noqa: S608  our own name
+
+        def serves() -> bool:
+            with suppress(StackError):
+                return self.control(node, "-Atc", "SELECT pg_is_in_recovery()").strip() == "f" or self.sql(query) == "1"
+            return False
+
+        if not until(serves, COPY_SECONDS, poll_seconds=1.0):
+            raise StackError(f"{node} does not serve after {COPY_SECONDS:.0f} s: make logs C={node}")
+
+    def up_from(self, cluster: IO[bytes]) -> None:
+        """Start a new stack's Postgres nodes, and nothing else, with a cluster that `quicksand.archive` exports."""
+        raise StackError(f"'{self.name}' cannot begin with a restored cluster: use containers, or plain processes")
+
+
+def _at_once(action: Callable[[str], None], components: Collection[str]) -> None:
+    with ThreadPoolExecutor(max(1, len(components))) as pool:
+        list(pool.map(action, components))

@@ -6,7 +6,8 @@ only one member is away at a time, and the leading Postgres node hands over firs
 
 import time
 from abc import abstractmethod
-from collections.abc import Callable, Collection, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
@@ -30,6 +31,8 @@ ASK_SECONDS = 20.0  # managers refuse an update where they have just written som
 POLL_SECONDS = 2.0
 STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
 FOLLOWERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
+REPLICAS = ("service", "inspect", "--format", "{{.Spec.Mode.Replicated.Replicas}}")
+MIN_REPLICAS = 2
 LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker does when it has joined the others
 
 
@@ -55,6 +58,30 @@ class Stack(container_stack.Stack):
         if standby := self.control(leader, "-Atc", STANDBY).strip():
             return leader, standby
         raise StackError(f"{leader} has no synchronous standby now")
+
+    def close(self) -> Callable[[], None]:
+        wanted = {service: int(docker.run(*self.manager, *REPLICAS, f"{self.name}_{service}")) for service in SERVICES}
+        self._scale(dict.fromkeys(wanted, 0))
+        # Nothing tells how many there were before a restore that has not ended.
+        return partial(self._scale, {service: count or MIN_REPLICAS for service, count in wanted.items()})
+
+    def stop_node(self, node: str) -> None:
+        self._scale({node: 0})
+
+    def launch(self, component: str) -> None:
+        self._scale({component: 1})
+
+    def _scale(self, wanted: Mapping[str, int]) -> None:
+        """Return when each of these services has so many containers that run and are ready, and no others."""
+        counts = [f"{self.name}_{service}={count}" for service, count in wanted.items()]
+        _insist(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), ASK_SECONDS)
+
+        def refuse_others() -> None:
+            there = [one for one in self.containers.values() if one.service in wanted and one.runs]
+            if Counter(one.service for one in there) != +Counter(wanted) or not all(one.ready for one in there):
+                raise StackError(f"Swarm has not scaled {', '.join(wanted)}: see docker stack ps {self.name}")
+
+        _insist(refuse_others)
 
     def _refuse_rotation(self) -> None:
         states = docker.run(*self.manager, "node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()

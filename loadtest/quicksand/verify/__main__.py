@@ -7,9 +7,11 @@ import sys
 from pathlib import Path
 
 from quicksand.command import Parser, sentences
+from quicksand.errors import StackError
 from quicksand.verify import checks, client_record
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.endings import Bounds
+from quicksand.verify.lost import ORDER_ID
 from quicksand.verify.report import Report
 
 
@@ -25,9 +27,15 @@ async def _check(arguments: argparse.Namespace) -> Report:
     record = client_record.read(arguments.told) if arguments.told else None
     addresses = Addresses.load(arguments.stack)
     bounds = Bounds(arguments.max_unasked, arguments.max_gap_seconds)
-    return await checks.run(
-        addresses, record, wait_seconds=arguments.wait, explained=arguments.explained, bounds=bounds
-    )
+    explained = {*arguments.explained, *(_ids(arguments.explained_in) if arguments.explained_in else ())}
+    return await checks.run(addresses, record, wait_seconds=arguments.wait, explained=explained, bounds=bounds)
+
+
+def _ids(file: Path) -> list[str]:
+    try:
+        return ORDER_ID.findall(file.read_text(errors="replace"))
+    except OSError as error:
+        raise StackError(f"cannot read {file}: {error.strerror}") from None
 
 
 def _parser() -> Parser:
@@ -40,6 +48,12 @@ def _parser() -> Parser:
         default=[],
         metavar="ID",
         help="parked or republished on purpose: it or its order",
+    )
+    parser.add_argument(
+        "--explained-in",
+        type=Path,
+        metavar="FILE",
+        help="the same for every id in this file, such as what reconcile has printed after a restore",
     )
     unasked = "red if more orders ended badly although nobody asked"
     parser.add_argument("--max-unasked", type=int, metavar="ORDERS", help=unasked)

@@ -6,7 +6,7 @@ from contextlib import AsyncExitStack
 from functools import partial
 
 from quicksand.meters import tell
-from quicksand.verify import broker, closed, database, endings, facts, mails, messages, money, promises, stock
+from quicksand.verify import broker, closed, database, endings, facts, lost, mails, messages, money, promises, stock
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.client_record import Record
 from quicksand.verify.endings import COUNTED, Bounds
@@ -55,7 +55,7 @@ async def run(
         while True:
             left = wait_seconds - (time.monotonic() - started)
             sample, rest = await wait(sampling, max(left, 0))
-            found = await facts.load(databases, queues, addresses, record, explained)
+            found, losses = lost.set_aside(await facts.load(databases, queues, addresses, record, explained))
             results = [rest, *(check(found) for check in CHECKS), endings.check_liveness(found, bounds)]
             results.append(await check_replica(databases))
             results += await check_own(databases.primary)
@@ -63,6 +63,9 @@ async def run(
                 break
             say("something moved while it was being checked: checking again")
     results.sort(key=lambda result: result.number)
+    if losses:
+        told = next(result for result in results if result.name == "told")
+        told.counts, told.loud = told.counts | losses, True
     report = Report(results, time.monotonic() - started, closed=await closed.reason(addresses.edge))
     if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
         say(f"nobody at {addresses.pushgateway}: dashboards will not show this result")

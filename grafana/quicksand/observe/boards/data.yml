@@ -77,6 +77,13 @@ panels:
     normal: "0. A burst when the leading node hangs and another one leads: the services have gone over to it."
     unit: suffix:/s
     queries: sum by (service, role) (rate(database_connections_left_total{service=~"$service"}[$__rate_interval]))
+  - title: Age of the backups
+    normal: The base backup is less than a day old, and no log waits to be archived.
+    unit: s
+    queries:
+      base backup: max(backup_age_seconds)
+      log that waits: max(backup_log_waiting_seconds)
+    needs: Patroni
   - title: Reads that the cache answered
     normal: Above 80 % once it is warm.
     unit: percentunit

@@ -1,0 +1,112 @@
+"""Takes base backups while its node leads, and tells Prometheus how old they are.
+
+One is due each day, and after each change of the leader: a leader that was lost may not have archived its last log, and
+on Swarm the new one has another store.
+"""
+
+import os
+import sys
+import threading
+import time
+from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+from quicksand.archive import node, store
+from quicksand.archive.node import ArchiveError, Leading
+from quicksand.archive.store import DAY_SECONDS, Backup
+
+LOOK_SECONDS = 2.0
+SETTLE_SECONDS = 30.0  # after a start or a failover the node has more urgent work
+RETRY_SECONDS = 60.0
+METRICS = """\
+# HELP backup_age_seconds Since the last base backup ended; since the cluster was made, where it has none.
+# TYPE backup_age_seconds gauge
+backup_age_seconds {age:.0f}
+# HELP backup_log_waiting_seconds How long the oldest finished file of the log has waited to be archived.
+# TYPE backup_log_waiting_seconds gauge
+backup_log_waiting_seconds {waiting:.0f}
+"""
+
+
+def is_due(backups: list[Backup], leading: Leading, now: float) -> bool:
+    """`backups` are this cluster's, the oldest first."""
+    return not backups or backups[-1].timeline != leading.timeline or now - backups[-1].ended > DAY_SECONDS
+
+
+class Keeper:
+    """What is known of this node."""
+
+    def __init__(self) -> None:
+        self._leading: Leading | None = None
+        self._backups: list[Backup] = []
+        self._next = 0.0
+
+    def look(self) -> None:
+        """Do what is due. Raises `ArchiveError`."""
+        if (node.live() / "standby.signal").exists():
+            self._leading = None
+        elif self._leading is None or time.monotonic() > self._next:
+            self._next = time.monotonic() + RETRY_SECONDS
+            before, self._leading = self._leading, node.leading()
+            if self._leading is not None:
+                self._keep(self._leading, new=self._leading != before)
+
+    def _keep(self, leading: Leading, *, new: bool) -> None:
+        if new:
+            self._next = time.monotonic() + SETTLE_SECONDS
+            store.prepare(leading)
+        self._backups = store.of(leading)
+        if not new and is_due(self._backups, leading, time.time()):
+            store.take()
+            self._backups = store.of(leading)
+            print(f"backups: {self._backups[-1].label} was taken", flush=True)
+
+    def metrics(self) -> str:
+        """Nothing on a standby."""
+        if (leading := self._leading) is None:
+            return ""
+        now = time.time()
+        made = leading.cluster >> 32  # the identifier begins with the time of `initdb`
+        last = self._backups[-1].ended if self._backups else made
+        return METRICS.format(age=max(0, now - last), waiting=now - min(_waiting(), default=now))
+
+
+def _waiting() -> list[float]:
+    """Since when each file waits."""
+    found = []
+    for file in (node.live() / "pg_wal" / "archive_status").glob("*.ready"):
+        with suppress(FileNotFoundError):  # it was archived just now
+            found.append(file.stat().st_mtime)
+    return found
+
+
+def keep(listen: str) -> None:
+    """Until the process that has started this one is gone. Metrics are at `listen`, a `host:port`."""
+    keeper, parent = Keeper(), os.getppid()
+    threading.Thread(target=_serve, args=(keeper, listen), daemon=True).start()
+    while os.getppid() == parent:
+        try:
+            keeper.look()
+        except (ArchiveError, OSError, ValueError, LookupError) as error:
+            print(f"backups: {error}", file=sys.stderr, flush=True)
+        time.sleep(LOOK_SECONDS)
+
+
+def _serve(keeper: Keeper, listen: str) -> None:
+    class Handler(BaseHTTPRequestHandler):
+        timeout = 5
+
+        def do_GET(self) -> None:
+            self.send_response(200)
+            self.send_header("Content-Type", "text/plain; version=0.0.4")
+            self.end_headers()
+            self.wfile.write(keeper.metrics().encode())
+
+        def log_message(self, *_: object) -> None:
+            """Nothing is logged of a scrape."""
+
+    host, _, port = listen.rpartition(":")
+    while True:
+        with suppress(OSError):  # the keeper before this one has the port until it sees that its Patroni is gone
+            HTTPServer((host, int(port)), Handler).serve_forever()
+        time.sleep(LOOK_SECONDS)

@@ -1,0 +1,4 @@
+"""After a restore the provider, the mail server and the clients know more than the databases: docs/backups.md.
+
+`witnesses` reads what they know, `cases` compares that with the orders, and `python -m quicksand.reconcile` acts on it.
+"""

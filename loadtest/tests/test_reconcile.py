@@ -1,0 +1,47 @@
+"""What is done about each way in which the outside world knows more than the databases."""
+
+from uuid import uuid4
+
+import pytest
+
+from quicksand.errors import StackError
+from quicksand.reconcile.cases import compare
+from quicksand.reconcile.witnesses import Heard, Stored
+
+ID = uuid4()
+CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))
+
+
+@pytest.mark.parametrize(
+    ("heard", "stored", "remedy", "words"),
+    [
+        (Heard(kept_cents=5000, currency="JPY", email="me@shop.example"), None, "refund", "me@shop.example: 5000 JPY"),
+        (Heard(refunded=True), None, "", "paid back"),
+        (Heard(), None, "", "nothing was taken"),
+        (Heard(called_off=True), CONFIRMED, "cancel", "although it was cancelled"),
+        (Heard(cancelled=True), CONFIRMED._replace(status="pending"), "cancel", "although it was cancelled"),
+        (Heard(mails={"other": {"a"}}), CONFIRMED, "", "mail that says otherwise"),
+        (Heard(mails={"mail": {"a", "b"}}), CONFIRMED, "", "a mail twice"),
+    ],
+)
+def test_each_difference_has_its_remedy(heard: Heard, stored: Stored | None, remedy: str, words: str) -> None:
+    (case,) = compare({ID: heard}, {ID: stored} if stored else {})
+    assert case.remedy == remedy
+    assert words in case.words
+
+
+@pytest.mark.parametrize(
+    ("heard", "status"),
+    [
+        (Heard(kept_cents=1250, mails={"mail": {"a"}}), "confirmed"),
+        (Heard(called_off=True, cancelled=True), "cancelled"),
+        (Heard(called_off=True), "pending"),
+    ],
+)
+def test_an_order_that_is_as_others_know_it_is_left_alone(heard: Heard, status: str) -> None:
+    assert compare({ID: heard}, {ID: CONFIRMED._replace(status=status)}) == []
+
+
+def test_nothing_is_paid_back_for_orders_that_were_deleted_and_not_restored() -> None:
+    with pytest.raises(StackError, match="restore them first"):
+        compare({ID: Heard(kept_cents=1250)}, {ID: CONFIRMED._replace(status="")})

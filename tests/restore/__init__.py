@@ -1,0 +1,1 @@
+"""Backups and restores, on a stack of their own: `make test-restore`."""

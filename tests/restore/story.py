@@ -1,0 +1,147 @@
+"""`DELETE FROM orders` while orders flow, and the way back, as docs/backups.md tells it. For any runtime."""
+
+import asyncio
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from uuid import UUID
+
+import aiohttp
+
+from faults.load import Load
+from faults.verdict import verify
+from oncall.typed import Done, run
+from outside.provider import Provider
+from outside.recording import RecordingShop
+from outside.waiting import eventually
+from quicksand.bearer import Tokens
+from quicksand.stack import Stack
+from quicksand.verify.client_record import record_fault
+from quicksand.verify.lost import ORDER_ID
+
+PER_SECOND = 20
+MANY = 1_000_000
+CARDS: Mapping[str, int] = {"tok_ok": 9, "tok_declined": 1}
+NOW = "SELECT clock_timestamp()"
+REST_SECONDS = 180
+
+
+@dataclass(frozen=True)
+class Scene:
+    """A stack, its shop, and a directory for what its clients were told."""
+
+    stack: Stack
+    session: aiohttp.ClientSession
+    directory: Path
+
+    @property
+    def told(self) -> Path:
+        return self.directory / "told.jsonl"
+
+    @property
+    def shop(self) -> RecordingShop:
+        shop = RecordingShop(self.session, self.stack.url("edge"), Tokens.load(self.stack.name))
+        shop.told = self.told
+        return shop
+
+    async def typed(self, command: str, status: int = 0) -> Done:
+        done = await run(self.stack, command)
+        print(f"\n$ {command}\n{done.said[-1200:]}")
+        assert done.status == status, done.said
+        return done
+
+    async def sql(self, statement: str) -> str:
+        return await asyncio.to_thread(self.stack.sql, statement, "orders")
+
+    async def orders(self) -> set[UUID]:
+        return {*map(UUID, (await self.sql("SELECT id FROM orders")).split())}
+
+
+async def more(load: Load, orders: int) -> None:
+    """Wait until so many more were accepted."""
+    wanted = len(load.accepted) + orders
+
+    async def accepted() -> int:
+        return len(load.accepted)
+
+    await eventually(accepted, wanted.__le__, seconds=REST_SECONDS)
+
+
+async def deleted_and_restored(scene: Scene) -> None:
+    shop, provider = scene.shop, Provider(scene.session, scene.stack.url("provider"))
+    sku = await shop.stock_up(MANY)
+    regretted = await shop.placed("regretting", {sku: 1})
+    await shop.ended("regretting", regretted)
+    record_fault(scene.told, "restore")
+    load = Load(shop, scene.told, [sku], "restore")
+
+    async with asyncio.TaskGroup() as group:
+        group.create_task(load.run(MANY, PER_SECOND, CARDS))
+        await scene.typed("quicksand backup")
+        await more(load, 40)
+        before = {*load.accepted}
+        moment = datetime.fromisoformat(await scene.sql(NOW))
+        await shop.cancelled("regretting", regretted)
+        await provider.ledger_says(regretted, "capture", "refund")
+        await more(load, 40)
+        await scene.sql("DELETE FROM orders")
+        await more(load, 20)
+        assert "they were deleted" in (await scene.typed("quicksand reconcile --apply", 2)).said
+        load.stop()
+        restore = f"quicksand restore --to '{moment}' --in-place"
+        assert "nothing was changed" in (await scene.typed(restore, 1)).said
+    await scene.typed(f"{restore} --confirm {scene.stack.name}")
+
+    kept = await scene.orders()
+    lost = load.accepted.keys() - kept
+    assert before <= kept
+    assert len(lost) >= 50
+    red = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS)
+    assert {*red.findings[1]["told 202, but there is no such order"]} == {*map(str, lost)}
+
+    listed = scene.directory / "lost.txt"
+    reconcile = f"quicksand reconcile --told {scene.told}"
+    await scene.typed(f"{reconcile} > {listed}", 1)
+    assert {*map(str, lost), str(regretted)} <= {*ORDER_ID.findall(listed.read_text())}
+    explained = ("--explained-in", str(listed))
+    unpaid = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS, bounds=explained)
+    assert unpaid.findings[3]["in the provider's ledger, but without a payment"], "no word excuses money that is kept"
+
+    again = Load(shop, scene.told, [sku], "afterwards")
+    async with asyncio.TaskGroup() as group:
+        group.create_task(again.run(MANY, PER_SECOND, CARDS))
+        await more(again, 20)
+        await scene.typed(f"{reconcile} --apply > {listed}")
+        again.stop()
+
+    green = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS, bounds=explained)
+    assert green.ok, str(green)
+    assert green.counts("told")["lost orders explained"] == len(lost)
+    assert {await provider.kept_cents(id_) for id_ in sorted(lost)[:50]} == {0}
+    assert (await shop.order("regretting", regretted))["status"] == "cancelled"
+
+
+async def restored_beside(scene: Scene) -> None:
+    """To a moment after a failover, with the backup from before it."""
+    shop, name = scene.shop, f"{scene.stack.name}-restored"
+    load = Load(shop, scene.told, [await shop.stock_up(MANY)], "beside")
+    await scene.typed("quicksand backup")
+    await asyncio.to_thread(scene.stack.failover)
+    try:
+        async with asyncio.TaskGroup() as group:
+            group.create_task(load.run(MANY, PER_SECOND, CARDS))
+            await more(load, 20)
+            before, moment = {*load.accepted}, await scene.sql(NOW)
+            await more(load, 40)
+            await scene.typed(f"quicksand restore --to '{moment}'")
+            load.stop()
+        rows = await scene.typed(f"quicksand admin --stack {name} primary -d orders -Atc 'SELECT id FROM orders'")  # noqa: S608  our own name
+        later = await scene.sql(f"SELECT id FROM orders WHERE created_at > '{moment}'")  # noqa: S608  the server's own words
+        assert {*map(str, before)} <= {*rows.said.split()}
+        assert later
+        assert not {*later.split()} & {*rows.said.split()}
+        assert load.accepted.keys() <= await scene.orders()
+        assert "choose another name" in (await scene.typed("quicksand restore --to latest", 1)).said
+    finally:
+        await run(scene.stack, f"quicksand down --stack {name} --volumes")
