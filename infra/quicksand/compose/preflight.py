@@ -122,6 +122,7 @@ def refuse_half_a_cluster(project: str) -> None:
     there = containers.volumes(project)
     if "etcd-data" in there and not NODES & there:
         raise StackError(
-            f"the volumes of both Postgres nodes are gone, but etcd-data is there: take all of them away with"
-            f" make down VOLUMES=1 STACK={project}, or only {project}_etcd-data with docker volume rm"
+            f"the volumes of both Postgres nodes are gone, but etcd-data is there: remove it with docker volume rm"
+            f" {project}_etcd-data, then: make up, and: quicksand restore; make down VOLUMES=1 STACK={project} would"
+            " delete the backups, too"
         )

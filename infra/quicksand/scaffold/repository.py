@@ -28,7 +28,8 @@ COPIED = (
     *(".dockerignore", ".editorconfig", ".gitattributes", ".gitignore", "LICENSE", "services/Dockerfile"),
     "services/simulator",
     *("infra/compose", "infra/etcd", "infra/postgres", "infra/rabbitmq", "infra/redis"),
-    *("infra/quicksand/failover", "infra/quicksand/topology", "infra/quicksand/compose/prepare.py"),
+    *("infra/quicksand/archive", "infra/quicksand/failover", "infra/quicksand/topology"),
+    "infra/quicksand/compose/prepare.py",
 )
 TESTING = ("hypothesis", "pytest", "pytest-asyncio")
 ENTRY = re.compile(r"^(([a-z0-9][a-z0-9.-]*)(?:\[[^]]*\])?==.*\n(?: .*\n)*)", re.MULTILINE)
