@@ -32,7 +32,7 @@ from chassis.data.pool import Connection, FairPool
 from chassis.http.bodies import JsonRequest
 from chassis.schema.migrations import _scripts
 
-HELD = {"aiormq", "alembic", "asyncpg", "fastapi", "sqlalchemy", "starlette", "uvicorn"}
+HELD = {"aiormq", "alembic", "asyncpg", "fastapi", "redis", "sqlalchemy", "starlette", "uvicorn"}
 SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
 
 

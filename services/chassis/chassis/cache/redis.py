@@ -5,11 +5,11 @@ Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayE
 
 import asyncio
 import hashlib
-from collections.abc import Awaitable, Callable, Sequence
-from typing import Any, TypeVar
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from typing import Any, ClassVar, TypeVar
 
 from pydantic import Field, SecretStr
-from redis.asyncio import ConnectionPool
+from redis.asyncio import Connection, ConnectionPool
 from redis.asyncio import Redis as Client
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
@@ -18,15 +18,18 @@ from redis.exceptions import NoScriptError, RedisError, ResponseError
 
 from chassis.cache import metrics
 from chassis.resilience import BreakerPolicy, Guard, Policy, RefusedError, State
-from chassis.runtime import SettingsGroup
+from chassis.runtime import TlsError, TlsSettings, Variables
+from chassis.telemetry import get_logger
 
 CONNECTIONS = 16  # enough, because a command takes a fraction of a millisecond, and Redis runs one at a time
 WAITING = 1024  # calls that may wait for a connection; further ones fail at once
 T = TypeVar("T")
 
 
-class RedisSettings(SettingsGroup):
+class RedisSettings(TlsSettings):
     """The address of Redis and the credentials."""
+
+    variables: ClassVar[Variables] = Variables.of("redis")
 
     host: str = Field(description="where Redis is")
     port: int = Field(default=6379, ge=1, le=65535, description="its port")
@@ -71,6 +74,27 @@ class _Credentials(CredentialProvider):
         return self.get_credentials()
 
 
+class _TlsConnection(Connection):
+    """The library's own class for TLS builds a context for each connection, which takes longer than a call may."""
+
+    def __init__(self, *, settings: RedisSettings, **options: Any) -> None:
+        super().__init__(**options)
+        self._settings = settings
+
+    async def connect(self) -> None:
+        """Connect and log in. Raises `TlsError` if TLS fails."""
+        with self._settings.explaining_tls(f"Redis {self.host}:{self.port}"):
+            try:
+                await super().connect()  # type: ignore[no-untyped-call]  # the library declares no types for it
+            except RedisError as error:
+                if "Connection closed by server" in str(error):  # the library has no class for it
+                    raise ConnectionResetError from error
+                raise
+
+    def _connection_arguments(self) -> Mapping[str, Any]:
+        return {**super()._connection_arguments(), "ssl": self._settings.tls_context()}
+
+
 class Redis:
     """A client with a circuit breaker. Each call ends within `timeout_seconds`."""
 
@@ -78,6 +102,8 @@ class Redis:
         self.prefix = settings.user
         self.guard = Guard("redis", policy(settings.timeout_seconds))
         self.guard.breaker.listeners.append(self._forget_idle)
+        self._told = ""  # the last failure of TLS that was logged
+        secured: dict[str, Any] = {"connection_class": _TlsConnection, "settings": settings} if settings.tls else {}
         self._client = Client(
             connection_pool=ConnectionPool(
                 host=settings.host,
@@ -88,6 +114,7 @@ class Redis:
                 retry=Retry(NoBackoff(), 0),
                 protocol=2,
                 driver_info=None,
+                **secured,
             )
         )
 
@@ -97,6 +124,9 @@ class Redis:
             return await self.guard.call(lambda: command(self._client))
         except (RefusedError, TimeoutError, OSError, RedisError) as error:
             metrics.REDIS_AWAY_TOTAL.inc()
+            if isinstance(error, TlsError) and str(error) != self._told:  # callers go on, and say nothing
+                self._told = str(error)
+                get_logger().warning("going on without Redis", error=self._told)
             raise RedisAwayError(f"{type(error).__name__}: {error}") from error
 
     def _forget_idle(self, state: State) -> None:

@@ -25,6 +25,8 @@ from chassis.data.cluster import Cluster, ask
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.pool import Connection, FairPool
 from chassis.data.settings import DatabaseSettings
+from chassis.resilience.timer import FairTimer
+from chassis.runtime import NotOfferedError, TlsError, tls
 from chassis.runtime.settings import authenticated
 
 Node = tuple[str, int]  # a host, or a Unix socket's directory, and its port
@@ -43,6 +45,13 @@ KERNEL_LIMITS = {
 # A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
 # the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
+SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
+# PgBouncer has one SQLSTATE for all its refusals. These are their words, and what Postgres would have raised.
+POOLER_REFUSALS = {
+    "authentication failed": asyncpg.InvalidPasswordError,
+    "no such user": asyncpg.InvalidPasswordError,
+    "no such database": asyncpg.InvalidCatalogNameError,
+}
 NOT_OUR_ROLE = ("25006", "57P01", "57P02", "57P03")  # read-only transaction, shutdowns, not ready yet
 
 
@@ -81,6 +90,7 @@ class Connector:
         self._nodes = settings.nodes  # the last good one first
         self.leading: Sequence[Node] = ()  # the primary, as `watch` has found it
         self._opened: dict[Node, WeakSet[asyncpg.Connection[Any]]] = defaultdict(WeakSet)
+        self._poolers: set[Node] = set()  # they refuse the planner's settings as start-up parameters
         self._turn = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
@@ -110,7 +120,8 @@ class Connector:
                 connection = await self.open(node)
                 mismatch = await self._mismatch(connection, self._limit(node))
             except DRIVER_ERRORS as error:
-                failures.append(f"{node[0]}:{node[1]} {type(error).__name__}: {error}")
+                said = f"{node[0]}:{node[1]} {type(error).__name__}: {error}"
+                failures.append(str(error) if isinstance(error, TlsError) else said)
                 errors.append(error)
                 continue
             if mismatch is None:
@@ -140,15 +151,44 @@ class Connector:
         return await authenticated(self._settings.password, refusal, partial(self._open, node))
 
     async def _open(self, node: Node, password: str) -> "asyncpg.Connection[Any]":
+        server = f"database {node[0]}:{node[1]}"
+        pooler = node in self._poolers
+        try:
+            with self._settings.explaining_tls(server):
+                return await self._log_in(node, password, pooler=pooler)
+        except asyncpg.InvalidAuthorizationSpecificationError as error:
+            if "requires a valid client certificate" in str(error):
+                raise TlsError(f"{server} {tls.wants_certificate(self._settings.variables)}") from error
+            raise
+        except asyncpg.ProtocolViolationError as error:
+            if "unsupported startup parameter" in str(error) and not pooler:
+                self._poolers.add(node)
+                return await self._open(node, password)
+            if refusal := next((kind for words, kind in POOLER_REFUSALS.items() if words in str(error)), None):
+                raise refusal(str(error)) from error
+            raise
+
+    async def _log_in(self, node: Node, password: str, *, pooler: bool) -> "asyncpg.Connection[Any]":
+        try:
+            connection = await self._connect(node, password, {} if pooler else PLANNER)
+        except ConnectionError as error:
+            if "rejected SSL upgrade" in str(error):  # the driver has no class for it
+                raise NotOfferedError from error
+            raise
+        if pooler:
+            await _set_planner(connection, self._limit(node))
+        return connection
+
+    async def _connect(self, node: Node, password: str, parameters: dict[str, str]) -> "asyncpg.Connection[Any]":
         host, port = node
         connection: asyncpg.Connection[Any] = await asyncpg.connect(
             host=host,
             port=port,
             timeout=self._limit(node),
             connection_class=Connection,
-            ssl=False,
+            ssl=self._settings.tls_context() or False,
             target_session_attrs=SessionAttribute.any,  # the role is checked afterwards; ignores PGTARGETSESSIONATTRS
-            server_settings=PLANNER,
+            server_settings=parameters,
             database=self._settings.name,
             user=self._settings.user,
             password=password,
@@ -185,6 +225,18 @@ class Connector:
     def _keep(self, node: Node, connection: "asyncpg.Connection[Any]") -> "asyncpg.Connection[Any]":
         self._opened[node].add(connection)
         return connection
+
+
+async def _set_planner(connection: "asyncpg.Connection[Any]", seconds: float) -> None:
+    """A pooler without a free server lets this wait. So it has a time limit, of the same kind as in `ask`."""
+    limit = FairTimer(seconds, connection.terminate)
+    try:
+        await connection.execute(SET_PLANNER)
+    except BaseException:
+        connection.terminate()
+        raise
+    finally:
+        limit.cancel()
 
 
 def _limit_silence(connection: Any) -> None:

@@ -1,10 +1,11 @@
 """The settings of the database connection."""
 
-from typing import Annotated
+from typing import Annotated, ClassVar
 
-from pydantic import AfterValidator, Field, SecretStr
+from pydantic import AfterValidator, Field, SecretStr, ValidationError
 
-from chassis.runtime import CheckedSettings, SettingsGroup
+from chassis.runtime import CheckedSettings, SettingsError, TlsSettings, Variables
+from chassis.runtime.settings import sentence
 
 MAX_PORT = 65535
 
@@ -28,14 +29,20 @@ def _checked(hosts: str) -> str:
 Hosts = Annotated[str, AfterValidator(_checked)]
 
 
-class DatabaseSettings(SettingsGroup):
+class DatabaseSettings(TlsSettings):
     """The nodes' addresses and the credentials."""
+
+    variables: ClassVar[Variables] = Variables.of("database")
 
     hosts: Hosts = Field(description="host:port of every node, in any order: a:5432,b:5432")
     name: str = Field(description="the database")
     user: str = Field(description="the role that connects")
     password: SecretStr = Field(description="its password")
     pool_size: int = Field(default=10, ge=2, description="connections of each pool: HTTP, workers, replica")
+    owner: str = Field(default="", description="the role that migrates; empty: the service's name and `_owner`")
+
+    def owner_of(self, service: str) -> str:
+        return self.owner or f"{service}_owner"
 
     @property
     def nodes(self) -> list[tuple[str, int]]:
@@ -43,7 +50,32 @@ class DatabaseSettings(SettingsGroup):
 
 
 class MigrationSettings(CheckedSettings):
-    """The settings of a migration job, which connects as the schema's owner. It ignores a service's variables."""
+    """The settings of a migration job, which connects as the schema's owner.
+
+    Of a service's variables it reads those that say where the database is, and ignores the others.
+    """
 
     database_hosts: Hosts
+    database_name: str = ""
+    database_owner: str = ""
+    database_tls: bool = False
+    database_ca_file: str = ""
+    database_certificate_file: str = ""
+    database_key_file: str = ""
     owner_password: SecretStr = Field(description="the password of the schema's owner")
+
+    def database(self, service: str, usual_name: str) -> DatabaseSettings:
+        """The owner's connection. Raises `SettingsError` if a file of TLS is wrong."""
+        try:
+            return DatabaseSettings(
+                hosts=self.database_hosts,
+                name=self.database_name or usual_name,
+                user=self.database_owner or f"{service}_owner",
+                password=self.owner_password,
+                tls=self.database_tls,
+                ca_file=self.database_ca_file,
+                certificate_file=self.database_certificate_file,
+                key_file=self.database_key_file,
+            )
+        except ValidationError as error:
+            raise SettingsError(sentence(type(self), error, group="database")) from None

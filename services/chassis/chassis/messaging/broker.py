@@ -24,7 +24,7 @@ from tenacity import (
 from chassis.messaging import metrics
 from chassis.messaging.link import ANSWER_SECONDS, BrokerSettings, Link, bounded
 from chassis.messaging.publishing.message import Message
-from chassis.runtime import crash_points
+from chassis.runtime import TlsError, crash_points
 from chassis.runtime.loop import cancellation_is_ours
 
 EXCHANGE = "events"
@@ -55,8 +55,11 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
     where = f"broker {settings.host}:{settings.port}"
     try:
         return await _while_it_starts()(Link.opened, settings, vhost, purpose)
+    except TlsError as error:
+        raise NoBrokerError(str(error)) from None
     except InvalidFrameError:
-        raise NoBrokerError(f"{where} has no vhost '{vhost}' for user {settings.user}: {APPLY}") from None
+        name = settings.name_of(vhost)
+        raise NoBrokerError(f"{where} has no vhost '{name}' for user {settings.user}: {APPLY}") from None
     except (AMQPConnectionError, TimeoutError) as error:
         advice = "is it up, and is the password in 'broker_password' right?"
         raise NoBrokerError(f"{where} refuses user {settings.user} ({error}): {advice}") from None
@@ -167,7 +170,7 @@ class Publisher:
             link.end("channel")
             await link.close()
             if isinstance(error, ChannelNotFoundEntity):
-                raise MissingError("exchange", EXCHANGE, self._vhost) from None
+                raise MissingError("exchange", EXCHANGE, self._settings.name_of(self._vhost)) from None
             raise
 
     async def _wait_until_unblocked(self, link: Link) -> None:

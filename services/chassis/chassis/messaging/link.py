@@ -8,20 +8,21 @@ whether it is over, and open another. Every wait for the broker has a time limit
 import asyncio
 import contextlib
 import logging
+import ssl
 from collections.abc import Coroutine
 from functools import partial
-from typing import Any, Self, TypeVar
+from typing import Any, ClassVar, Self, TypeVar
 
 import aiormq
 from aio_pika.connection import make_url
-from aio_pika.exceptions import CONNECTION_EXCEPTIONS, ProbableAuthenticationError
-from aiormq.connection import TCPTransportFactory
+from aio_pika.exceptions import CONNECTION_EXCEPTIONS, AMQPConnectionError, ProbableAuthenticationError
+from aiormq.connection import TransportFactory
 from pamqp.common import FieldTable
-from pydantic import Field, SecretStr
+from pydantic import Field, SecretStr, field_validator
 from yarl import URL
 
 from chassis.messaging import metrics
-from chassis.runtime import SettingsGroup
+from chassis.runtime import TlsSettings, Variables
 from chassis.runtime.settings import authenticated
 
 ANSWER_SECONDS = 5.0  # to connect, and for each response
@@ -47,14 +48,40 @@ def _is_news(record: logging.LogRecord) -> bool:
 logging.getLogger("aiormq.connection").addFilter(_is_news)
 
 
-class BrokerSettings(SettingsGroup):
+class BrokerSettings(TlsSettings):
     """The broker's address and the credentials."""
+
+    variables: ClassVar[Variables] = Variables.of("broker")
 
     host: str = Field(description="where RabbitMQ is")
     port: int = Field(default=5672, ge=1, le=65535, description="its AMQP port")
     user: str = Field(description="the user that connects; it must have the service's name")
     password: SecretStr = Field(description="its password")
     heartbeat_seconds: int = Field(default=5, ge=1, description="a connection is lost after two to three silent ones")
+    vhosts: str = Field(default="", description="the broker's names of vhosts, where they differ: `ours=theirs,a=b`")
+
+    @field_validator("vhosts")
+    @classmethod
+    def check_vhosts(cls, value: str) -> str:
+        theirs = _renamed(value).values()
+        if len({*theirs}) < len(theirs):
+            raise ValueError("gives two vhosts one name: give each its own, as their queues have the same names")
+        return value
+
+    def name_of(self, vhost: str) -> str:
+        """What the broker calls a contract's vhost. Metrics and events keep the contract's name."""
+        return _renamed(self.vhosts).get(vhost, vhost)
+
+
+def _renamed(vhosts: str) -> dict[str, str]:
+    """Raises `ValueError` that names the malformed part."""
+    found = {}
+    for pair in vhosts.split(",") if vhosts else ():
+        ours, _, theirs = map(str.strip, pair.partition("="))
+        if not ours or not theirs:
+            raise ValueError(f"has '{pair}': write ours=theirs, with commas between the pairs")
+        found[ours] = theirs
+    return found
 
 
 class Link:
@@ -70,14 +97,14 @@ class Link:
             port=settings.port,
             login=settings.user,
             password=password,
-            virtualhost=vhost,
+            virtualhost=settings.name_of(vhost),
             heartbeat=settings.heartbeat_seconds,
         )
         self.over = asyncio.Event()
         self.reason = ""
         self._left: set[aiormq.Channel] = set()  # closed on purpose
         self._labels = vhost, purpose
-        self._socket = _Socket()
+        self._socket = _Socket(settings.tls_context())
         name: FieldTable = {"connection_name": f"{settings.user} {purpose}"}
         self._connection = aiormq.Connection(url, transport_factory=self._socket, client_properties=name)
 
@@ -91,7 +118,8 @@ class Link:
     async def _opened(cls, settings: BrokerSettings, vhost: str, purpose: str, password: str) -> Self:
         link = cls(settings, vhost, purpose, password)
         try:
-            await bounded(ANSWER_SECONDS, link._connection.connect())
+            with settings.explaining_tls(f"broker {settings.host}:{settings.port}"):
+                await bounded(ANSWER_SECONDS, link._connection.connect())
         except BaseException:
             link.end("unreachable")
             link._socket.abort()
@@ -197,13 +225,18 @@ def _retrieve(task: "asyncio.Task[Any]") -> None:
         task.exception()
 
 
-class _Socket(TCPTransportFactory):
+class _Socket(TransportFactory):
     """Keeps the socket, to close it without waiting for a peer that may be frozen."""
 
-    _writer: asyncio.StreamWriter | None = None
+    def __init__(self, context: ssl.SSLContext | None) -> None:
+        self._context = context
+        self._writer: asyncio.StreamWriter | None = None
 
-    async def create(self, url: URL, **kwargs: Any) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
-        reader, self._writer = await super().create(url, **kwargs)
+    async def create(self, url: URL, **_: Any) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+        try:
+            reader, self._writer = await asyncio.open_connection(url.host, url.port, ssl=self._context)
+        except OSError as error:
+            raise AMQPConnectionError(*error.args) from error
         return reader, self._writer
 
     def abort(self) -> None:

@@ -6,6 +6,7 @@ from chassis.runtime.part import Looping, Part, Shared, Stage
 from chassis.runtime.requests import Connection
 from chassis.runtime.server import Server, listen
 from chassis.runtime.settings import BaseProcessSettings, CheckedSettings, SettingsError, SettingsGroup
+from chassis.runtime.tls import NotOfferedError, TlsError, TlsSettings, Variables
 
 __all__ = [
     "BaseProcessSettings",
@@ -13,12 +14,16 @@ __all__ = [
     "Connection",
     "Loop",
     "Looping",
+    "NotOfferedError",
     "Part",
     "Server",
     "SettingsError",
     "SettingsGroup",
     "Shared",
     "Stage",
+    "TlsError",
+    "TlsSettings",
+    "Variables",
     "crash_points",
     "listen",
 ]

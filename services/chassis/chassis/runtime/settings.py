@@ -108,7 +108,7 @@ class CheckedSettings(BaseSettings):
         try:
             return cls(**_secret_files(cls, secrets_directory()))
         except ValidationError as error:
-            raise SettingsError(_sentence(cls, error)) from None
+            raise SettingsError(sentence(cls, error)) from None
 
     @model_validator(mode="after")
     def refuse_dev_secrets_in_production(self) -> Self:
@@ -175,11 +175,12 @@ def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
     return found
 
 
-def _sentence(cls: type[BaseSettings], error: ValidationError) -> str:
+def sentence(cls: type[BaseSettings], error: ValidationError, group: str = "") -> str:
+    """What is wrong, by variable. `group` is the name of the group, if that was validated alone."""
     secrets = {path for path, info in _fields(cls) if info.annotation is SecretStr}
     problems = []
     for problem in error.errors():
-        path = tuple(map(str, problem["loc"]))
+        path = tuple(map(str, (group, *problem["loc"]) if group else problem["loc"]))
         message = problem["msg"].removeprefix("Value error, ")
         if problem["type"] == "missing":
             where = f" (or a file '{'_'.join(path)}' in {PREFIX}SECRETS_DIR)" if path in secrets else ""

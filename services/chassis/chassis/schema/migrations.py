@@ -17,7 +17,7 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 
-from chassis.data import Database, DatabaseSettings
+from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import MigrationSettings
@@ -82,13 +82,7 @@ def migrate(service: str, *, while_serving: bool = False) -> None:
 
     `while_serving`: if the code that made the schema could not work with the new one, only print the migration's name.
     """
-    settings = MigrationSettings.load()
-    owner = DatabaseSettings(
-        hosts=settings.database_hosts,
-        name=database_of(service),
-        user=f"{service}_owner",
-        password=settings.owner_password,
-    )
+    owner = MigrationSettings.load().database(service, database_of(service))
     if left := upgrade(service, Database(owner), while_serving=while_serving):
         print(left)
 
@@ -205,16 +199,23 @@ async def check_migrated(database: Database, service: str) -> None:
 
     Waits for the database as long as a failover takes, then raises `NoDatabaseError`.
     """
-    wanted = list(_revisions(_scripts(service)))[-1]
     try:
         applied: list[tuple[str, str]] = await database.retrying()(_applied, database)
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
-    if wanted not in dict(applied):
+    if wanted := waits_for(service, applied):
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise NotMigratedError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
+
+
+def waits_for(service: str, applied: list[tuple[str, str]]) -> str | None:
+    """The code's last migration, unless it is applied. Raises `NotMigratedError` if a later one needs newer code."""
+    wanted = list(_revisions(_scripts(service)))[-1]
+    if wanted not in dict(applied):
+        return wanted
     _refuse_unless_compatible(service, wanted, applied)
+    return None
 
 
 async def _applied(database: Database) -> list[tuple[str, str]]:

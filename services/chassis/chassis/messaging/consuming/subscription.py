@@ -177,7 +177,7 @@ class Receiver:
         try:
             await bounded(ANSWER_SECONDS, _ask(channel, queue))
         except ChannelNotFoundEntity:
-            raise MissingError("queue", queue, self.vhost) from None
+            raise MissingError("queue", queue, self._settings.name_of(self.vhost)) from None
 
     async def _watch(self, link: Link) -> None:
         """Wait until the connection is over. Ends it if the broker does not answer a periodic check."""

@@ -25,7 +25,7 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
         async with asyncio.timeout(ANSWER_SECONDS):
             link = await Link.opened(settings, contract.vhost, "check")
             try:
-                refused = await _refused(link, [event.type for event in contract.publishes])
+                refused = await first_refused(link, [event.type for event in contract.publishes])
             finally:
                 await link.close()
     except TimeoutError:
@@ -37,10 +37,10 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
         raise NoBrokerError(f"broker {settings.host}:{settings.port} is unavailable ({reason})") from None
     if refused:
         user = f"user '{settings.user}'"
-        raise TopologyError(f"{user} may not publish {refused} in vhost '{contract.vhost}': {APPLY}")
+        raise TopologyError(f"{user} may not publish {refused} in vhost '{settings.name_of(contract.vhost)}': {APPLY}")
 
 
-async def _refused(link: Link, types: Iterable[str]) -> str:
+async def first_refused(link: Link, types: Iterable[str]) -> str:
     """The first type that the broker refuses, or an empty string."""
     channel = await link.channel(confirms=True)
     for type_ in types:

@@ -1,0 +1,186 @@
+"""TLS to a server: its settings, and a sentence for each way in which it fails.
+
+The server's certificate is always checked, and so is its name: no setting turns that off. A new connection uses the
+files as they are then, so that a certificate is renewed without a restart.
+"""
+
+import os
+import ssl
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from functools import cache
+from typing import ClassVar, NamedTuple, Self
+
+from pydantic import Field, ValidationInfo, field_validator, model_validator
+
+from chassis.runtime.settings import PREFIX, SettingsGroup
+
+# OpenSSL's results of checking a certificate (x509_vfy.h).
+NOT_YET_VALID, EXPIRED = 9, 10
+OTHER_NAME = (62, 64)  # of a host, of an address
+UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
+# OpenSSL's reasons. The first are what it makes of an answer that is not TLS; the second are the server's alerts.
+PLAIN = ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE", "UNKNOWN_PROTOCOL", "PACKET_LENGTH_TOO_LONG")
+CLIENT_REFUSED = ("ALERT_CERTIFICATE", "ALERT_BAD_CERTIFICATE", "ALERT_UNKNOWN_CA", "ALERT_UNSUPPORTED_CERTIFICATE")
+HUNG_UP = (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError, EOFError)
+
+
+class TlsError(ConnectionError):
+    """TLS with a server has failed. The message names the server, says why, and what to do."""
+
+
+class NotOfferedError(ConnectionError):
+    """Asked to go on with TLS, the server has said that it cannot."""
+
+
+class Variables(NamedTuple):
+    """What the settings of one server are called, for advice."""
+
+    tls: str
+    ca_file: str
+    certificate_file: str
+
+    @classmethod
+    def of(cls, group: str) -> Self:
+        return cls(*(f"{PREFIX}{group}_{name}".upper() for name in cls._fields))
+
+
+class TlsSettings(SettingsGroup):
+    """The base of a server's settings. Files are refused while `tls` is off, because they would protect nothing."""
+
+    variables: ClassVar[Variables] = Variables("tls", "ca_file", "certificate_file")
+
+    tls: bool = Field(default=False, description="connect with TLS, and check the server's certificate and name")
+    ca_file: str = Field(default="", description="the authorities that are trusted, in PEM; empty: the system's")
+    certificate_file: str = Field(default="", description="a client certificate in PEM, if the server wants one")
+    key_file: str = Field(default="", description="its key, without a password; empty: it is in the same file")
+
+    @field_validator("ca_file", "certificate_file", "key_file")
+    @classmethod
+    def check_file(cls, value: str, info: ValidationInfo) -> str:
+        if value and info.data.get("tls") is False:
+            raise ValueError(f"is set while TLS is off: set {cls.variables.tls}=true, or remove it")
+        if value and not (os.path.isfile(value) and os.access(value, os.R_OK)):  # noqa: PTH113  `Path` may raise
+            raise ValueError(f"names '{value}', which this process cannot read: correct the path, or the file's mode")
+        return value
+
+    @model_validator(mode="after")
+    def check_contents(self) -> Self:
+        """Load the files, so that a wrong one stops the start, and no connection waits for that."""
+        if self.key_file and not self.certificate_file:
+            raise ValueError(f"has a key without a certificate: set {self.variables.certificate_file}, too")
+        self.tls_context()
+        return self
+
+    def tls_context(self) -> ssl.SSLContext | None:
+        """For a new connection; `None` if TLS is off. It is the same object until a file changes."""
+        return _files(self.ca_file, self.certificate_file, self.key_file).context() if self.tls else None
+
+    @contextmanager
+    def explaining_tls(self, server: str) -> Iterator[None]:
+        """Around connecting and logging in. Raises `TlsError` in place of a library's error that TLS has caused."""
+        try:
+            yield
+        except Exception as error:
+            if self.tls and (reason := _reason(error, self.variables)):
+                raise TlsError(f"{server} {reason}") from error
+            raise
+
+
+class _Files:
+    """Builds a context only when a file has changed: that takes up to 50 ms, and looking takes microseconds."""
+
+    def __init__(self, ca_file: str, certificate_file: str, key_file: str) -> None:
+        self._paths = ca_file, certificate_file, key_file
+        self._seen = self._stamps()
+        self._context = _load(*self._paths)
+
+    def context(self) -> ssl.SSLContext:
+        # A renewal replaces one file after the other. Until they fit together again, the former ones are used.
+        with suppress(OSError, ValueError):
+            if (stamps := self._stamps()) != self._seen:
+                self._seen = stamps
+                self._context = _load(*self._paths)
+        return self._context
+
+    def _stamps(self) -> list[tuple[int, int, int]]:
+        return [(one.st_ino, one.st_size, one.st_ctime_ns) for one in map(os.stat, filter(None, self._paths))]
+
+
+_files = cache(_Files)
+
+
+def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
+    """Raises `ValueError` that names the file which is wrong."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # it checks certificate and name, and needs TLS 1.2
+    try:
+        if ca_file:
+            context.load_verify_locations(ca_file)
+        else:
+            context.load_default_certs()
+    except OSError:
+        raise ValueError(f"has no certificate in '{ca_file}': put the authority's there, in PEM") from None
+    try:
+        if certificate_file:
+            context.load_cert_chain(certificate_file, key_file or None, password="")  # else OpenSSL asks the terminal
+    except OSError:
+        raise ValueError(
+            f"has no certificate in '{certificate_file}' with its key in '{key_file or certificate_file}':"
+            " give both in PEM, and the key without a password"
+        ) from None
+    return context
+
+
+def _causes(error: BaseException | None) -> Iterator[BaseException]:
+    seen: set[int] = set()
+    while error is not None and id(error) not in seen:
+        seen.add(id(error))
+        yield error
+        error = error.__cause__ or error.__context__
+
+
+def _reason(error: BaseException, variables: Variables) -> str | None:
+    for cause in _causes(error):
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            return _untrusted(cause, variables)
+        if isinstance(cause, NotOfferedError):
+            return plain(variables)
+        if isinstance(cause, ssl.SSLError) and not isinstance(cause, HUNG_UP) and getattr(cause, "reason", None):
+            return _broken_off(cause.reason, variables)
+    return _hung_up(variables) if any(isinstance(cause, HUNG_UP) for cause in _causes(error)) else None
+
+
+def _untrusted(error: ssl.SSLCertVerificationError, variables: Variables) -> str:
+    if error.verify_code == EXPIRED:
+        return "has a certificate that has expired: renew it, or correct this machine's clock"
+    if error.verify_code == NOT_YET_VALID:
+        return "has a certificate that is not valid yet: correct this machine's clock, or wait"
+    if error.verify_code in OTHER_NAME:
+        return "has a certificate for another name: connect by a name that is in the certificate"
+    if error.verify_code in UNKNOWN_ISSUER:
+        return f"has a certificate of an unknown issuer: name a file with the issuer's in {variables.ca_file}"
+    return f"has a certificate that cannot be trusted ({error.verify_message}): give the server another"
+
+
+def _broken_off(reason: str, variables: Variables) -> str:
+    if reason in PLAIN:
+        return plain(variables)
+    if any(alert in reason for alert in CLIENT_REFUSED):
+        return wants_certificate(variables)
+    return f"has broken off TLS ({reason}): let it offer TLS 1.2 or newer, and see {variables.certificate_file}"
+
+
+def plain(variables: Variables) -> str:
+    return f"does not speak TLS: use its port for TLS, turn TLS on there, or change {variables.tls}"
+
+
+def wants_certificate(variables: Variables) -> str:
+    return f"wants a client certificate that it trusts: name a valid one in {variables.certificate_file}"
+
+
+def _hung_up(variables: Variables) -> str:
+    """A server that closes its socket at once may destroy its own alert, which would have said why."""
+    return (
+        "has closed the connection while TLS began: see that it is up and speaks TLS on this port,"
+        f" and whether it wants a client certificate in {variables.certificate_file}"
+    )
