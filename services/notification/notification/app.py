@@ -21,6 +21,7 @@ mailer = Mailer(
     settings.effect.timeout_seconds,
     answer_seconds=settings.mail_answer_seconds,
     retry_seconds=settings.mail_retry_seconds,
+    security=settings.smtp,
 )
 
 service = Service(

@@ -12,7 +12,9 @@ from typing import Self
 import aiosmtplib
 
 from chassis.effects import RetryableError, Unanswered
+from chassis.runtime import NotOfferedError
 from chassis.values import printable
+from notification.settings import SmtpSettings
 from notification.templates import ENVELOPE_SENDER, Mail
 
 TAKEN = 250
@@ -25,13 +27,22 @@ PROMPT_SHARE = 0.75  # of the timeout, within which most answers come; a later o
 
 
 class Mailer:
-    """Sends mails, each connection one at a time. Raises `RetryableError` where the mail may not have arrived."""
+    """Sends mails, each connection one at a time. Raises `RetryableError` where the mail may not have arrived.
+
+    `security` has the settings of TLS and the login. Without it there is neither.
+    """
 
     def __init__(
-        self, host: str, port: int, timeout_seconds: float, *, answer_seconds: float = 600, retry_seconds: float = 1800
+        self,
+        host: str,
+        port: int,
+        timeout_seconds: float,
+        *,
+        answer_seconds: float = 600,
+        retry_seconds: float = 1800,
+        security: SmtpSettings | None = None,
     ) -> None:
-        self._host = host
-        self._port = port
+        self._server = (security or SmtpSettings.of()).model_copy(update={"host": host, "port": port})
         self._timeout_seconds = timeout_seconds
         self._answer_seconds = answer_seconds
         self._retry_seconds = retry_seconds
@@ -97,13 +108,7 @@ class Mailer:
             client = self._idle.pop()
             if client.is_connected:
                 return client
-        client = aiosmtplib.SMTP(hostname=self._host, port=self._port, timeout=self._timeout_seconds, start_tls=False)
-        await client.connect()
-        try:
-            await client.ehlo()
-        except aiosmtplib.SMTPHeloError:
-            await client.helo()
-        return client
+        return await connect(self._server, self._timeout_seconds)
 
     def _forget_idle(self) -> None:
         """Where one connection is dead the others probably are, and each would cost a mail its time limit."""
@@ -121,6 +126,46 @@ class Mailer:
             # 421 is the server's own state; the others (mailbox busy, greylisted) are about this mail.
             raise RetryableError(f"the mail server answered {reply}", alive=code != UNAVAILABLE)
         return reply
+
+
+async def connect(server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:
+    """A connection that is ready for a mail. Raises `SMTPException` or `OSError`."""
+    client = aiosmtplib.SMTP(hostname=server.host, port=server.port, timeout=timeout_seconds, start_tls=False)
+    await client.connect()
+    try:
+        await _greet(client)
+        if server.tls:
+            await _secure(client, server)
+    except BaseException:
+        client.close()
+        raise
+    return client
+
+
+async def _greet(client: aiosmtplib.SMTP) -> None:
+    try:
+        await client.ehlo()
+    except aiosmtplib.SMTPHeloError:
+        await client.helo()
+
+
+async def _secure(client: aiosmtplib.SMTP, server: SmtpSettings) -> None:
+    name = f"mail server {server.host}:{server.port}"
+    with server.explaining_tls(name):
+        if not client.supports_extension("starttls"):
+            raise NotOfferedError
+        try:
+            await client.starttls(tls_context=server.tls_context())
+            await client.ehlo()
+        except aiosmtplib.SMTPServerDisconnected as error:
+            raise ConnectionResetError from error
+    if not server.user:
+        return
+    try:
+        await client.login(server.user, server.password.get_secret_value())
+    except aiosmtplib.SMTPAuthenticationError as error:
+        advice = "correct QS_SMTP_USER, or the password in 'smtp_password'"
+        raise PermissionError(f"{name} refuses user {server.user} ({error.code}): {advice}") from error
 
 
 async def _announce(client: aiosmtplib.SMTP, mail: Mail) -> None:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack
+from typing import Any
 
 import pytest
 
@@ -58,7 +59,7 @@ async def to() -> AsyncIterator[Open]:
     """Makes a mailer that talks to this server."""
     async with AsyncExitStack() as stack:
 
-        async def opened(server: Scripted, timeout_seconds: float = 10, **limits: float) -> Mailer:
+        async def opened(server: Scripted, timeout_seconds: float = 10, **limits: Any) -> Mailer:
             listening = await stack.enter_async_context(await asyncio.start_server(server.serve, "127.0.0.1", 0))
             port = listening.sockets[0].getsockname()[1]
             return await stack.enter_async_context(Mailer("127.0.0.1", port, timeout_seconds, **limits))
