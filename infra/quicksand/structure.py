@@ -28,6 +28,7 @@ FLOORS = (
     {"effects", "http"},
     {"cache", "service", "testing"},
     {"overload", "cli", "fixtures"},
+    {"check"},
     {"__main__"},
 )
 # Modules that services may import although they are in no facade.

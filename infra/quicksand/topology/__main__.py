@@ -1,4 +1,4 @@
-"""`python -m quicksand.topology users|apply`: what the broker loads when it boots, and what is declared in it then."""
+"""`python -m quicksand.topology users|apply|definitions`: what the broker loads when it boots, and what is declared."""
 
 import argparse
 import json
@@ -6,11 +6,12 @@ import os
 from pathlib import Path
 
 from chassis.runtime import crash_points
-from quicksand.topology import apply, users
+from quicksand.topology import apply, export, users
 from quicksand.topology.files import read_definitions
 
 USERS = "Print users, vhosts and permissions, for the broker to load when it boots."
 APPLY = "Apply definitions.json to the broker, then exit 1 and name what differs."
+DEFINITIONS = "Print everything, with the users, for the administrator of another broker to import."
 
 
 def main() -> int:
@@ -19,6 +20,8 @@ def main() -> int:
     )
     commands = parser.add_subparsers(dest="command", required=True, metavar="command")
     commands.add_parser("users", help=USERS, description=USERS)
+    exporting = commands.add_parser("definitions", help=DEFINITIONS, description=DEFINITIONS)
+    exporting.add_argument("--vhosts", default="", metavar="OURS=THEIRS,..", help="as QS_BROKER_VHOSTS of the services")
     applying = commands.add_parser("apply", help=APPLY, description=APPLY)
     applying.add_argument("--check", action="store_true", help="change nothing, only compare")
     applying.add_argument("--wait-seconds", type=float, default=60.0, help="how long the broker may take to come up")
@@ -35,6 +38,8 @@ def main() -> int:
     definitions = read_definitions()
     if options.command == "users":
         return users.run(definitions)
+    if options.command == "definitions":
+        return export.run(definitions, options.vhosts)
     rendered = json.loads(options.users.read_text())["users"] if options.users else []
     return apply.run(
         definitions,

@@ -1,4 +1,4 @@
-"""`python -m chassis serve|migrate|parked|outbox ..`: one command line for every service."""
+"""`python -m chassis serve|migrate|check|parked|outbox ..`: one command line for every service."""
 
 import gc
 
@@ -27,6 +27,9 @@ def main() -> None:
         action="store_true",
         help="if the version that runs could not work with that, change nothing and print the first such migration",
     )
+    checking = commands.add_parser("check", help="try what a service needs of its servers, and print what is missing")
+    checking.add_argument("service")
+    checking.add_argument("--definitions", metavar="COMMAND", help="how the advice gets the broker's definitions")
     cli.add_commands(commands)
     arguments = parser.parse_args()
     for name in (arguments.service, getattr(arguments, "to", None)):
@@ -38,6 +41,10 @@ def main() -> None:
     gc.enable()
     if arguments.command == "migrate":
         migrate(arguments.service, while_serving=arguments.while_serving)
+    elif arguments.command == "check":
+        from chassis.check import command  # noqa: PLC0415  a service starts sooner without it
+
+        raise SystemExit(command.run(arguments.service, arguments.definitions))
     else:
         cli.run(arguments)
 

@@ -1,0 +1,47 @@
+"""All definitions in one document, for a broker that somebody else runs: its administrator imports them."""
+
+import os
+import sys
+from collections.abc import Mapping
+
+from quicksand.topology.apply import USER
+from quicksand.topology.environment import read_secret, secret, secrets_directory
+from quicksand.topology.files import Definitions, dump_definitions, users_of, vhosts_of
+from quicksand.topology.users import user
+
+
+def run(definitions: Definitions, vhosts: str) -> int:
+    """The topology job's user is left out: it would be one more administrator."""
+    ours = renamed(definitions, names(vhosts, vhosts_of(definitions)))
+    ours["permissions"] = [row for row in ours["permissions"] if row["user"] != USER]
+    users = [user(name, _password(name), os.urandom(4)) for name in users_of(ours)]
+    sys.stdout.write(dump_definitions({"users": users, **ours}))
+    return 0
+
+
+def names(vhosts: str, known: list[str]) -> dict[str, str]:
+    """The broker's name of each vhost, from text as in QS_BROKER_VHOSTS. Raises `SystemExit` if that is wrong."""
+    found = {vhost: vhost for vhost in known}
+    for pair in vhosts.split(",") if vhosts else ():
+        ours, _, theirs = map(str.strip, pair.partition("="))
+        if ours not in known or not theirs:
+            raise SystemExit(f"--vhosts has '{pair}': write ours=theirs, where ours is one of {', '.join(known)}")
+        found[ours] = theirs
+    if len({*found.values()}) < len(found):
+        raise SystemExit("--vhosts gives two vhosts one name: give each its own, as their queues have the same names")
+    return found
+
+
+def renamed(definitions: Definitions, theirs: Mapping[str, str]) -> Definitions:
+    """The definitions with these names for their vhosts."""
+    fields = {section: "name" if section == "vhosts" else "vhost" for section in definitions}
+    return {
+        section: [row | {field: theirs[row[field]]} for row in definitions[section]]
+        for section, field in fields.items()
+    }
+
+
+def _password(name: str) -> str:
+    """From the directory of all secrets, or from a job's own."""
+    file = secrets_directory() / "rabbitmq" / name
+    return read_secret(file) if file.exists() else secret(name)

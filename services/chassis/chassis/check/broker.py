@@ -1,0 +1,91 @@
+"""What a service needs of RabbitMQ: its vhosts, exchange and queues, and the rights to publish and to read.
+
+Bindings and policies cannot be seen with a service's rights.
+"""
+
+import asyncio
+import shlex
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from functools import partial
+
+from aio_pika.exceptions import ProbableAuthenticationError
+from aiormq.exceptions import ChannelAccessRefused, ChannelNotFoundEntity, ConnectionClosed, InvalidFrameError
+
+from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.messaging import BrokerSettings, Contract
+from chassis.messaging.broker import EXCHANGE
+from chassis.messaging.link import BROKER_AWAY, Link
+from chassis.messaging.publishing import rights
+from chassis.schema.tables import PARTITIONS
+
+DEFINITIONS = 'QS_SECRETS_DIR="${SECRETS:?}" python -m quicksand.topology definitions'
+Trial = Callable[[Link], Awaitable[str]]  # returns what is missing, or an empty string
+
+
+async def check(settings: BrokerSettings, contract: Contract, definitions: str = DEFINITIONS) -> list[Finding]:
+    server = f"broker {settings.host}:{settings.port}"
+    trials: list[tuple[str, str, Trial]] = [(contract.vhost, "publish", partial(_publishing, contract))]
+    trials += [(vhost, "consume", partial(_consuming, contract)) for vhost in contract.consumes]
+
+    def missing(lack: str) -> Finding:
+        return Finding(ok=False, sentence=f"{lack}: import the definitions below", repair=repair(settings, definitions))
+
+    findings: list[Finding] = []
+    for vhost, purpose, trial in trials:
+        where = f"vhost '{settings.name_of(vhost)}'"
+        try:
+            lack = await _tried(settings, vhost, trial)
+        except ProbableAuthenticationError:
+            return [missing(f"{server} refuses user {settings.user} with this password")]
+        except (InvalidFrameError, ConnectionClosed):
+            lack = f"it does not exist, or is closed to user {settings.user}"
+        except BROKER_AWAY as error:
+            return [*findings, unreachable(server, settings, error)]
+        allowed = f"{server} lets {settings.user} {purpose} in {where} {how(settings)}"
+        findings.append(missing(f"{where} of {server}: {lack}") if lack else Finding(ok=True, sentence=allowed))
+    return findings
+
+
+async def _tried(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
+    link = await Link.opened(settings, vhost, "check")
+    try:
+        async with asyncio.timeout(ANSWER_SECONDS):
+            return await trial(link)
+    except ChannelAccessRefused as error:
+        return f"a permission is missing ({error})"
+    finally:
+        await link.close()
+
+
+async def _publishing(contract: Contract, link: Link) -> str:
+    try:
+        await (await link.channel(confirms=False)).exchange_declare(EXCHANGE, passive=True)
+    except ChannelNotFoundEntity:
+        return f"exchange '{EXCHANGE}' is missing"
+    refused = await rights.first_refused(link, [event.type for event in contract.publishes])
+    return refused and f"user {contract.service} may not publish {refused}"
+
+
+async def _consuming(contract: Contract, link: Link) -> str:
+    channel = await link.channel(confirms=False)
+    for queue in (*map(contract.queue, range(PARTITIONS)), contract.dead_letter_queue):
+        try:
+            await channel.queue_declare(queue, passive=True)
+        except ChannelNotFoundEntity:
+            return f"queue '{queue}' is missing"
+    # The broker looks at the permission before it looks for the queue. So no message is taken from a real one.
+    with suppress(ChannelNotFoundEntity):
+        await channel.basic_get(contract.queue(rights.NO_PARTITION))
+    return ""
+
+
+def repair(settings: BrokerSettings, definitions: str) -> str:
+    """A command that imports the users, vhosts, permissions and queues of all services."""
+    renamed = f" --vhosts {shlex.quote(settings.vhosts)}" if settings.vhosts else ""
+    return (
+        "# BROKER_API is the URL of the management API. BROKER_ADMIN is an administrator: curl asks for the password.\n"
+        f"{definitions}{renamed} |\n"
+        """  curl -sS --fail-with-body -u "${BROKER_ADMIN:?}" -H 'Content-Type: application/json' \\\n"""
+        '    --data-binary @- "${BROKER_API:?}/api/definitions"'
+    )

@@ -1,0 +1,39 @@
+"""Runs all checks of a service side by side, and prints what they have found."""
+
+import asyncio
+import importlib
+import importlib.util
+import logging
+
+import uvloop
+
+from chassis.check import broker, database
+from chassis.check.findings import Finding, lines
+from chassis.service import ServiceSettings
+
+
+def run(service: str, definitions: str | None = None) -> int:
+    """Returns the exit status: 1 if something is missing. `definitions` is the command that prints the broker's."""
+    settings = importlib.import_module(f"{service}.settings").Settings.load()
+    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # it logs each refusal that is a finding, too
+    with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
+        findings = runner.run(_findings(service, settings, definitions or broker.DEFINITIONS))
+    print("\n".join(lines(service, findings)))
+    return 0 if all(finding.ok for finding in findings) else 1
+
+
+async def _findings(service: str, settings: ServiceSettings, definitions: str) -> list[Finding]:
+    contract = importlib.import_module(f"{service}.events").CONTRACT
+    checks = [database.check(service, settings.database), broker.check(settings.broker, contract, definitions)]
+    if group := getattr(settings, "redis", None):
+        from chassis.check import redis  # noqa: PLC0415  its client is an extra, which not every service has
+
+        checks.append(redis.check(service, group))
+    endpoints = {"traces": settings.otlp_endpoint, "logs": settings.otlp_logs_endpoint}
+    if any(endpoints.values()):
+        from chassis.check import collector  # noqa: PLC0415  it needs the extra for tracing
+
+        checks += [collector.check(signal, endpoint) for signal, endpoint in endpoints.items() if endpoint]
+    if importlib.util.find_spec(f"{service}.needs"):
+        checks.append(importlib.import_module(f"{service}.needs").check(settings))
+    return [finding for findings in await asyncio.gather(*checks) for finding in findings]

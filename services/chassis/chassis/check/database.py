@@ -1,0 +1,240 @@
+"""What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any, TypeAlias
+
+import asyncpg
+
+from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.data import DatabaseSettings
+from chassis.data.cluster import STATE, Cluster
+from chassis.data.connect import DENIALS, PLANNER, Connector, Node, role_of
+from chassis.data.database import POOLS
+from chassis.data.errors import DRIVER_ERRORS
+from chassis.schema import migrations
+
+Session: TypeAlias = "asyncpg.Connection[Any]"
+
+# A frozen process must not keep its locks, and nobody waits long for those of others.
+TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
+# Each row is something that the two roles lack. $1 is the owner.
+LACKS = """
+    WITH owner AS (SELECT oid, rolcanlogin FROM pg_roles WHERE rolname = $1),
+    public AS (SELECT oid FROM pg_namespace WHERE nspname = 'public'),
+    needed (kind, what, rights) AS (VALUES
+        ('r', 'tables', '{SELECT,INSERT,UPDATE,DELETE}'::text[]), ('S', 'sequences', '{USAGE}'))
+    SELECT format('the role %s, which migrates, does not exist or cannot log in', $1)
+    WHERE NOT EXISTS (SELECT FROM owner WHERE rolcanlogin)
+    UNION ALL
+    SELECT format('%s may not connect, or not create tables in schema public', $1) FROM owner, public
+    WHERE NOT (has_database_privilege(owner.oid, current_database(), 'CONNECT')
+               AND has_schema_privilege(owner.oid, public.oid, 'CREATE'))
+    UNION ALL
+    SELECT format('%s may not use schema public', current_user)
+    WHERE NOT EXISTS (SELECT FROM public WHERE has_schema_privilege(oid, 'USAGE'))
+    UNION ALL
+    SELECT format('%s gets no rights on the %s that migrations will make', current_user, what) FROM needed, owner
+    WHERE NOT pg_has_role(owner.oid, 'USAGE') AND NOT rights <@ ARRAY(
+        SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl)
+        WHERE defaclrole = owner.oid AND defaclobjtype::text = kind AND (grantee = 0 OR pg_has_role(grantee, 'USAGE')))
+    UNION ALL
+    SELECT format('%s lacks %s on %s', current_user, string_agg(DISTINCT one, ', '), min(relname::text))
+           || CASE WHEN count(DISTINCT relname) > 1 THEN ' and others' ELSE '' END
+    FROM pg_class, public, needed, unnest(rights) one
+    WHERE relnamespace = public.oid AND NOT relispartition AND replace(relkind::text, 'p', 'r') = kind
+      AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype IN ('e', 'i') AND refobjid <> objid)
+      AND NOT CASE WHEN relkind = 'S' THEN has_sequence_privilege(pg_class.oid, 'USAGE')
+                   ELSE has_table_privilege(pg_class.oid, replace(one, 'USAGE', 'SELECT')) END
+    HAVING count(*) > 0
+    UNION ALL
+    SELECT format('%s may not call %s', current_user, string_agg(proname, ', ')) FROM pg_proc, public, owner
+    WHERE pronamespace = public.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
+    HAVING count(*) > 0
+"""
+CONNECTION_LIMIT = """
+    SELECT least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
+                 (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
+                 CAST(current_setting('max_connections') AS integer))
+"""
+# What a pooler that shares sessions makes of a prepared statement, or of a transaction.
+SHARED = (asyncpg.DuplicatePreparedStatementError, asyncpg.InvalidSQLStatementNameError, asyncpg.ProtocolViolationError)
+
+
+async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
+    """Every node must let the service in, and one must be the primary."""
+    connector = Connector(settings, "primary", Cluster())
+    connector.connect_seconds = ANSWER_SECONDS / 2
+    checks = [_Check(service, settings, connector, node) for node in settings.nodes]
+    findings = [finding for found in await asyncio.gather(*(one.run() for one in checks)) for finding in found]
+    if all(finding.ok for finding in findings) and not any(one.primary for one in checks):
+        findings.append(Finding(ok=False, sentence="no database node is the primary: add it to QS_DATABASE_HOSTS"))
+    return findings
+
+
+class _Check:
+    """The check of one node."""
+
+    def __init__(self, service: str, settings: DatabaseSettings, connector: Connector, node: Node) -> None:
+        self._service = service
+        self._settings = settings
+        self._connector = connector
+        self._node = node
+        self._server = f"database {node[0]}:{node[1]}"
+        self.primary = False
+
+    async def run(self) -> list[Finding]:
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS), self._session() as session:
+                return [finding async for finding in self._findings(session)]
+        except DENIALS as error:
+            sentence = f"{self._server} does not let {self._settings.user} into {self._settings.name} ({error})"
+            if "pg_hba.conf" in str(error):
+                return [Finding(ok=False, sentence=f"{sentence}: allow it there, or set QS_DATABASE_TLS=true")]
+            return [self._made_by_sql(sentence)]
+        except asyncpg.InsufficientPrivilegeError as error:
+            return [self._made_by_sql(f"{self._server} refuses {self._settings.user} ({error})")]
+        except DRIVER_ERRORS as error:
+            return [unreachable(self._server, self._settings, error)]
+
+    @asynccontextmanager
+    async def _session(self) -> AsyncIterator[Session]:
+        session = await self._connector.open(self._node)
+        try:
+            yield session
+        finally:
+            session.terminate()
+
+    async def _findings(self, session: Session) -> AsyncIterator[Finding]:
+        role = role_of(session)
+        self.primary = role == "primary"
+        if await self._shares_sessions(session):
+            advice = "set its pool_mode to session, or connect past it"
+            yield Finding(ok=False, sentence=f"{self._server} is a pooler that shares sessions among clients: {advice}")
+            return
+        yield Finding(
+            ok=True, sentence=f"{self._server}, a {role}, lets {self._settings.user} in {how(self._settings)}"
+        )
+        try:
+            await session.fetchrow(STATE)
+        except (asyncpg.InsufficientPrivilegeError, asyncpg.FeatureNotSupportedError) as error:
+            advice = "have its operator allow that function, with which a replaced primary is found"
+            yield Finding(ok=False, sentence=f"{self._server} does not tell its timeline ({error}): {advice}")
+        if not self.primary:
+            return
+        needed = len(POOLS) * self._settings.pool_size + 1
+        if (limit := await session.fetchval(CONNECTION_LIMIT)) < needed:
+            advice = "raise the limit, or lower QS_DATABASE_POOL_SIZE"
+            sentence = f"{self._server} allows {limit} connections, and an instance opens up to {needed}: {advice}"
+            yield Finding(ok=False, sentence=sentence)
+        lacks = [row[0] for row in await session.fetch(LACKS, self._settings.owner_of(self._service))]
+        lacks += await self._unset(session)
+        for lack in lacks:
+            yield self._made_by_sql(lack)
+        if not lacks:
+            yield await self._schema(session)
+
+    async def _shares_sessions(self, session: Session) -> bool:
+        """Whether a second client gets this client's server process, or this one another while the second is busy."""
+        try:
+            async with session.transaction():
+                first = await session.fetchval("SELECT pg_backend_pid() AS first")
+            async with self._session() as other, other.transaction():
+                if await other.fetchval("SELECT pg_backend_pid()") == first:
+                    return True
+                async with session.transaction():
+                    return bool(await session.fetchval("SELECT pg_backend_pid() AS again") != first)
+        except SHARED:
+            return True
+        except (asyncpg.InterfaceError, asyncpg.ConnectionDoesNotExistError) as error:
+            if "pooling mode" in str(error):  # it has closed the connection, too
+                return True
+            raise
+
+    async def _unset(self, session: Session) -> list[str]:
+        """Any time limit will do. The planner's settings are lost with a pooler that ignores them."""
+        now = {name: await session.fetchval("SELECT current_setting($1)", name) for name in TIME_LIMITS | PLANNER}
+        wrong = [name for name in TIME_LIMITS if now[name] == "0"]
+        wrong += [name for name, value in PLANNER.items() if now[name] != value]
+        return [f"{self._settings.user} has {', '.join(f'{name} = {now[name]}' for name in wrong)}"] if wrong else []
+
+    async def _schema(self, session: Session) -> Finding:
+        try:
+            applied = [(row[0], row[1]) for row in await session.fetch(migrations.APPLIED.text)]
+        except asyncpg.UndefinedTableError:
+            applied = []
+        try:
+            waiting = migrations.waits_for(self._service, applied)
+        except migrations.NotMigratedError as error:
+            return Finding(ok=False, sentence=str(error))
+        state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"
+        return Finding(ok=True, sentence=f"both roles have their rights in {self._settings.name}, and {state}")
+
+    def _made_by_sql(self, lack: str) -> Finding:
+        return Finding(ok=False, sentence=f"{lack}: run the SQL below", repair=repair(self._service, self._settings))
+
+
+def repair(service: str, settings: DatabaseSettings) -> str:
+    """A call of psql that makes the roles, the database and the rights, as far as they are missing."""
+    roles = {"owner": settings.owner_of(service), "app": settings.user}
+    owner, app, database = map(_name, (roles["owner"], roles["app"], settings.name))
+    statements = []
+    for kind, role in roles.items():
+        statements += [
+            _unless(f"EXISTS (SELECT FROM pg_roles WHERE rolname = {_text(role)})", f"CREATE ROLE {_name(role)}"),
+            f"""\\set password `head -n 1 "$SECRETS/postgres/{service}_{kind}" | tr -d '\\r\\n'`""",
+            f"ALTER ROLE {_name(role)} LOGIN PASSWORD :'password';",
+            *(f"ALTER ROLE {_name(role)} SET {name} = '{value}';" for name, value in TIME_LIMITS.items()),
+        ]
+    statements += [
+        *(f"ALTER ROLE {app} SET {name} = '{value}';" for name, value in PLANNER.items()),
+        _unless(f"pg_has_role({_text(roles['owner'])}, 'USAGE')", f"GRANT {owner} TO CURRENT_USER"),
+        _unless(
+            f"EXISTS (SELECT FROM pg_database WHERE datname = {_text(settings.name)})",
+            f"CREATE DATABASE {database} OWNER {owner}",
+        ),
+        f"\\connect {database}",
+        f"GRANT CONNECT ON DATABASE {database} TO {owner}, {app};",
+        f"GRANT USAGE, CREATE ON SCHEMA public TO {owner};",
+        f"GRANT USAGE ON SCHEMA public TO {app};",
+    ]
+    for things, rights in {
+        "TABLES": "SELECT, INSERT, UPDATE, DELETE",
+        "SEQUENCES": "USAGE",
+        "FUNCTIONS": "EXECUTE",
+    }.items():
+        statements += [
+            f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT {rights} ON {things} TO {app};",
+            f"GRANT {rights} ON ALL {things} IN SCHEMA public TO {app};",
+        ]
+    statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
+    return "\n".join(
+        [
+            "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
+            """SECRETS="${SECRETS:?}" psql "${POSTGRES_ADMIN:?}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
+            # Without it, a file that is missing would take a role's password away.
+            *(_needs_file(f"$SECRETS/postgres/{service}_{kind}") for kind in roles),
+            *statements,
+            "SQL",
+        ]
+    )
+
+
+def _needs_file(path: str) -> str:
+    return (
+        f'\\set there `test -s "{path}" && echo true || echo false`\n'
+        f"SELECT 'DO $$ BEGIN RAISE ''no password in {path}''; END $$' WHERE NOT :there \\gexec"
+    )
+
+
+def _unless(condition: str, statement: str) -> str:
+    return f"SELECT {_text(statement)} WHERE NOT {condition} \\gexec"
+
+
+def _name(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def _text(text: str) -> str:
+    return "'" + text.replace("'", "''") + "'"

@@ -1,0 +1,39 @@
+"""What a check has found, and how it is printed."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from chassis.runtime.tls import TlsError, TlsSettings
+from chassis.values import printable
+
+ANSWER_SECONDS = 10.0  # for one server
+
+
+@dataclass(frozen=True)
+class Finding:
+    """One sentence about a server. `repair` is a shell command that makes what is missing, and may be repeated."""
+
+    ok: bool
+    sentence: str
+    repair: str = ""
+
+
+def unreachable(server: str, settings: TlsSettings, error: BaseException) -> Finding:
+    """For a server with which no conversation has begun."""
+    if isinstance(error, TlsError):
+        return Finding(ok=False, sentence=str(error))
+    said = str(error) or type(error).__name__
+    advice = f"check its address and port, and whether {settings.variables.tls} is as the server wants it"
+    return Finding(ok=False, sentence=f"{server} cannot be used ({said}): {advice}")
+
+
+def how(settings: TlsSettings) -> str:
+    return "with TLS" if settings.tls else "without TLS"
+
+
+def lines(service: str, findings: Sequence[Finding]) -> Iterator[str]:
+    """A shell script. Sentences quote servers, so each is held to one line: a second would be a command."""
+    for finding in findings:
+        yield f"# {'ok' if finding.ok else 'MISSING':<8}{service}: {printable(' '.join(finding.sentence.split()))}"
+    for repair in dict.fromkeys(finding.repair for finding in findings if finding.repair):
+        yield f"\n{repair}\n"
