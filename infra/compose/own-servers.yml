@@ -1,0 +1,87 @@
+# Generated from services/*/service.toml by `make generate`. The shop on servers that you have:
+#   OWN_SERVERS=~/shop docker compose -f docker-compose.yml -f infra/compose/own-servers.yml up --wait
+# That directory has servers.env for all services, SERVICE.env for one, and certificates/: see docs/own-servers.md.
+x-done: &done {condition: service_completed_successfully}
+
+x-settings: &settings "${OWN_SERVERS:?name the directory with servers.env, see docs/own-servers.md}/servers.env"
+
+x-certificates: &certificates
+  - type: bind
+    source: ${OWN_SERVERS}/certificates
+    target: /certificates
+    read_only: true
+    bind: {create_host_path: false}
+
+services:
+  # Our servers, and what works only with them.
+  postgres-1: {profiles: !override [our-servers]}
+  postgres-2: {profiles: !override [our-servers]}
+  etcd: {profiles: !override [our-servers]}
+  rabbitmq: {profiles: !override [our-servers]}
+  redis: {profiles: !override [our-servers]}
+  topology: {profiles: !override [our-servers]}
+  postgres-exporter-1: {profiles: !override [our-servers]}
+  postgres-exporter-2: {profiles: !override [our-servers]}
+  redis-exporter: {profiles: !override [our-servers]}
+  room: {profiles: !override [our-servers]}
+
+  migrate-order:
+    depends_on: !override {secrets: *done}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    env_file: [*settings, {path: "${OWN_SERVERS}/order.env", required: false}]
+    volumes: *certificates
+  order:
+    depends_on: !override {migrate-order: *done}
+    environment: !override
+      ENVIRONMENT: "${ENVIRONMENT}"
+      QS_HTTP_HOST: "0.0.0.0"
+      QS_HTTP_PORT: "8080"
+      QS_INTERNAL_PORT: "8081"
+      QS_OTLP_ENDPOINT: "${OTLP_ENDPOINT}"
+      QS_OTLP_LOGS_ENDPOINT: "${OTLP_LOGS_ENDPOINT:-}"
+      QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
+      QS_PAYMENT_URL: "http://edge:8080"
+      QS_NOTIFICATION_URL: "http://edge:8080"
+    env_file: [*settings, {path: "${OWN_SERVERS}/order.env", required: false}]
+    volumes: *certificates
+
+  migrate-payment:
+    depends_on: !override {secrets: *done}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    env_file: [*settings, {path: "${OWN_SERVERS}/payment.env", required: false}]
+    volumes: *certificates
+  payment:
+    depends_on: !override {migrate-payment: *done, provider: {condition: service_started}}
+    environment: !override
+      ENVIRONMENT: "${ENVIRONMENT}"
+      QS_HTTP_HOST: "0.0.0.0"
+      QS_HTTP_PORT: "8080"
+      QS_INTERNAL_PORT: "8081"
+      QS_OTLP_ENDPOINT: "${OTLP_ENDPOINT}"
+      QS_OTLP_LOGS_ENDPOINT: "${OTLP_LOGS_ENDPOINT:-}"
+      QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
+      QS_PROVIDER_URL: "http://provider:8080"
+    env_file: [*settings, {path: "${OWN_SERVERS}/payment.env", required: false}]
+    volumes: *certificates
+
+  migrate-notification:
+    depends_on: !override {secrets: *done}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    env_file: [*settings, {path: "${OWN_SERVERS}/notification.env", required: false}]
+    volumes: *certificates
+  notification:
+    depends_on: !override {migrate-notification: *done, mail: {condition: service_started}}
+    environment: !override
+      ENVIRONMENT: "${ENVIRONMENT}"
+      QS_HTTP_HOST: "0.0.0.0"
+      QS_HTTP_PORT: "8080"
+      QS_INTERNAL_PORT: "8081"
+      QS_OTLP_ENDPOINT: "${OTLP_ENDPOINT}"
+      QS_OTLP_LOGS_ENDPOINT: "${OTLP_LOGS_ENDPOINT:-}"
+      QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
+      QS_SMTP_HOST: "mail"
+      QS_SMTP_PORT: "1025"
+      QS_MAIL_ANSWER_SECONDS: "10"
+      QS_MAIL_RETRY_SECONDS: "10"
+    env_file: [*settings, {path: "${OWN_SERVERS}/notification.env", required: false}]
+    volumes: *certificates
