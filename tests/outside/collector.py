@@ -1,5 +1,6 @@
 """An OTLP/HTTP collector in the test's own process: it keeps the spans and log lines that services export to it."""
 
+import ssl
 from collections.abc import Iterator
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
@@ -39,9 +40,11 @@ class Line:
 class Collector(AbstractContextManager["Collector"]):
     """Listens while it is entered; HTTP 1.0, so that no connection outlives it."""
 
-    def __init__(self, port: int = 0) -> None:
+    def __init__(self, port: int = 0, tls: ssl.SSLContext | None = None) -> None:
         self._bodies: dict[str, list[bytes]] = {"/v1/traces": [], "/v1/logs": []}
         self._server = ThreadingHTTPServer(("127.0.0.1", port), _keeping(self._bodies))
+        if tls:
+            self._server.socket = tls.wrap_socket(self._server.socket, server_side=True)
         self._server.daemon_threads = True
         self._thread = Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
 

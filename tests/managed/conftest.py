@@ -1,0 +1,171 @@
+"""A stack of its own, whose servers are then used as a customer of a cloud would use them.
+
+The primary is behind PgBouncer, the replica speaks TLS itself, RabbitMQ and Redis are behind a proxy that ends TLS and
+wants a client certificate, and mail needs STARTTLS. Postgres' administrator is no superuser. Nothing exists under the
+names that the services are given.
+"""
+
+import asyncio
+import secrets
+from collections.abc import AsyncIterator, Iterator
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from outside.certificates import Authority, Issued
+from outside.managed import for_postgres, free_port, open_directory, pooler, serving
+from quicksand.native import Stack, free_base
+from quicksand.native.program import installed
+from quicksand.services import SERVICES
+from quicksand.stack.ports import HOST
+from quicksand.topology.management import Management
+
+VHOSTS = {service.vhost: f"shop/{service.vhost}" for service in SERVICES.values()}
+DATABASES = {name: f"shop-{service.database}" for name, service in SERVICES.items()}
+HBA = "local all postgres trust\nhost all,replication all samenet scram-sha-256\n"
+
+
+@dataclass(frozen=True)
+class Managed:
+    """`settings` are what each service is told, `administrator` the variables of whoever pastes the commands."""
+
+    stack: Stack
+    settings: dict[str, dict[str, str]]
+    administrator: dict[str, str]
+
+    def variables(self, service: str) -> dict[str, str]:
+        return self.stack.variables(service) | self.settings[service]
+
+
+@pytest.fixture(scope="session")
+def own_stack() -> Iterator[Stack]:
+    stack = Stack("managed", base_port=free_base())
+    stack.down(volumes=True)
+    try:
+        stack.up(patroni=False)
+        for service in SERVICES:
+            stack.lose(service)
+        yield stack
+    finally:
+        stack.down(volumes=True)
+
+
+@pytest.fixture(scope="session")
+def place() -> Iterator[Path]:
+    with open_directory() as place:
+        yield place
+
+
+@pytest.fixture(scope="session")
+def authority(place: Path) -> Authority:
+    return Authority(place)
+
+
+@pytest.fixture(scope="session")
+async def smtp_port(own_stack: Stack, authority: Authority) -> AsyncIterator[int]:
+    """It takes nothing but EHLO and STARTTLS, and then passes the connection on to the mail server."""
+    context = authority.issue().serving()
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        behind, to_behind = await asyncio.open_connection(HOST, own_stack.ports["mailsink-smtp"])
+        with suppress(OSError):
+            writer.write(await behind.readline())
+            await reader.readline()
+            writer.write(b"250-managed\r\n250 STARTTLS\r\n")
+            if await reader.readline() == b"STARTTLS\r\n":
+                writer.write(b"220 go on\r\n")
+                await writer.start_tls(context)
+                await asyncio.gather(_pipe(reader, to_behind), _pipe(behind, writer))
+        writer.close()
+        to_behind.close()
+
+    server = await asyncio.start_server(serve, HOST, 0)
+    yield server.sockets[0].getsockname()[1]
+    server.close()
+
+
+async def _pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    with suppress(OSError):
+        while data := await reader.read(65536):
+            writer.write(data)
+    writer.close()
+
+
+@pytest.fixture(scope="session")
+def managed(own_stack: Stack, place: Path, authority: Authority, smtp_port: int) -> Iterator[Managed]:
+    stack, client = own_stack, authority.issue()
+    administrator = _administrators(stack, place, authority.issue())
+    roles = {f"Shop {name} {kind}": stack.secret(f"{name}_{kind}") for name in SERVICES for kind in ("app", "owner")}
+    with ExitStack() as running:
+        pooled = running.enter_context(pooler(place, stack.ports["postgres-primary"], roles, tls=authority.issue()))
+        fronts = {server: free_port() for server in ("rabbitmq", "redis")}
+        configuration = _proxy(stack, place, authority, fronts)
+        running.enter_context(serving(fronts["redis"], installed("haproxy"), "-db", "-f", configuration))
+        common = {
+            **_trusting(authority, "DATABASE", "BROKER", "REDIS"),
+            "QS_DATABASE_HOSTS": f"{HOST}:{pooled},{HOST}:{stack.ports['postgres-replica']}",
+            "QS_BROKER_PORT": str(fronts["rabbitmq"]),
+            "QS_BROKER_VHOSTS": ",".join(f"{ours}={theirs}" for ours, theirs in VHOSTS.items()),
+            "QS_BROKER_CERTIFICATE_FILE": str(client.certificate),
+            "QS_BROKER_KEY_FILE": str(client.key),
+            "QS_REDIS_PORT": str(fronts["redis"]),
+            "QS_REDIS_CERTIFICATE_FILE": str(client.both),
+            "QS_REDIS_TIMEOUT_SECONDS": "1",
+        }
+        settings = {name: common | _names(name) for name in SERVICES}
+        settings["notification"] |= {**_trusting(authority, "SMTP"), "QS_SMTP_PORT": str(smtp_port)}
+        yield Managed(stack, settings, administrator)
+        for service in SERVICES:
+            stack.lose(service)  # while the mail server's front can still see its connections end
+
+
+def _trusting(authority: Authority, *groups: str) -> dict[str, str]:
+    values = {"TLS": "true", "CA_FILE": str(authority.file)}
+    return {f"QS_{group}_{name}": value for group in groups for name, value in values.items()}
+
+
+def _names(service: str) -> dict[str, str]:
+    """Such that SQL must quote them."""
+    return {
+        "QS_DATABASE_NAME": DATABASES[service],
+        "QS_DATABASE_USER": f"Shop {service} app",
+        "QS_DATABASE_OWNER": f"Shop {service} owner",
+        "QS_REDIS_USER": f"shop-{service}",
+    }
+
+
+def _administrators(stack: Stack, place: Path, issued: Issued) -> dict[str, str]:
+    """Make the servers as they are handed over."""
+    password = secrets.token_hex()
+    (place / "pg_hba.conf").write_text(HBA)
+    stack.sql(f"CREATE ROLE admin LOGIN CREATEROLE CREATEDB PASSWORD '{password}'")
+    stack.sql("GRANT CONNECT ON DATABASE postgres TO admin")
+    for node in reversed(stack.nodes):
+        for name, value in {"hba_file": str(place / "pg_hba.conf"), **for_postgres(issued)}.items():
+            stack.control(node, "-c", f"ALTER SYSTEM SET {name} = '{value}'")
+        stack.restart(node)
+    management = Management(stack.url("rabbitmq-management"), "topology", stack.secret("topology"))
+    management.put("users", "admin", body={"password": password, "tags": "administrator"})
+    management.delete("users", "order")
+    stack.control("redis", "FUNCTION", "FLUSH")
+    return {
+        "SECRETS": str(stack.secrets),
+        "POSTGRES_ADMIN": f"postgresql://admin:{password}@{HOST}:{stack.ports['postgres-primary']}/postgres",
+        "BROKER_API": management.url,
+        "BROKER_ADMIN": f"admin:{password}",
+        "REDIS_ADMIN": f"-p {stack.ports['redis']}",
+        "REDISCLI_AUTH": stack.secret("redis"),
+    }
+
+
+def _proxy(stack: Stack, place: Path, authority: Authority, fronts: dict[str, int]) -> Path:
+    tls = f"ssl crt {authority.issue().both} ca-file {authority.file} verify required"
+    sections = [
+        "global\n maxconn 500\ndefaults\n mode tcp\n timeout connect 5s\n timeout client 1h\n timeout server 1h"
+    ]
+    for server, port in fronts.items():
+        sections.append(f"listen {server}\n bind {HOST}:{port} {tls}\n server one {HOST}:{stack.ports[server]}")
+    (place / "haproxy.cfg").write_text("\n".join([*sections, ""]))
+    return place / "haproxy.cfg"
