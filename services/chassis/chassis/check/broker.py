@@ -85,7 +85,7 @@ def repair(settings: BrokerSettings, definitions: str) -> str:
     renamed = f" --vhosts {shlex.quote(settings.vhosts)}" if settings.vhosts else ""
     return (
         "# BROKER_API is the URL of the management API. BROKER_ADMIN is an administrator: curl asks for the password.\n"
-        f"{definitions}{renamed} |\n"
+        f"{definitions}{renamed} </dev/null |\n"  # a container would read the rest of the script
         """  curl -sS --fail-with-body -u "${BROKER_ADMIN:?}" -H 'Content-Type: application/json' \\\n"""
         '    --data-binary @- "${BROKER_API:?}/api/definitions"'
     )
