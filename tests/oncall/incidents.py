@@ -5,6 +5,8 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 
+import asyncpg
+
 from quicksand.stack import Stack
 
 Placeholders = dict[str, str]  # what stands for a runbook's words in capitals
@@ -40,6 +42,17 @@ def sql(*statements: str) -> Cause:
 
 def rabbitmqctl(*words: str) -> Cause:
     return done(lambda stack: stack.control("rabbitmq", *words))
+
+
+@asynccontextmanager
+async def forgotten_lock(stack: Stack) -> AsyncIterator[Placeholders]:
+    settings = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
+    connection = await asyncpg.connect(stack.dsn("payment_owner", "payments"), server_settings=settings)
+    try:
+        await connection.execute("BEGIN; LOCK TABLE outbox_blocked IN ACCESS EXCLUSIVE MODE")
+        yield {"PID": str(connection.get_server_pid())}
+    finally:
+        connection.terminate()
 
 
 # Neighbours have different alerts, so that none waits for the end of the one before.
@@ -85,5 +98,33 @@ INCIDENTS = (
         alert="BrokerAlarm",
         named="rabbitmq: takes no messages, because its disk is full",
         repair="set_disk_free_limit",
+    ),
+    Incident(
+        "forgotten-lock",
+        forgotten_lock,
+        alert="BackendWithoutServer",
+        named="(payment_owner, forgotten) holds a lock",
+        repair="pg_terminate_backend",
+    ),
+    Incident(
+        "vhost-limit",
+        rabbitmqctl("set_vhost_limits", "--vhost", "orders", '{"max-connections": 1}'),
+        alert="BrokerDrift",
+        named="rabbitmq: unexpected limit max-connections = 1 in vhost orders",
+        repair="clear_vhost_limits",
+    ),
+    Incident(
+        "password-expired",
+        sql("ALTER ROLE order_app VALID UNTIL '2020-01-01'", RECONNECT),
+        alert="SystemicFault",
+        named="order: its database role order_app is gone, has expired",
+        repair="VALID UNTIL",
+    ),
+    Incident(
+        "redis-stopped",
+        done(lambda stack: stack.stop("redis")),
+        alert="RedisAway",
+        named="redis: is stopped",
+        repair="start redis",
     ),
 )

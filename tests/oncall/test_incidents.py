@@ -48,7 +48,7 @@ async def test_it_is_named_and_repaired_and_nothing_is_parked_or_lost(incident: 
         repaired = await typed.run(stack, repair, placeholders)
 
     assert incident.named in first
-    assert diagnosis.status == 1
+    assert diagnosis.status in (1, 2)  # 2 where a lock keeps it from the orders, too
     assert repaired.status == 0, repaired.said
     assert MISLEADING not in alerts
     async with system.session.get(alerts[incident.alert]) as page:
