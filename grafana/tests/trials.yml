@@ -213,6 +213,20 @@ EtcdAway:
   fires: {'patroni_dcs_last_seen{name="postgres-1"}': 100, 'patroni_dcs_last_seen{name="postgres-2"}': 101}
   silent: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5", 'patroni_dcs_last_seen{name="postgres-2"}': 101}
   silent while a scrape is late: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5x40"}
+SettingsDiffer:
+  fires:
+    'setting_value{service="payment",instance="payment",setting="QS_EFFECT_CONCURRENCY"}': 32
+    'setting_value{service="payment",instance="payment-2",setting="QS_EFFECT_CONCURRENCY"}': 2
+  silent:
+    'setting_value{service="payment",instance="payment",setting="QS_EFFECT_CONCURRENCY"}': 32
+    'setting_value{service="payment",instance="payment-2",setting="QS_EFFECT_CONCURRENCY"}': 32
+    'setting_value{service="notification",instance="notification",setting="QS_EFFECT_CONCURRENCY"}': 2
+  silent at 2m45s near the end of a rolling update:
+    'setting_value{service="payment",instance="payment",setting="QS_EFFECT_CONCURRENCY"}': "32x11 2x48"
+    'setting_value{service="payment",instance="payment-2",setting="QS_EFFECT_CONCURRENCY"}': "32x33 2x26"
+IndexMissing:
+  fires: {'database_index_missing{service="order",index="orders_deadline"}': 1}
+  silent: {'database_index_missing{service="order",index="orders_deadline"}': 0}
 ConnectionLimitLow:
   fires:
     'database_connection_limit{service="order",instance="order"}': 40

@@ -76,6 +76,15 @@ groups:
           summary: "{{ $labels.service }} lacks {{ $value }} of the instances that it had within ten minutes"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#InstanceGone"
           dashboard_url: http://127.0.0.1:8094/d/services
+      # A rolling update has instances with both values, too, but not for this long.
+      - alert: SettingsDiffer
+        expr: max by (service, setting) (setting_value) != min by (service, setting) (setting_value)
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the instances of {{ $labels.service }} differ in {{ $labels.setting }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SettingsDiffer"
+          dashboard_url: http://127.0.0.1:8094/d/services
       - alert: BackendWithoutServer
         # generated: backends, those of services only
         expr: haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0
@@ -328,6 +337,14 @@ groups:
         annotations:
           summary: "{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow"
+          dashboard_url: http://127.0.0.1:8094/d/data
+      - alert: IndexMissing
+        expr: max by (service, index) (database_index_missing) > 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "the database of {{ $labels.service }} lacks the index {{ $labels.index }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#IndexMissing"
           dashboard_url: http://127.0.0.1:8094/d/data
       - alert: CacheHitRatioLow
         expr: >-

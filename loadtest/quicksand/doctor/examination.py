@@ -86,7 +86,7 @@ async def examine(patient: Patient) -> Report:
         asyncio.to_thread(absent),
         _databases(patient.addresses, prometheus),
         asyncio.to_thread(_broker, patient.addresses),
-        asyncio.to_thread(ask, lambda each: signals.read(each, signals.SIGNS)),
+        asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, signals.SIGNS)]),
         asyncio.to_thread(ask, signals.alerts),
     )
     explained = {(sign.where, sign.runbook) for sign in signs}

@@ -1,6 +1,7 @@
 """What Prometheus knows: it reaches every instance, wherever the doctor runs. Its figures are some seconds old."""
 
 import time
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
@@ -10,6 +11,8 @@ from quicksand.observe.prometheus import Prometheus
 NEEDED = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
 # A counter that is new has no increase yet: all of its value is recent.
 RECENT = '(log_problems_total{job="services"} unless log_problems_total offset 2m) or increase(log_problems_total[2m])'
+# Only once the alert fires: until then it may be a rolling update.
+DIFFERING = 'setting_value and on (service, setting) ALERTS{alertname="SettingsDiffer",alertstate="firing"}'
 
 
 class Sign(NamedTuple):
@@ -49,6 +52,13 @@ UNSEEN = (
 )
 # Causes before their consequences.
 SIGNS = (
+    Sign(
+        broken,
+        "max by (service, index, statement) (database_index_missing) > 0",
+        "{service}",
+        "its database lacks the index {index}: {statement}",
+        "IndexMissing",
+    ),
     Sign(
         broken,
         "max by (service, cause) (systemic_fault) > 0",
@@ -108,6 +118,18 @@ def read(prometheus: Prometheus, signs: Iterable[Sign]) -> list[Finding]:
         for series in prometheus.at(sign.query, time.time()):
             known = {"error": "", **series.labels, "value": series.values[0]}
             found.append(sign.finding(sign.where.format_map(known), sign.what.format_map(known).strip(), sign.runbook))
+    return found
+
+
+def differing_settings(prometheus: Prometheus) -> list[Finding]:
+    """One for each setting in which the instances of a service differ, with the value of each."""
+    settings: dict[tuple[str, str], dict[str, float]] = defaultdict(dict)
+    for series in prometheus.at(DIFFERING, time.time()):
+        settings[series.labels["service"], series.labels["setting"]][series.labels["instance"]] = series.values[0]
+    found = []
+    for (service, setting), values in sorted(settings.items()):
+        each = ", ".join(f"{value:.15g} in {instance}" for instance, value in sorted(values.items()))
+        found.append(broken(service, f"its instances differ: {setting} is {each}", "SettingsDiffer"))
     return found
 
 

@@ -55,6 +55,11 @@ panels:
       "{{service}} needs": >-
         sum by (service) (database_pool_limit_connections{service=~"$service"})
         + count by (service) (database_connection_limit{service=~"$service"})
+  - title: Indexes that are missing
+    normal: 0. A migration has made them, and they are gone or invalid. Queries slow down as their tables grow.
+    unit: none
+    queries: sum by (service) (max by (service, index) (database_index_missing{service=~"$service"}))
+    steps: {~: green, 1: red}
   - title: Connections in use
     normal: Well below 100 % of each pool. At 100 % the next one waits.
     unit: percentunit

@@ -92,6 +92,13 @@ panels:
     normal: 0. A killed process is started again before anybody is called; this is where it shows.
     unit: none
     queries: sum by (service) (changes(process_start_time_seconds{job="services",service=~"$service"}[1m]))
+  - title: Settings in which instances differ
+    normal: 0, but during a rolling update. Only numbers and switches are compared.
+    unit: none
+    queries: >-
+      sum by (service) (max by (service, setting) (setting_value{service=~"$service"})
+      != bool min by (service, setting) (setting_value{service=~"$service"}))
+    steps: {~: green, 1: red}
   - title: Answers of the edge
     normal: >-
       2xx, and what customers do wrong (4xx). 5xx at the edge is what customers really see, and what the objective

@@ -14,3 +14,8 @@ CONNECTION_LIMIT = Gauge(
     "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",
 )
 CONNECTION_LIMIT.set(math.nan)  # until the database has answered: 0 is a limit, too
+INDEX_MISSING = Gauge(
+    "database_index_missing",
+    "1 while an index that a migration has made is gone or invalid; `statement` makes it again.",
+    ("index", "statement"),
+)

@@ -9,12 +9,13 @@ import gc
 import platform
 import signal
 import socket
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from itertools import groupby
 from typing import Any
 
 import uvloop
+from pydantic import BaseModel
 
 from chassis.data import Database
 from chassis.data.reading import Reads
@@ -24,6 +25,8 @@ from chassis.messaging.partitions.partitioning import PartitionCount, strategy_o
 from chassis.runtime import BaseProcessSettings, Looping, Part, SettingsError, Shared, Stage, crash_points
 from chassis.runtime.health import Health
 from chassis.runtime.metrics import measure_lag
+from chassis.runtime.settings import PREFIX
+from chassis.schema.indexes import Indexes
 from chassis.schema.maintenance import Maintenance
 from chassis.schema.migrations import check_migrated
 from chassis.schema.tables import PARTITIONS
@@ -80,6 +83,7 @@ class Service:
             self.shared.get(Health),
             Storage(contract.service),
             self.shared.get(Maintenance),
+            Indexes(contract.service),
             Publishing(),
             PartitionCount(),
             *([Harm()] if settings.environment == "development" else []),
@@ -88,6 +92,8 @@ class Service:
         for part in self._parts:
             part.join(self.shared)
         metrics.BUILD_INFO.labels(metrics.VERSION, platform.python_version()).set(1)
+        for variable, value in _numbers(settings, PREFIX):
+            metrics.SETTING.labels(variable).set(value)
 
     def _core(self, settings: ServiceSettings, contract: Contract) -> Shared:
         shared, database = Shared(), Database(settings.database)
@@ -142,6 +148,15 @@ class Service:
         await asyncio.sleep(EDGE_NOTICES_SECONDS)
         for _, parts in groupby(self._parts, key=lambda part: part.stage):
             await asyncio.gather(*(_end(part, running[part]) for part in parts))
+
+
+def _numbers(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
+    """The settings that all instances should share, by their variables. Text is left out: it may hold a secret."""
+    for name, value in settings:
+        if isinstance(value, BaseModel):
+            yield from _numbers(value, f"{prefix}{name.upper()}_")
+        elif isinstance(value, int | float) and name.rpartition("_")[2] != "port":
+            yield f"{prefix}{name.upper()}", value
 
 
 async def _end(part: Part, running: "asyncio.Task[None]") -> None:

@@ -1,0 +1,113 @@
+"""Notices an index that a migration has made, and that is gone or unusable.
+
+The migrations are rendered as SQL, without a database, and their `CREATE INDEX` statements are compared with the
+catalogue. So nothing has to be declared twice. Primary keys and unique constraints are not compared.
+"""
+
+import io
+import re
+from dataclasses import dataclass
+
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import text
+
+from chassis.data import Database
+from chassis.runtime import Loop, Looping, Shared
+from chassis.schema import metrics
+from chassis.schema.migrations import _scripts
+from chassis.telemetry import get_logger
+
+IGNORED = re.compile(r"--[^\n]*|(\$\w*\$).*?\1", re.DOTALL)  # comments, and the bodies of functions
+CREATE = re.compile(r"CREATE (?:UNIQUE )?INDEX (?:IF NOT EXISTS )?(\w+) ON (?:ONLY )?(\w+)(.*)", re.IGNORECASE)
+REMOVE = re.compile(r"\b(?:DROP|RENAME|USING INDEX)\b", re.IGNORECASE)
+WHOLE = re.compile(r"DROP TABLE|ALTER TABLE .* RENAME TO", re.IGNORECASE)
+COLUMN = re.compile(r'\b(?:DROP|RENAME) (?:COLUMN )?(?:IF EXISTS )?"?(\w+)', re.IGNORECASE)
+
+# A migration that this code does not have may have dropped an index on purpose.
+MISSING = text("""
+    SELECT name FROM unnest(CAST(:names AS text[])) AS name
+    WHERE NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid)
+      AND (SELECT revision FROM applied_migrations ORDER BY position DESC LIMIT 1) = :revision
+""")
+
+
+@dataclass(frozen=True)
+class Index:
+    """`statement` makes it again. `words` are those after the table's name: its columns are among them."""
+
+    name: str
+    table: str
+    words: frozenset[str]
+    statement: str
+
+
+def rendered(service: str) -> tuple[str, str]:
+    """The SQL of all the service's migrations, and the name of the last one. Raises whatever a migration raises."""
+    sql = io.StringIO()
+    context = MigrationContext.configure(
+        dialect_name="postgresql",
+        dialect_opts={"paramstyle": "named"},  # the default would double every %
+        opts={"as_sql": True, "output_buffer": sql},
+    )
+    migrations = list(_scripts(service).walk_revisions())
+    with Operations.context(context):
+        for migration in reversed(migrations):
+            migration.module.upgrade()
+    return sql.getvalue(), migrations[0].revision
+
+
+def left_by(sql: str) -> list[Index]:
+    """The indexes that these statements leave. One that a later statement may have removed or renamed is left out."""
+    indexes: list[Index] = []
+    for piece in IGNORED.sub("", sql).split(";"):
+        statement = " ".join(piece.split())
+        if made := CREATE.fullmatch(statement):
+            name, table, rest = made.groups()
+            indexes.append(Index(name.lower(), table.lower(), _words(rest), statement))
+        elif REMOVE.search(statement):
+            indexes = [index for index in indexes if not _may_remove(statement, index)]
+    return indexes
+
+
+def _may_remove(statement: str, index: Index) -> bool:
+    named, columns = _words(statement), {column.lower() for column in COLUMN.findall(statement)}
+    if index.name in named or "cascade" in named:
+        return True
+    return index.table in named and bool(WHOLE.match(statement) or columns & index.words)
+
+
+def _words(sql: str) -> frozenset[str]:
+    return frozenset(re.findall(r"\w+", sql.lower()))
+
+
+class Indexes(Looping):
+    """Exports for each index of the service's migrations whether it is missing."""
+
+    interval_seconds = 10.0
+
+    def __init__(self, service: str) -> None:
+        self._service = service
+        self._indexes: list[Index] = []
+        self._revision = ""
+        self.loops = [Loop("indexes", self.compare, self.interval_seconds)]
+
+    def join(self, shared: Shared) -> None:
+        self._database = shared.get(Database)
+
+    async def open(self) -> None:
+        """Read the migrations. If one of them needs a database to run, no index is compared."""
+        try:
+            sql, self._revision = rendered(self._service)
+        except Exception as error:  # noqa: BLE001  a migration is the service's own code, and may raise anything
+            get_logger().info("indexes are not compared, because a migration needs a database", error=repr(error))
+        else:
+            self._indexes = left_by(sql)
+
+    async def compare(self) -> None:
+        """Ask the primary once."""
+        asked = {"names": [index.name for index in self._indexes], "revision": self._revision}
+        async with self._database.query("primary") as query:
+            missing = {row.name for row in await query.execute(MISSING, asked)}
+        for index in self._indexes:
+            metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)
