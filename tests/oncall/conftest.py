@@ -11,6 +11,7 @@ from faults.system import SKUS, STOCKED, System
 from outside.alone import alone
 from outside.books import open_books
 from quicksand.native import Stack, free_base
+from quicksand.stack import remembered
 
 ORDERS_A_SECOND = 1.0
 
@@ -26,6 +27,7 @@ def oncall_stack() -> Iterator[Stack]:
         yield stack
         if "KEEP_STACK" not in os.environ:
             stack.down(volumes=True)
+            remembered.deleted(stack.name, named=True)  # a runbook's `up` has made it the one that commands mean
 
 
 @pytest.fixture

@@ -3,17 +3,19 @@
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import asyncpg
 
-from quicksand.stack import Stack
+from quicksand.native import Stack, components
+from quicksand.native.supervisor import render
 
 Placeholders = dict[str, str]  # what stands for a runbook's words in capitals
 Cause = Callable[[Stack], AbstractAsyncContextManager[Placeholders]]
 
 RECONNECT = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'order_app'"
 POLICY = "one-message"
+INDEX = "CREATE INDEX orders_of_customer ON orders (customer, id DESC)"
 
 
 @dataclass(frozen=True)
@@ -31,7 +33,7 @@ def done(action: Callable[[Stack], object]) -> Cause:
     @asynccontextmanager
     async def cause(stack: Stack) -> AsyncIterator[Placeholders]:
         await asyncio.to_thread(action, stack)
-        yield {"POLICY": POLICY}
+        yield {"POLICY": POLICY, "STATEMENT": INDEX}
 
     return cause
 
@@ -53,6 +55,25 @@ async def forgotten_lock(stack: Stack) -> AsyncIterator[Placeholders]:
         yield {"PID": str(connection.get_server_pid())}
     finally:
         connection.terminate()
+
+
+@asynccontextmanager
+async def odd_replica(stack: Stack) -> AsyncIterator[Placeholders]:
+    """Somebody has tried a setting on one replica, in its supervisor's file, and has forgotten it."""
+
+    def change(name: str, **settings: str) -> None:
+        stack.up(replicas=2)
+        programs = components.supervised(stack.layout, stack.plan)
+        programs[name] = replace(programs[name], environment={**programs[name].environment, **settings})
+        stack.supervisor.config.write_text(render(stack.layout, programs.values()))
+        stack.supervisor.renew(stack.supervisor.read().changed)
+        stack.start(name)
+
+    try:
+        await asyncio.to_thread(change, "payment-2", QS_EFFECT_CONCURRENCY="2")
+        yield {"OPTIONS": "--replicas 2"}
+    finally:
+        await asyncio.to_thread(stack.up)
 
 
 # Neighbours have different alerts, so that none waits for the end of the one before.
@@ -126,5 +147,19 @@ INCIDENTS = (
         alert="RedisAway",
         named="redis: is stopped",
         repair="start redis",
+    ),
+    Incident(
+        "index-dropped",
+        sql("DROP INDEX orders_of_customer"),
+        alert="IndexMissing",
+        named=f"order: its database lacks the index orders_of_customer: {INDEX}",
+        repair="STATEMENT",
+    ),
+    Incident(
+        "odd-replica",
+        odd_replica,
+        alert="SettingsDiffer",
+        named="payment: its instances differ: QS_EFFECT_CONCURRENCY is 32 in payment, 2 in payment-2",
+        repair="quicksand up",
     ),
 )

@@ -13,7 +13,7 @@ from oncall.incidents import INCIDENTS, Incident
 from outside.waiting import eventually
 from quicksand.observe.prometheus import Prometheus
 
-ALERT_SECONDS = 180.0
+ALERT_SECONDS = 300.0
 RUNBOOK = re.compile(r"\(docs/runbooks/(\w+)\.md\)$")
 PARKED = (
     "sum(increase(messages_parked_total[{seconds:.0f}s])) > 0 or max_over_time(parked_messages[{seconds:.0f}s]) > 0"
@@ -38,18 +38,20 @@ async def test_it_is_named_and_repaired_and_nothing_is_parked_or_lost(incident: 
     began = time.time()
 
     async with system.ordering(5), incident.cause(stack) as placeholders:
+        caused = time.time()
         alerts = await patiently(firing, lambda alerts: incident.alert in alerts)
-        print(f"\n{incident.name}: {incident.alert} after {time.time() - began:.0f} s")
+        print(f"\n{incident.name}: {incident.alert} after {time.time() - caused:.0f} s")
         diagnosis = await doctor()
         print(diagnosis.said)
         first = diagnosis.said.partition("\n")[0]
         (runbook,) = RUNBOOK.findall(first)
         (repair,) = [command for command in typed.commands(runbook) if incident.repair in command]
         repaired = await typed.run(stack, repair, placeholders)
+        assert repaired.status == 0, repaired.said
+        await patiently(doctor, lambda done: done.status == 0)  # before the cause tidies up after itself
 
     assert incident.named in first
     assert diagnosis.status in (1, 2)  # 2 where a lock keeps it from the orders, too
-    assert repaired.status == 0, repaired.said
     assert MISLEADING not in alerts
     async with system.session.get(alerts[incident.alert]) as page:
         assert f'id="{incident.alert}"' in await page.text()

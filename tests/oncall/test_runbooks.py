@@ -12,6 +12,7 @@ DISTURBING = ("quicksand restart", "quicksand stop")  # last, because `status` a
 async def test_every_command_works(system: System) -> None:
     stack, (order,) = system.stack, (await system.placed(1)).accepted
     placeholders = {"ORDER": str(order), "PID": "0", "COMPONENT": "notification", "STANDBY": stack.nodes[1]}
+    placeholders |= {"OPTIONS": "", "STATEMENT": "CREATE INDEX IF NOT EXISTS parked_subject ON parked (subject)"}
     await eventually(lambda: typed.run(stack, "quicksand doctor"), lambda done: done.status == 0, poll_seconds=2.0)
 
     failed = {}
