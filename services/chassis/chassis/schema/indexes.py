@@ -22,7 +22,7 @@ IGNORED = re.compile(r"--[^\n]*|(\$\w*\$).*?\1", re.DOTALL)  # comments, and the
 CREATE = re.compile(r"CREATE (?:UNIQUE )?INDEX (?:IF NOT EXISTS )?(\w+) ON (?:ONLY )?(\w+)(.*)", re.IGNORECASE)
 REMOVE = re.compile(r"\b(?:DROP|RENAME|USING INDEX)\b", re.IGNORECASE)
 WHOLE = re.compile(r"DROP TABLE|ALTER TABLE .* RENAME TO", re.IGNORECASE)
-COLUMN = re.compile(r'\b(?:DROP|RENAME) (?:COLUMN )?(?:IF EXISTS )?"?(\w+)', re.IGNORECASE)
+COLUMN = re.compile(r'\b(?:DROP|RENAME) (?!NOT NULL)(?:COLUMN )?(?:IF EXISTS )?"?(\w+)', re.IGNORECASE)
 
 # A migration that this code does not have may have dropped an index on purpose.
 MISSING = text("""
