@@ -32,6 +32,21 @@ InstanceGone:
     'up{job="services",service="order",instance="10.0.0.4:8081"}': "_x18 1+0"  # the same instance, which has come back
     'up{job="services",service="payment",instance="payment"}': "1+0x20 0+0"  # TargetDown's
     'up{job="load",instance="10.0.0.9:9646"}': "1+0x20 stale"
+  silent when autoscale has taken it away:
+    'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"
+    'up{job="services",service="order",instance="10.0.0.3:8081"}': "1+0x20 stale"
+    'autoscale_wanted_instances{job="autoscale",service="order"}': 1
+    'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': 95
+  fires when autoscale wants it:
+    'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"
+    'up{job="services",service="order",instance="10.0.0.3:8081"}': "1+0x20 stale"
+    'autoscale_wanted_instances{job="autoscale",service="order"}': 2
+    'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': 0
+  fires when autoscale has taken another one away long ago:
+    'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"
+    'up{job="services",service="order",instance="10.0.0.3:8081"}': "1+0x20 stale"
+    'autoscale_wanted_instances{job="autoscale",service="order"}': 1
+    'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': -3600
   fires when none is left: {'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0x20 stale"}
   fires at 3m25s while one comes and goes:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"

@@ -12,6 +12,7 @@ from prometheus_client.metrics import MetricWrapperBase
 import chassis
 from quicksand.checkout import CHECKOUT
 from quicksand.meters import LoadMeter
+from quicksand.meters.autoscale import registry as autoscale
 from quicksand.meters.drift import registry as drift
 from quicksand.meters.drill import registry as drill
 from quicksand.meters.verdict import registry as verdict
@@ -52,6 +53,7 @@ def declared() -> list[Metric]:
         ("load generator", _of_registry(LoadMeter().registry)),
         ("verify", _of_registry(verdict({1: 0}, 0))),
         ("doctor", _of_registry(drift(0))),
+        ("autoscale", _of_registry(autoscale(1))),
         ("drills", _of_registry(drill("over", {}, passed=True))),
     ]
     metrics = [

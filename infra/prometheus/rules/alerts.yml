@@ -66,10 +66,13 @@ groups:
       # A target that Docker's DNS no longer names has no `up` that could be 0: there are fewer than there were. "Were" is
       # for half a minute: one that comes back with another address counts twice until Prometheus lets go of the old one.
       # "No longer" is for half a minute, too: that long an instance may take to be replaced.
+      # What `autoscale` has taken away is not missed. Its word counts until the higher number has left the window.
       - alert: InstanceGone
         expr: >-
           max_over_time(min_over_time(service:up:count[30s])[10m:15s])
           - (service:up:count or 0 * max_over_time(service:up:count[10m])) > 0
+          unless on (service) (service:up:count >= on (service) autoscale_wanted_instances
+          and on (service) time() - autoscale_step_timestamp_seconds < 720)
         for: 30s
         labels: {severity: page}
         annotations:

@@ -79,6 +79,15 @@ class Change:
         yield  # after an error it stays, and the shop stays open
         new.remove()
 
+    def add(self, service: str) -> None:
+        """Start one more instance and wait until it is ready, if Compose would still make the same."""
+        running = {one.version for one in self.stack.containers.values() if one.service == service}
+        new = self._create(service)[service]
+        if new.version not in running:
+            new.remove()
+            raise StackError(f"a new instance of {service} would have another image or other settings: first, make up")
+        _start(new)
+
     def _replace_postgres(self) -> None:
         """The standby first. If it was replaced, it takes the lead, so that the other node can be replaced, too."""
         before = self.stack.containers

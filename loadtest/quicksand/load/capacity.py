@@ -1,4 +1,4 @@
-"""What an order cost in a run, what grew meanwhile, and what so many orders a day need. docs/load-testing.md
+"""What an order cost in a run, what grew meanwhile, and what so many orders a day need. docs/capacity.md
 
 The estimate is linear: right for what is paid by the order (CPU, bytes), too high for what is shared at higher rates
 (flushes, commits), and blind to whatever appears only at a size nobody has measured.

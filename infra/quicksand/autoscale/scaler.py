@@ -1,0 +1,96 @@
+"""Looks, decides and takes a step, again and again."""
+
+import math
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import NoReturn
+
+from quicksand.autoscale import readings
+from quicksand.autoscale.decision import Policy, Reading, decide, is_calm
+from quicksand.autoscale.engines import Engine
+from quicksand.meters.autoscale import registry
+from quicksand.meters.gateway import push
+from quicksand.observe.prometheus import SCRAPE_SECONDS, Prometheus
+from quicksand.stack import Report, StackError
+
+
+@dataclass
+class Scaler:
+    """`policies` are by service. What fails is reported, and tried again."""
+
+    engine: Engine
+    prometheus: Prometheus
+    gateway: str
+    policies: Mapping[str, Policy]
+    report: Report
+    _stepped: dict[str, float] = field(default_factory=dict)
+    _calm_since: dict[str, float] = field(default_factory=dict)
+    _said: dict[str, str] = field(default_factory=dict)
+
+    def run(self) -> NoReturn:
+        while True:
+            try:
+                self.look()
+            except StackError as error:
+                self._calm_since.clear()  # nobody knows what happens meanwhile
+                self._say("", str(error))
+            else:
+                self._say("", "")
+            time.sleep(SCRAPE_SECONDS)
+
+    def look(self) -> None:
+        """At most one step, because it uses connections that the other services' readings count on."""
+        found = readings.read(self.prometheus, self.engine.counts())
+        for service in sorted(self.policies, key=lambda service: self._stepped.get(service, -math.inf)):
+            if service not in found:
+                self._calm_since.pop(service, None)
+                self._say(service, f"{service} stays as it is: Prometheus has no figures of it")
+            elif self._steps(service, found[service]):
+                return
+
+    def _steps(self, service: str, reading: Reading) -> bool:
+        policy, now = self.policies[service], time.monotonic()
+        if not is_calm(policy, reading):
+            self._calm_since.pop(service, None)
+        else:
+            self._calm_since.setdefault(service, now)
+        step, reason = decide(
+            policy,
+            reading,
+            since_step_seconds=now - self._stepped.get(service, -math.inf),
+            calm_for_seconds=now - self._calm_since.get(service, math.inf),
+        )
+        if not step:
+            self._say(service, reason and f"{service} stays at {reading.instances}: {reason}")
+            return False
+        wanted = reading.instances + step
+        try:
+            self._scale(service, reading.instances, wanted)
+        except StackError as error:
+            self._say(service, f"{service} stays at {reading.instances}: {error}")
+        else:
+            self._say(service, f"{service} went from {reading.instances} to {wanted}: {reason}")
+        self._stepped[service] = time.monotonic()
+        self._calm_since.pop(service, None)
+        return True
+
+    def _scale(self, service: str, instances: int, wanted: int) -> None:
+        """The alert InstanceGone hears of a removal before it, and of an addition when that has succeeded."""
+        if wanted > instances:
+            self.engine.add(service, wanted)
+            with suppress(StackError):
+                self._announce(service, wanted)
+        else:
+            self._announce(service, wanted)
+            self.engine.remove(service, wanted)
+
+    def _announce(self, service: str, wanted: int) -> None:
+        if not push(self.gateway, registry(wanted), job="autoscale", service=service):
+            raise StackError("the Pushgateway does not answer, so a removal would raise InstanceGone: start it")
+
+    def _say(self, topic: str, words: str) -> None:
+        if words and words != self._said.get(topic):
+            self.report(words)
+        self._said[topic] = words
