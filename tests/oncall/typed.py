@@ -28,7 +28,12 @@ def commands(runbook: str = "*") -> list[str]:
     return list(dict.fromkeys(line for line in lines if line.startswith(PROGRAMS)))
 
 
-async def run(stack: Stack, command: str, placeholders: Mapping[str, str] | None = None) -> Done:
+async def run(
+    stack: Stack,
+    command: str,
+    placeholders: Mapping[str, str] | None = None,
+    environment: Mapping[str, str] | None = None,
+) -> Done:
     """`placeholders`: what to put in for words in capitals."""
     for name, value in (placeholders or {}).items():
         command = re.sub(rf"\b{name}\b", value, command)
@@ -36,7 +41,7 @@ async def run(stack: Stack, command: str, placeholders: Mapping[str, str] | None
     process = await asyncio.create_subprocess_exec(
         *("bash", "-ec", command),
         cwd=CHECKOUT,
-        env={**os.environ, "PATH": path, "STACK": stack.name},
+        env={**(environment or os.environ), "PATH": path, "STACK": stack.name},
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,

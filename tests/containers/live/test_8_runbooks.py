@@ -1,0 +1,57 @@
+"""The runbooks' commands work in containers, and `doctor`, `logs --order` and `watch` see the stack there."""
+
+import asyncio
+from functools import partial
+from pathlib import Path
+
+import aiohttp
+import pytest
+
+from faults.load import Load
+from faults.verdict import verify
+from oncall import runbooks, typed
+from outside.recording import RecordingShop
+from outside.waiting import eventually
+from quicksand.bearer import Tokens
+from quicksand.compose import Stack
+from quicksand.verify.client_record import record_fault
+
+pytestmark = pytest.mark.long
+
+patiently = partial(eventually, seconds=runbooks.WELL_SECONDS, poll_seconds=2.0)
+
+
+def shell(project: Stack) -> dict[str, str]:
+    """In it a bare `docker compose` means this project, on the images that it runs on."""
+    return {**project.environment(), "COMPOSE_ENV_FILES": ",".join(map(str, project.image_set.files))}
+
+
+async def test_doctor_names_a_dropped_index_from_the_host_and_from_its_container(project: Stack) -> None:
+    run = partial(typed.run, project, environment=shell(project))
+    named = "broken   order: its database lacks the index orders_deadline: "
+    await asyncio.to_thread(project.sql, "DROP INDEX orders_deadline", "orders")
+
+    first = (await patiently(lambda: run("quicksand doctor"), lambda done: done.said.startswith(named))).said
+    inside = await run("docker compose run --rm tools doctor")
+    statement = first.removeprefix(named).partition(" (docs/runbooks/IndexMissing.md)")[0]
+    (repair,) = [command for command in typed.commands("IndexMissing") if "STATEMENT" in command]
+    repaired = await run(repair, {"STATEMENT": statement})
+
+    assert named in inside.said
+    assert repaired.status == 0, repaired.said
+    await patiently(lambda: run("quicksand doctor"), lambda done: named not in done.said)
+
+
+async def test_every_command_works(project: Stack, session: aiohttp.ClientSession, told: Path) -> None:
+    shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
+    load = Load(shop, told, [await shop.stock_up()], "runbooks")
+    await load.run(1, 1.0, {"tok_ok": 1})
+    (order,) = load.accepted
+    record_fault(told, "the runbooks restart services, and rebuild the standby")
+
+    story = partial(typed.run, project, f"quicksand logs --order {order}")
+    await patiently(story, lambda done: "handled notification.sent.v1" in done.said)
+    assert "Indexes that are missing" in (await typed.run(project, "quicksand watch data --once")).said
+    assert await runbooks.failures(project, order, shell(project)) == {}
+    verdict = await verify(project.name, told, wait_seconds=runbooks.WELL_SECONDS)
+    assert verdict.ok, str(verdict)
