@@ -37,7 +37,6 @@ KEYED = "__keyed__"
 ALONE = "__alone__"
 ANONYMOUS = "__anonymous__"
 SERVED_BY_HEADER = "X-Served-By"
-FAULT_SECONDS = 15.0  # how long the edge avoids this instance after a systemic error; then requests try it again
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
 T = TypeVar("T")
