@@ -10,6 +10,7 @@ from uuid import uuid4
 import pytest
 
 from outside.books import Books
+from outside.meters import Meters
 from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.checkout import PYTHON
@@ -65,6 +66,15 @@ async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) ->
     finally:
         broker.delete("operator-policies", "orders", "tight")
     await eventually(named, lambda found: not found, poll_seconds=0.5)
+
+
+async def test_instances_export_their_settings_but_no_ports_and_have_their_indexes(meters: Meters) -> None:
+    settings = await meters.by("setting", "payment", "setting_value")
+    assert await meters.each("payment", "setting_value", setting="QS_EFFECT_TIMEOUT_SECONDS") == [0.5, 0.5]
+    assert [name for name in settings if name.endswith(("PORT", "PASSWORD"))] == []
+    missing = await meters.by("index", "order", "database_index_missing")
+    assert {"orders_deadline", "effects_open"} <= {*missing}
+    assert not any(missing.values())
 
 
 def test_doctor_fits_on_one_screen_and_says_what_it_leaves_out() -> None:
