@@ -22,6 +22,16 @@ LoadShed:
 TargetDown:
   fires: {'up{job="services",instance="order"}': 0}
   silent: {'up{job="services",instance="order"}': 1, 'up{job="load",instance="load"}': 0}
+  silent while autoscale starts or stops one:
+    'up{job="services",service="order",instance="10.0.0.2:8081"}': 1
+    'up{job="services",service="order",instance="10.0.0.3:8081"}': 0
+    'autoscale_wanted_instances{job="autoscale",service="order"}': 1
+    'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': 95
+  fires when autoscale wants it:
+    'up{job="services",service="order",instance="10.0.0.2:8081"}': 1
+    'up{job="services",service="order",instance="10.0.0.3:8081"}': 0
+    'autoscale_wanted_instances{job="autoscale",service="order"}': 2
+    'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': 95
 InstanceGone:
   fires:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"

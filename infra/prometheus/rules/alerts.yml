@@ -55,8 +55,12 @@ groups:
           summary: "{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#LoadShed"
           dashboard_url: http://127.0.0.1:8094/d/services
+      # An instance that `autoscale` starts or stops is asked for a while, too. The others must all answer.
       - alert: TargetDown
-        expr: up{job!="load"} == 0
+        expr: >-
+          up{job!="load"} == 0
+          unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
+          and on (service) time() - autoscale_step_timestamp_seconds < 240)
         for: 15s
         labels: {severity: page}
         annotations:

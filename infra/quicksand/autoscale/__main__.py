@@ -6,6 +6,7 @@ For Compose and Swarm. It runs until it is interrupted, and leaves the instances
 import argparse
 import math
 import os
+import signal
 import sys
 import time
 
@@ -27,6 +28,7 @@ ADDRESSES = ("PROMETHEUS_URL", "PUSHGATEWAY_URL")
 def main() -> None:
     """A mistake is one sentence, with exit status 2 if it is in the options, and else 1."""
     arguments = parse(sys.argv[1:])
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # as a supervisor ends it
     try:
         _scaler(arguments).run()
     except StackError as error:

@@ -3,7 +3,6 @@
 import math
 import time
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import NoReturn
 
@@ -77,18 +76,18 @@ class Scaler:
         return True
 
     def _scale(self, service: str, instances: int, wanted: int) -> None:
-        """The alert InstanceGone hears of a removal before it, and of an addition when that has succeeded."""
+        """The alerts are told how many instances must answer: during a step, the lower number."""
         if wanted > instances:
+            self._announce(service, instances)
             self.engine.add(service, wanted)
-            with suppress(StackError):
-                self._announce(service, wanted)
-        else:
             self._announce(service, wanted)
+        elif self._announce(service, wanted):
             self.engine.remove(service, wanted)
-
-    def _announce(self, service: str, wanted: int) -> None:
-        if not push(self.gateway, registry(wanted), job="autoscale", service=service):
+        else:
             raise StackError("the Pushgateway does not answer, so a removal would raise InstanceGone: start it")
+
+    def _announce(self, service: str, wanted: int) -> bool:
+        return push(self.gateway, registry(wanted), job="autoscale", service=service)
 
     def _say(self, topic: str, words: str) -> None:
         if words and words != self._said.get(topic):

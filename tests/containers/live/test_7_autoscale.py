@@ -3,9 +3,8 @@
 import asyncio
 import json
 import os
-import signal
 import time
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -26,10 +25,13 @@ from quicksand.observe.prometheus import Prometheus
 
 pytestmark = pytest.mark.long
 
-ORDERS_A_SECOND, ORDERS = 20, 2000
+ORDERS_A_SECOND = 20
+AFTER_STEP = 1200  # orders: the surge lasts until a slow machine has started an instance, and then for so many more
+MAX_ORDERS = 6000
 CALLS, LATENCY_MS = 6, 600  # an instance charges ten cards a second
 OPTIONS = ("payment", "--max", "3", "--pause", "10", "--calm", "20")
 PATIENCE_SECONDS = 300.0
+PAGES = 'ALERTS{alertname=~"InstanceGone|TargetDown",alertstate="firing",service="payment"}'
 OUTCOMES = """
     SELECT count(*) FILTER (WHERE status = 'pending'), count(*), count(outbox.id), coalesce(
         percentile_cont(0.5) WITHIN GROUP (ORDER BY extract(epoch FROM outbox.created_at - orders.created_at)), 0)
@@ -38,6 +40,7 @@ OUTCOMES = """
 
 
 class Surge(NamedTuple):
+    orders: int
     pending: float
     accepted: float
     confirmed: float
@@ -45,7 +48,7 @@ class Surge(NamedTuple):
 
     def __str__(self) -> str:
         return (
-            f"of {ORDERS} orders {self.accepted:.0f} were accepted and {self.confirmed:.0f} confirmed,"
+            f"of {self.orders} orders {self.accepted:.0f} were accepted and {self.confirmed:.0f} confirmed,"
             f" half of them within {self.median_seconds:.1f} s"
         )
 
@@ -67,21 +70,37 @@ def narrow(project: Stack, tmp_path: Path) -> Iterator[None]:
     up()
 
 
-async def surge(project: Stack, shop: RecordingShop) -> Surge:
-    """Each customer asks once. Returns when every order that was accepted has its outcome."""
-    sku, name, began = await shop.stock_up(ORDERS), fresh("surge"), time.monotonic()
+async def surge(project: Stack, shop: RecordingShop, goes_on: Callable[[int], bool]) -> Surge:
+    """Each customer asks once, while `goes_on(orders so far)`. Returns when every accepted order has its outcome."""
+    sku, name = await shop.stock_up(MAX_ORDERS), fresh("surge")
+    orders, began = 0, time.monotonic()
 
     async def order(number: int) -> None:
-        await asyncio.sleep(began + number / ORDERS_A_SECOND - time.monotonic())
         with suppress(aiohttp.ClientError, TimeoutError):
             await shop.place(f"{name}-{number}", {sku: 1}, token="tok_ok", key=fresh("key"))
 
     async def outcomes() -> Surge:
         row = await asyncio.to_thread(project.sql, OUTCOMES.format(name=name), "orders")
-        return Surge(*map(float, row.split("|")))
+        return Surge(orders, *map(float, row.split("|")))
 
-    await asyncio.gather(*map(order, range(ORDERS)))
+    async with asyncio.TaskGroup() as group:
+        while orders < MAX_ORDERS and goes_on(orders):
+            group.create_task(order(orders))
+            orders += 1
+            await asyncio.sleep(began + orders / ORDERS_A_SECOND - time.monotonic())
     return await eventually(outcomes, lambda found: not found.pending, seconds=PATIENCE_SECONDS, poll_seconds=3.0)
+
+
+def outlasts_first_step(log: Path) -> Callable[[int], bool]:
+    before_step = 0
+
+    def goes_on(orders: int) -> bool:
+        nonlocal before_step
+        if "went from" not in log.read_text():
+            before_step = orders
+        return orders < before_step + AFTER_STEP
+
+    return goes_on
 
 
 @asynccontextmanager
@@ -93,7 +112,7 @@ async def autoscale(project: Stack, log: Path) -> AsyncIterator[None]:
         yield
     finally:
         with suppress(ProcessLookupError):
-            process.send_signal(signal.SIGINT)
+            process.terminate()
         await process.wait()
         print(await asyncio.to_thread(log.read_text))
     assert process.returncode == 0
@@ -110,22 +129,22 @@ async def test_it_confirms_more_orders_of_a_surge_and_gives_the_instances_back_w
     async def values(query: str) -> list[float]:
         return [series.values[0] for series in await asyncio.to_thread(prometheus.at, query, time.time())]
 
+    began = time.time()
     async with Provider(session, project.url("provider")).faults(latency_ms=LATENCY_MS):
-        without = await surge(project, shop)
         async with autoscale(project, log):
-            with_it = await surge(project, shop)
-            say(request, f"without autoscale: {without}\nwith autoscale:    {with_it}")
+            with_it = await surge(project, shop, outlasts_first_step(log))
             await eventually(
-                lambda: values('max_over_time(service:up:count{service="payment"}[45s])'),  # longer than alerts wait
+                lambda: values('service:up:count{service="payment"}'),
                 lambda counts: counts == [1],
                 seconds=PATIENCE_SECONDS,
                 poll_seconds=2.0,
             )
-    say(request, log.read_text())
+        without = await surge(project, shop, lambda orders: orders < with_it.orders)
+    say(request, f"{log.read_text()}with autoscale:    {with_it}\nwithout autoscale: {without}")
 
     assert "payment went from 1 to 2: its backlog would take" in log.read_text()
     assert project.instances("payment") == ["payment"]
     assert with_it.confirmed > without.confirmed
-    assert await values('ALERTS{alertname="InstanceGone",service="payment"}') == []
+    assert await values(f"max_over_time({PAGES}[{time.time() - began:.0f}s])") == []
     verdict = await verify(project.name, told, wait_seconds=PATIENCE_SECONDS)
     assert verdict.ok, str(verdict)
