@@ -24,7 +24,7 @@ endif
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
-.PHONY: test-room test-room-drills test-room-soak test-restore
+.PHONY: test-room test-room-drills test-room-soak test-restore test-managed
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -133,6 +133,8 @@ test-oncall: dev  ## incidents on a stack of its own: an alert and doctor name e
 	@$(PY) -m pytest tests/oncall -s
 test-restore: dev  ## backups, and DELETE FROM orders under load, on a stack of its own
 	@$(PY) -m pytest tests/restore -s
+test-managed: dev  ## the shop on servers that behave as managed ones: TLS, a pooler, other names
+	@$(PY) -m pytest tests/managed
 test-grafana:  ## Grafana's own packages, which this installs, know everything that the dashboards say
 	@infra/native/bootstrap node && grafana/install checks && node --test --test-reporter spec grafana/checks/dashboards.test.js
 partitions:  ## who consumes which partition, and what waits there; COUNT=5 changes their number while orders flow

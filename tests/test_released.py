@@ -120,7 +120,8 @@ def test_a_dump_that_was_cut_off_is_refused(own_stack: Stack, tmp_path: Path, mi
 
 
 def command(stack: Stack, module: str, *words: str) -> str:
-    environment = {"PATH": os.environ["PATH"], **stack.variables("payment")}
+    kept = {name: os.environ[name] for name in ("PATH", "QUICKSAND_STATE") if name in os.environ}
+    environment = kept | stack.variables("payment")
     done = subprocess.run([PYTHON, "-m", module, *words], env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

@@ -21,6 +21,8 @@ jobs:
           - test-upgrade
           - test-oncall
           - test-restore
+          - test-managed
+          - test-swarm-all
           - test-compose-all
           - test-installed-all
           - test-room-drills

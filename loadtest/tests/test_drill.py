@@ -38,6 +38,7 @@ NAME = "test-drill"
 PATIENCE_SECONDS = 60.0
 # No drill fires these, for the reason that is given.
 NOT_FIRED = {
+    "BackupBehind",  # takes a day, or four minutes with a broken store
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay

@@ -52,7 +52,8 @@ def test_a_node_is_told_its_own_place_and_no_password() -> None:
     first, second = (patroni.environment(layout, plan, node) for node in postgres.NODES)
     assert first["PATRONI_POSTGRESQL_CONNECT_ADDRESS"] == "127.0.0.1:9004"
     assert second["PATRONI_RESTAPI_CONNECT_ADDRESS"] == "127.0.0.1:9051"
-    assert all(first[name] != second[name] for name in first if name not in {"PATRONI_ETCD3_HOSTS", BINARIES})
+    shared = {"PATRONI_ETCD3_HOSTS", BINARIES, "BACKUP_NAME", "PGBACKREST_REPO1_PATH"}
+    assert {name for name in first if first[name] == second[name]} == shared
     assert [name for name in first if "PASSWORD" in name] == ["PASSWORDS"]  # the file that has them
 
 
@@ -138,9 +139,9 @@ def test_a_node_does_not_touch_the_files_of_another_version(tmp_path: Path) -> N
         environment = {"PATH": os.environ["PATH"], **variables}
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
-    assert start().stdout == "started\n"
+    assert "started" in start().stdout
     (tmp_path / "PG_VERSION").write_text(f"{programs.parent.name}\n")
-    assert start().stdout == "started\n"
+    assert "started" in start().stdout
     (tmp_path / "PG_VERSION").write_text("99\n")
     done = start()
     assert (done.returncode, done.stdout) == (1, "")

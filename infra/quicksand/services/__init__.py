@@ -36,6 +36,8 @@ class Address(NamedTuple):
 
 
 ANYWHERE = dict.fromkeys(COMPONENTS, Address("", 0))
+# Where a container finds what a service calls.
+ADDRESSES = {"edge": Address("edge", 8080), "provider": Address("provider", 8080), "mail": Address("mail", 1025)}
 
 
 @dataclass(frozen=True, kw_only=True)

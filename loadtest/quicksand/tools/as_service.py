@@ -12,8 +12,7 @@ from quicksand.cli.parser import Parser
 from quicksand.command import sentences
 from quicksand.compose import docker
 from quicksand.errors import StackError
-from quicksand.services import SERVICES
-from quicksand.services.compose import ADDRESSES
+from quicksand.services import ADDRESSES, SERVICES
 
 
 def main() -> None:
