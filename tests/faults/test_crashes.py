@@ -23,7 +23,6 @@ EARLY, SOMETIME = (
     length(range(5, 25), range(3, 11)),
 )  # at which pass: how soon it comes depends on the size of batches
 AT_ONCE = 1e6  # orders a second
-SWEEPS = range(14, 17)  # one a second; orders expire after ten
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
 
 
@@ -81,11 +80,12 @@ async def test_a_sweeper_that_dies_leaves_the_overdue_orders_to_the_other(system
     replica = choice(system).choice(system.replicas("order"))
     await system.gone(*system.replicas("payment"))
     try:
-        fault = f"crash:sweeper.before_commit:{choice(system).choice(SWEEPS)}"
-        async with system.by_hand(replica, fault=fault) as process:
-            await system.placed(MANY)
-            await process.died()
-            await system.ready(replica)
+        # Alone, or the other might leave it no overdue order: a sweep that finds none begins no transaction.
+        async with system.by_hand(replica, fault="crash:sweeper.before_commit:1", alone=True) as process:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(system.placed(MANY))
+                await process.died()
+                await system.ready(*{*system.replicas("order")} - {replica})
             await eventually(lambda: system.books.value("orders", PENDING), lambda orders: orders == 0)
     finally:
         await system.ready(*system.replicas("payment"))

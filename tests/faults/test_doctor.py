@@ -29,7 +29,7 @@ async def doctor(system: System) -> tuple[int | None, dict[UUID, str]]:
     process = await asyncio.create_subprocess_exec(
         *(str(PYTHON), "-m", "quicksand.doctor", "--stack", system.stack.name),
         cwd=CHECKOUT,
-        env={"PATH": os.environ["PATH"]},
+        env={name: os.environ[name] for name in ("PATH", "QUICKSAND_STATE") if name in os.environ},
         stdout=asyncio.subprocess.PIPE,
     )
     out, _ = await process.communicate()
