@@ -1,6 +1,6 @@
-"""The page is left open while orders flow, and neither it nor its server grows.
+"""An hour of orders with the page open: neither the page nor its server grows, and no alert fires.
 
-SOAK_MINUTES (60) says for how long, SOAK_RATE (20) how many orders come each second.
+SOAK_MINUTES (60) says for how long. The orders come at a third of the stack's capacity, or SOAK_RATE each second.
 """
 
 import asyncio
@@ -11,12 +11,14 @@ from statistics import median
 import pytest
 
 from front.room import DRILL_SECONDS, Room
+from quicksand.checkout import PYTHON
 from quicksand.native import Stack
+from quicksand.observe.prometheus import Prometheus
 
 pytestmark = pytest.mark.long
 
 SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "60"))
-RATE = int(os.environ.get("SOAK_RATE", "20"))
+RATE = ["--rate", os.environ["SOAK_RATE"]] if "SOAK_RATE" in os.environ else []
 LOOKS = 12
 MB = 1e6
 # From the second quarter to the last: in the first, caches fill.
@@ -40,26 +42,46 @@ async def accepted(room: Room) -> int:
     return int((await room.text(".sum b")).replace(",", ""))
 
 
-async def test_memory_stays_flat(room: Room, room_stack: Stack) -> None:
-    await room.page.tell("Network.disable")  # the browser would keep the whole stream for us
-    await room.page.tell("Performance.enable")
-    wish = f"headers: {{'Content-Type': 'application/json'}}, body: JSON.stringify({{per_second: {RATE}}})"
-    assert await room.page.run(f"fetch('/room/visitors', {{method: 'PUT', {wish}}}).then((answer) => answer.ok)")
-    began, orders, cpu, seen = time.monotonic(), await accepted(room), room_stack.cpu_seconds(), []
+async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
+    """The sizes at each look, from now until the time is over."""
+    began, orders, cpu, seen = time.monotonic(), await accepted(room), stack.cpu_seconds(), []
     for look in range(1, LOOKS + 1):
         await asyncio.sleep(began + look * SECONDS / LOOKS - time.monotonic())
-        seen.append(await sizes(room, room_stack))
+        seen.append(await sizes(room, stack))
         figures = ", ".join(f"{size:.1f} {what}" for what, size in seen[-1].items())
-        print(f"{time.monotonic() - began:5.0f} s, {await accepted(room) - orders:6,} orders: {figures}", flush=True)
-    used = {name: seconds - cpu[name] for name, seconds in room_stack.cpu_seconds().items()}
-    print(
-        f"the room took {used['room'] / SECONDS:.1%} of a core, {used['room'] / sum(used.values()):.1%} of the stack's"
-    )
+        print(f"{time.monotonic() - began:5.0f} s, {await accepted(room) - orders:7,} orders: {figures}", flush=True)
+    used = {name: seconds - cpu[name] for name, seconds in stack.cpu_seconds().items()}
+    share = used["room"] / sum(used.values())
+    print(f"the room took {used['room'] / SECONDS:.1%} of a core, {share:.1%} of the stack's")
+    assert await accepted(room) - orders > SECONDS, "the page has not seen the orders"
+    return seen
 
-    assert await accepted(room) - orders > RATE * SECONDS / 2, "the orders did not flow"
+
+def fired(stack: Stack, since: float) -> set[str]:
+    ever = f'max_over_time(ALERTS{{alertstate="firing"}}[{time.time() - since:.0f}s])'
+    return {alert.labels["alertname"] for alert in Prometheus(stack.url("prometheus")).at(ever, time.time())}
+
+
+async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stack) -> None:
+    await room.page.tell("Network.disable")  # the browser would keep the whole stream for us
+    await room.page.tell("Performance.enable")
+    began = time.time()
+    load = await asyncio.create_subprocess_exec(
+        *(PYTHON, "-m", "quicksand", "load", "smoke", "--duration", f"{SECONDS:.0f}", *RATE),
+        env={**os.environ, "STACK": room_stack.name},
+    )
+    try:
+        seen = await watched(room, room_stack)
+        await load.wait()  # it ends with `verify`
+    finally:
+        if load.returncode is None:
+            load.terminate()
+            await load.wait()
+
     early, late = seen[LOOKS // 4 : LOOKS // 2], seen[-LOOKS // 4 :]
     grown = {what: median(one[what] for one in late) - median(one[what] for one in early) for what in MOST_GROWTH}
-    assert {what: more for what, more in grown.items() if more > MOST_GROWTH[what]} == {}
+    too_much = {what: more for what, more in grown.items() if more > MOST_GROWTH[what]}
+    assert (too_much, fired(room_stack, began), load.returncode) == ({}, set(), 0)
     assert seen[-1]["server MB"] < MOST_SERVER_MB
     await room.page.click("#check")
     await room.page.until("document.querySelector('#books h2').innerText.includes('no rule is broken')", DRILL_SECONDS)
