@@ -1,6 +1,7 @@
 """An hour of orders with the page open: neither the page nor its server grows, and no alert fires.
 
-SOAK_MINUTES (60) says for how long. The orders come at a third of the stack's capacity, or SOAK_RATE each second.
+SOAK_MINUTES (60) says for how long. SOAK_RATE (20) orders come each second: on two cores that is at least a third
+of the capacity.
 """
 
 import asyncio
@@ -18,7 +19,7 @@ from quicksand.observe.prometheus import Prometheus
 pytestmark = pytest.mark.long
 
 SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "60"))
-RATE = ["--rate", os.environ["SOAK_RATE"]] if "SOAK_RATE" in os.environ else []
+RATE = int(os.environ.get("SOAK_RATE", "20"))
 LOOKS = 12
 MB = 1e6
 # From the second quarter to the last: in the first, caches fill.
@@ -53,7 +54,7 @@ async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
     used = {name: seconds - cpu[name] for name, seconds in stack.cpu_seconds().items()}
     share = used["room"] / sum(used.values())
     print(f"the room took {used['room'] / SECONDS:.1%} of a core, {share:.1%} of the stack's")
-    assert await accepted(room) - orders > SECONDS, "the page has not seen the orders"
+    assert await accepted(room) - orders > RATE * SECONDS / 2, "the orders did not flow"
     return seen
 
 
@@ -67,7 +68,7 @@ async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stac
     await room.page.tell("Performance.enable")
     began = time.time()
     load = await asyncio.create_subprocess_exec(
-        *(PYTHON, "-m", "quicksand", "load", "smoke", "--duration", f"{SECONDS:.0f}", *RATE),
+        *(PYTHON, "-m", "quicksand", "load", "smoke", "--duration", f"{SECONDS:.0f}", "--rate", str(RATE)),
         env={**os.environ, "STACK": room_stack.name},
     )
     try:
