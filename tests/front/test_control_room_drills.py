@@ -9,6 +9,12 @@ from quicksand.drill.offers import harms
 pytestmark = pytest.mark.long
 
 
+@pytest.fixture(autouse=True)
+async def still(room: Room) -> None:
+    """Without a graphics card, moving dots take half a core from the stack."""
+    await room.page.tell("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
+
+
 async def offered(room: Room, name: str) -> None:
     """Skip the test where the page says that this stack cannot have it."""
     offers = await room.page.run("fetch('/room/offers').then((answer) => answer.json())")
