@@ -1,4 +1,4 @@
-"""Whoever does what docs/one-more-event.md says has a service that works."""
+"""Whoever does what the last section of docs/tutorial.md says has a service that works."""
 
 import json
 import re
@@ -10,7 +10,7 @@ import pytest
 from outside.checkout import copied, python
 from quicksand.checkout import CHECKOUT
 
-PAGE = CHECKOUT / "docs" / "one-more-event.md"
+SECTION = (CHECKOUT / "docs" / "tutorial.md").read_text().partition("\n## Handle one more event\n")[2]
 BLOCK = re.compile(r"^```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
 SERVICE = "services/notification/notification"
 TESTS = "services/notification/tests"
@@ -21,7 +21,7 @@ CHECKS = "loadtest/quicksand/verify"
 def copy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """A copy of this checkout in which somebody has followed the page. The blocks are the page's own."""
     with copied(tmp_path_factory.mktemp("more")) as checkout:
-        event, moves, handler, mail, test, expected, due, words, _ = BLOCK.findall(PAGE.read_text())
+        event, moves, handler, mail, test, expected, due, words, _ = BLOCK.findall(SECTION)
         imported = ("OrderConfirmed, PaymentRefunded\n", "OrderConfirmed, OrderPlaced, PaymentRefunded\n")
         edits = {
             f"{SERVICE}/events.py": (

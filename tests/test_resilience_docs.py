@@ -1,4 +1,4 @@
-"""The table of calls in docs/architecture/resilience.md holds the values that the code has."""
+"""The table of calls in docs/resilience.md holds the values that the code has."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from chassis.http import peers
 from chassis.resilience import Policy
 from quicksand.checkout import CHECKOUT
 
-PAGE = CHECKOUT / "docs" / "architecture" / "resilience.md"
+PAGE = CHECKOUT / "docs" / "resilience.md"
 
 
 CALLS = effect_guard("unused", EffectSettings()).policy

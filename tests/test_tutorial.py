@@ -1,6 +1,7 @@
 """docs/tutorial.md does what it says: its commands are run in a copy of the checkout, on a stack of their own.
 
 The same stack shows what the page leaves out: `verify` misses what the new service should have had and has not.
+The page's last section is followed by test_one_more_event.py.
 """
 
 import asyncio
@@ -25,7 +26,7 @@ from quicksand.native import Stack, free_base
 from quicksand.observe.prometheus import Prometheus
 from quicksand.topology.management import Management
 
-PAGE = (CHECKOUT / "docs" / "tutorial.md").read_text()
+PAGE = (CHECKOUT / "docs" / "tutorial.md").read_text().partition("\n## Handle one more event\n")[0]
 STEP = re.compile(r"^```sh\n(.*?)^```\n\n```\n(.*?)^```", re.MULTILINE | re.DOTALL)  # commands, and what they print
 STEPS = STEP.findall(PAGE)
 NAME = "tutorial"

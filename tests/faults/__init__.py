@@ -1,1 +1,1 @@
-"""Attacks on the messaging core, each followed by `verify`: docs/faults.md."""
+"""Attacks on the messaging core, each followed by `verify`: docs/verify.md."""

@@ -70,7 +70,7 @@ def test_the_next_deploy_replaces_nothing(swarm: Stack) -> None:
 
 
 async def test_a_stack_that_was_removed_goes_on_with_other_secrets(swarm: Stack, shop: EveryEdge) -> None:
-    """What docs/secrets.md says. Only so does etcd get another key."""
+    """What docs/changing.md says. Only so does etcd get another key."""
     old, sku, customer = passwords(swarm), await shop.stock_up(), fresh("customer")
     shutil.rmtree(swarm.secrets)
     make_secrets(swarm.secrets)

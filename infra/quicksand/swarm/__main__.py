@@ -95,7 +95,7 @@ def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) ->
         if wanted not in used and any(each.endswith(f"_{key}") for each in used):
             raise StackError(
                 f"'{name}' runs with another {FILES[role]} than {secrets} has: let SECRETS name the directory that it"
-                " runs with, or repeat a rotation that was interrupted, or see 'Other secrets' in docs/secrets.md"
+                " runs with, or repeat a rotation that was interrupted, or see 'Other secrets' in docs/changing.md"
             )
 
 

@@ -79,7 +79,7 @@ def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path
     make_secrets(tmp_path)
     refuse_other_passwords("shop", ask, SECRETS)
     refuse_other_passwords("new", ask, tmp_path)
-    with pytest.raises(StackError, match=r"'shop' runs with another postgres/order_app than .* docs/secrets.md"):
+    with pytest.raises(StackError, match=r"'shop' runs with another postgres/order_app than .* docs/changing.md"):
         refuse_other_passwords("shop", ask, tmp_path)
     assert (edge_port("shop", ask), edge_port("new", ask)) == ("443", "")
 

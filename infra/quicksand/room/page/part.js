@@ -6,16 +6,16 @@ import { file, grafana, links } from "./links.js";
 const service = (name, does) => [name, does, "services", `services/${name}/${name}/handlers.py`, "docs/architecture.md"];
 const node = (name) => [name, "One of two database nodes. One leads. The other has every commit, and takes over.", "data", null, "docs/postgres.md"];
 const ABOUT = { // its name, what it does, its dashboard, its code, and its page of the manual
-  edge: ["The edge", "The one way in. It sends each request to an instance that is ready. This page comes through it, too.", "overview", null, "docs/architecture/http.md"],
+  edge: ["The edge", "The one way in. It sends each request to an instance that is ready. This page comes through it, too.", "overview", null, "docs/http.md"],
   order: service("order", "Takes orders, reserves their tickets, and confirms or cancels them."),
   payment: service("payment", "Charges each order's card once, and gives money back."),
   notification: service("notification", "Tells each customer by mail what became of the order."),
   broker: ["RabbitMQ", "Carries events between the services, and keeps them until they are handled.", "messaging", null, "docs/messaging.md"],
-  redis: ["Redis", "Keeps what is read often, and counts each customer's requests. Nothing is lost with it.", "data", null, "docs/architecture/reads.md"],
+  redis: ["Redis", "Keeps what is read often, and counts each customer's requests. Nothing is lost with it.", "data", null, "docs/postgres.md#the-cache"],
   "postgres-1": node("postgres-1"),
   "postgres-2": node("postgres-2"),
-  provider: ["The card provider", "Stands for the outside world, and keeps books of its own.", "resilience", "services/provider/provider/charges.py", "docs/faults.md"],
-  mails: ["The mail server", "Stands for the customers' mail servers, and keeps every mail.", "resilience", null, "docs/faults.md"],
+  provider: ["The card provider", "Stands for the outside world, and keeps books of its own.", "resilience", "services/provider/provider/charges.py", "docs/drills.md#faults-by-hand"],
+  mails: ["The mail server", "Stands for the customers' mail servers, and keeps every mail.", "resilience", null, "docs/drills.md#faults-by-hand"],
 };
 
 const dialog = $("part");
