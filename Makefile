@@ -1,4 +1,4 @@
-# The command `quicksand` (docs/command.md) for those who type make, and the checks. `make help` lists the targets.
+# The command `quicksand` (docs/reference.md) for those who type make, and the checks. `make help` lists the targets.
 #   make up STACK=mine BASE_PORT=9080 REPLICAS=2    a second stack beside the first
 #   make kill C=payment                             acts on the last one that this clone has started, or on STACK=
 

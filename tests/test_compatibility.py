@@ -83,13 +83,13 @@ CHANGES = (
         ("docker-compose.yml: service redis-exporter is gone",),
     ),
     (
-        "docs/metrics.md",
+        "docs/reference.md",
         "`bulkhead_waiting` | gauge",
         "`bulkhead_waiting` | counter",
         ("metric bulkhead_waiting is a counter, not a gauge",),
     ),
     (
-        "docs/metrics.md",
+        "docs/reference.md",
         "`vhost`, `purpose` | 1 while",
         "`vhost` | 1 while",
         ("metric broker_connected has no label purpose",),

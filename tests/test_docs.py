@@ -12,7 +12,7 @@ import pytest
 from quicksand import compose_files
 from quicksand.checkout import CHECKOUT
 from quicksand.cli import commands
-from quicksand.settings.declared import of_processes, of_stack
+from quicksand.reference.settings import of_processes, of_stack
 from quicksand.stack.ports import Ports
 from quicksand.swarm import nodes
 

@@ -33,7 +33,9 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _metrics(tree: Path) -> str:
-    return (tree / "docs" / "metrics.md").read_text()
+    """The manual's tables of metrics. In the first release they are a page of their own."""
+    page = tree / "docs" / "reference.md"
+    return page.read_text().split("\n## Metrics\n")[1] if page.exists() else page.with_name("metrics.md").read_text()
 
 
 def _variables(tree: Path) -> dict[str, dict[str, bool]]:

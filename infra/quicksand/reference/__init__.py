@@ -1,0 +1,1 @@
+"""`docs/reference.md`: every command, setting, crash point and metric, from where each is declared."""

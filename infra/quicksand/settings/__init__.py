@@ -1,1 +1,0 @@
-"""Every setting of the processes and of the Compose stack, for `docs/settings.md`."""
