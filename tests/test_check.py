@@ -14,7 +14,7 @@ from chassis.data.cluster import Cluster
 from chassis.data.connect import PLANNER, Connector
 from chassis.runtime.settings import SecretFile
 from chassis.schema.migrations import upgrade
-from outside.managed import Postgres, open_directory, own_postgres, paste, pooler, run
+from outside.managed import WRITABLE, Postgres, open_directory, own_postgres, paste, pooler, run
 from quicksand.checkout import INFRA, PYTHON
 from quicksand.stack.ports import HOST
 from quicksand.topology import export
@@ -86,6 +86,21 @@ async def test_what_is_taken_away_is_named_and_given_back(prepared: Postgres, da
     assert sentence in await missing(settings(prepared.port))
     await repair(prepared)
     assert await missing(settings(prepared.port)) == ""
+
+
+async def test_a_reader_is_made_cannot_write_and_gets_back_what_it_lacks(prepared: Postgres) -> None:
+    (prepared.place / "postgres" / "reader").write_text("looks\n")
+
+    async def repaired() -> str:
+        findings = await database.check_reader("order", settings(prepared.port, "reader", "looks"), "postgres/reader")
+        paste("\n".join(lines("observer", findings)), **administrator(prepared))
+        return "\n".join(finding.sentence for finding in findings if not finding.ok)
+
+    assert f"does not let reader into {NAME}" in await repaired()
+    prepared.sql("REVOKE SELECT ON orders FROM reader", NAME)
+    assert "reader lacks SELECT on orders" in await repaired()
+    assert await repaired() == ""
+    assert prepared.sql(WRITABLE.format("reader"), NAME) == "0"
 
 
 async def test_too_few_connections_are_named(prepared: Postgres) -> None:

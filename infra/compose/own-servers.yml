@@ -85,3 +85,27 @@ services:
       QS_MAIL_RETRY_SECONDS: "10"
     env_file: [*settings, {path: "${OWN_SERVERS}/notification.env", required: false}]
     volumes: *certificates
+
+  # It reads the files itself, because it needs the settings of every service at once.
+  tools:
+    environment: !override
+      RUNTIME: "remote"
+      STACK: "${COMPOSE_PROJECT_NAME}"
+      QUICKSAND_SECRETS: "/run/secrets"
+      EDGE_URL: "http://edge:8080"
+      PROVIDER_URL: "http://provider:8080"
+      MAILSINK_URL: "http://mail:8025"
+      PROMETHEUS_URL: "http://prometheus:9090"
+      PUSHGATEWAY_URL: "http://pushgateway:9091"
+      ENVIRONMENT: "${ENVIRONMENT}"
+      LOAD_METRICS_HOST: "0.0.0.0"
+      LOAD_METRICS_PORT: "9646"
+      QS_HTTP_PORT: "8080"
+      QS_INTERNAL_PORT: "8081"
+      OWN_SERVERS: /own-servers
+    volumes:
+      - type: bind
+        source: ${OWN_SERVERS}
+        target: /own-servers
+        read_only: true
+        bind: {create_host_path: false}

@@ -1,13 +1,16 @@
 """`python -m quicksand.check [SERVICE ..]`: runs `python -m chassis check` where each service runs, as it is set there.
 
+On servers of the user's own it then tries what the observer needs, as whom `verify` and `doctor` look.
 Exit status 0 if nothing is missing, 1 if something is, 2 if that could not be checked.
 """
 
+import os
 import shlex
 import subprocess
 import sys
 from collections.abc import Callable
 
+from quicksand import own_servers
 from quicksand.checkout import PYTHON
 from quicksand.cli.parser import CANNOT, Parser
 from quicksand.runtime import choice
@@ -16,22 +19,29 @@ from quicksand.stack import StackError, remembered
 
 RUN = ("run", "--rm", "--no-deps", "-T")  # a container of its own: the service's may be unable to start
 DEFINITIONS = "-m quicksand.topology definitions"
+PLAIN_DEFINITIONS = f'QS_SECRETS_DIR="${{SECRETS:?}}" {shlex.quote(str(PYTHON))} {DEFINITIONS}'
+COMPOSE_FILE = "own-servers.yml"
+OBSERVER = ("-m", "quicksand.verify.needs", "--definitions")
 
 
 def main() -> int:
     parser = Parser(prog="python -m quicksand.check", description="Try what services need: docs/own-servers.md.")
     parser.add_argument("services", nargs="*", metavar="SERVICE", help=f"of {', '.join(SERVICES)}; default: all")
+    parser.add_argument("--observer", action="store_true", help="only what verify and doctor need on your servers")
     parser.add_argument("--stack", help="a stack's name (env STACK)")
     arguments = parser.parse_args()
     if unknown := [name for name in arguments.services if name not in SERVICES]:
         parser.error(f"there is no service '{unknown[0]}': choose from {', '.join(SERVICES)}")
+    name = arguments.stack or remembered.name_or_default()
+    services = arguments.services or ([] if arguments.observer else [*SERVICES])
     try:
-        check = _checker(arguments.stack or remembered.name_or_default())
-        statuses = [check(service) for service in arguments.services or SERVICES]
+        statuses = [*map(_checker(name), services)] if services else []
+        if arguments.observer or (own_servers.in_use() and not arguments.services):
+            statuses.append(_observer(name))
     except StackError as error:
         print(error, file=sys.stderr)
         return CANNOT
-    return 1 if any(statuses) else 0
+    return CANNOT if CANNOT in statuses else int(any(statuses))
 
 
 def _checker(name: str) -> Callable[[str], int]:
@@ -47,10 +57,9 @@ def _natively(name: str) -> Callable[[str], int]:
     from quicksand.native import Stack, jobs  # noqa: PLC0415  it needs Linux
 
     stack = Stack(name)
-    definitions = f'QS_SECRETS_DIR="${{SECRETS:?}}" {shlex.quote(str(PYTHON))} {DEFINITIONS}'
 
     def check(service: str) -> int:
-        command = [str(PYTHON), *_words(service, definitions)]
+        command = [str(PYTHON), *_words(service, PLAIN_DEFINITIONS)]
         variables = jobs.environment(stack.layout) | stack.variables(service)
         return subprocess.run(command, env=variables, check=False).returncode  # noqa: S603  our own program
 
@@ -58,17 +67,27 @@ def _natively(name: str) -> Callable[[str], int]:
 
 
 def _in_containers(name: str) -> Callable[[str], int]:
+    run, definitions = _compose(name)
+    return lambda service: run(service, "python", *_words(service, definitions))
+
+
+def _observer(name: str) -> int:
+    """Where `verify` will run: in the container `tools` if Compose is set up for these servers, else here."""
+    if COMPOSE_FILE in os.environ.get("COMPOSE_FILE", ""):
+        run, definitions = _compose(name)
+        return run("--entrypoint", "python", "tools", *OBSERVER, definitions)
+    command = [str(PYTHON), *OBSERVER, PLAIN_DEFINITIONS]
+    return subprocess.run(command, env={**os.environ, "STACK": name}, check=False).returncode  # noqa: S603  our own
+
+
+def _compose(name: str) -> tuple[Callable[..., int], str]:
+    """What runs a container of this stack, and the command that prints the broker's definitions."""
     from quicksand.compose import Stack, docker  # noqa: PLC0415  only where it is used
 
     stack = Stack(name)
     options, variables = stack.image_set.options, stack.environment()
     definitions = f"{shlex.join(['docker', 'compose', '-p', name, *options, *RUN])} secrets python {DEFINITIONS}"
-
-    def check(service: str) -> int:
-        words = _words(service, definitions)
-        return docker.show("compose", *options, *RUN, service, "python", *words, environment=variables)
-
-    return check
+    return lambda *words: docker.show("compose", *options, *RUN, *words, environment=variables), definitions
 
 
 def _words(service: str, definitions: str) -> list[str]:

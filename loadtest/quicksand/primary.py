@@ -5,11 +5,10 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import asyncpg
-from asyncpg.connect_utils import SessionAttribute
 
 from quicksand.errors import StackError
 from quicksand.verify.addresses import Addresses
-from quicksand.verify.database import DATABASES, ROLE, Connection, Node
+from quicksand.verify.database import DATABASES, Connection, Node, is_replica, log_in, nodes_of
 
 ANSWER_SECONDS = 5.0
 FAILURES = (OSError, ValueError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
@@ -21,42 +20,30 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 async def primary(addresses: Addresses) -> AsyncIterator[Node]:
     """A connection to each database. Raises `StackError` with what each node has answered, where none leads."""
     opened: list[Connection] = []
-    answers = []
 
-    async def connect(address: str, database: str) -> Connection:
-        host, _, port = address.rpartition(":")
-        connection: Connection = await asyncpg.connect(
-            host=host,
-            port=int(port),
-            user=ROLE,
-            password=addresses.verifier_password,
-            database=database,
-            timeout=ANSWER_SECONDS,
-            command_timeout=ANSWER_SECONDS,
-            ssl=False,
-            target_session_attrs=SessionAttribute.any,
-            server_settings=SETTINGS,
-        )
-        opened.append(connection)
-        return connection
+    async def leading(service: str) -> "Connection | StackError":
+        answers = []
+        for address in nodes_of(addresses, service):
+            try:
+                connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)
+            except FAILURES as error:
+                answers.append(f"{address}: {str(error) or 'no answer'}")
+                continue
+            opened.append(connection)
+            if not is_replica(connection):
+                return connection
+            answers.append(f"{address} is a standby")
+        return StackError(f"no Postgres node can be read as the primary ({'; '.join(answers)})")
 
     try:
-        for address in (addresses.postgres_primary, addresses.postgres_replica):
-            try:
-                async with asyncio.TaskGroup() as group:
-                    tasks = {name: group.create_task(connect(address, each)) for name, each in DATABASES.items()}
-            except ExceptionGroup as errors:
-                first = errors.exceptions[0]
-                if not isinstance(first, FAILURES):
-                    raise
-                answers.append(f"{address}: {str(first) or 'no answer'}")
-                continue
-            node = {name: task.result() for name, task in tasks.items()}
-            if node["order"].get_settings().in_hot_standby == "off":
-                yield node
-                return
-            answers.append(f"{address} is a standby")
-        raise StackError(f"no Postgres node can be read as the primary ({'; '.join(answers)})")
+        async with asyncio.TaskGroup() as group:
+            tasks = {service: group.create_task(leading(service)) for service in DATABASES}
+        node: Node = {}
+        for service, task in tasks.items():
+            if isinstance(found := task.result(), StackError):
+                raise found
+            node[service] = found
+        yield node
     finally:
         for connection in opened:
             connection.terminate()

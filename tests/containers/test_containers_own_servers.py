@@ -27,6 +27,20 @@ def test_services_and_migrations_get_your_settings_and_none_of_our_servers_is_le
         assert {*mounted} == {volume["target"] for volume in usual[name].get("volumes", [])}
 
 
+def test_the_tools_get_the_directory_and_no_address_of_our_servers(tmp_path: Path) -> None:
+    (tmp_path / "servers.env").touch()
+    done = compose_config("--profile", "tools", *FILES, OWN_SERVERS=str(tmp_path))
+    assert done.returncode == 0, done.stderr
+    tools = json.loads(done.stdout)["services"]["tools"]
+
+    mounted = {volume["target"]: volume for volume in tools["volumes"]}
+    directory = mounted.pop(tools["environment"]["OWN_SERVERS"])
+    assert (directory["source"], directory["read_only"]) == (str(tmp_path), True)
+    assert [*mounted] == ["/opt/quicksand/loadtest/runs"]
+    assert {"EDGE_URL", "PROVIDER_URL", "PROMETHEUS_URL", "QUICKSAND_SECRETS"} <= {*tools["environment"]}
+    assert [value for value in tools["environment"].values() if "postgres" in value or "rabbitmq" in value] == []
+
+
 def test_without_the_directory_it_says_what_to_set() -> None:
     done = compose_config(*FILES)
     assert done.returncode != 0

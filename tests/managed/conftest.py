@@ -1,12 +1,13 @@
 """A stack of its own, whose servers are then used as a customer of a cloud would use them.
 
-The primary is behind PgBouncer, the replica speaks TLS itself, RabbitMQ and Redis are behind a proxy that ends TLS and
-wants a client certificate, and mail needs STARTTLS. Postgres' administrator is no superuser. Nothing exists under the
-names that the services are given.
+The primary is behind PgBouncer, the replica speaks TLS itself, RabbitMQ, its management API and Redis are behind a
+proxy that ends TLS and wants a client certificate, and mail needs STARTTLS. Postgres' administrator is no superuser.
+Nothing exists under the names that the services and the observer are given.
 """
 
 import asyncio
 import secrets
+import shutil
 from collections.abc import AsyncIterator, Iterator
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
@@ -24,16 +25,21 @@ from quicksand.topology.management import Management
 
 VHOSTS = {service.vhost: f"shop/{service.vhost}" for service in SERVICES.values()}
 DATABASES = {name: f"shop-{service.database}" for name, service in SERVICES.items()}
+OBSERVER = "Shop observer"
 HBA = "local all postgres trust\nhost all,replication all samenet scram-sha-256\n"
 
 
 @dataclass(frozen=True)
 class Managed:
-    """`settings` are what each service is told, `administrator` the variables of whoever pastes the commands."""
+    """`settings` are what each service is told, `administrator` the variables of whoever pastes the commands.
+
+    `operator` are the variables of whoever runs `verify` and `doctor`.
+    """
 
     stack: Stack
     settings: dict[str, dict[str, str]]
     administrator: dict[str, str]
+    operator: dict[str, str]
 
     def variables(self, service: str) -> dict[str, str]:
         return self.stack.variables(service) | self.settings[service]
@@ -98,9 +104,10 @@ def managed(own_stack: Stack, place: Path, authority: Authority, smtp_port: int)
     stack, client = own_stack, authority.issue()
     administrator = _administrators(stack, place, authority.issue())
     roles = {f"Shop {name} {kind}": stack.secret(f"{name}_{kind}") for name in SERVICES for kind in ("app", "owner")}
+    roles[OBSERVER] = stack.secret("verifier")
     with ExitStack() as running:
         pooled = running.enter_context(pooler(place, stack.ports["postgres-primary"], roles, tls=authority.issue()))
-        fronts = {server: free_port() for server in ("rabbitmq", "redis")}
+        fronts = {server: free_port() for server in ("rabbitmq", "rabbitmq-management", "redis")}
         configuration = _proxy(stack, place, authority, fronts)
         running.enter_context(serving(fronts["redis"], installed("haproxy"), "-db", "-f", configuration))
         common = {
@@ -116,9 +123,26 @@ def managed(own_stack: Stack, place: Path, authority: Authority, smtp_port: int)
         }
         settings = {name: common | _names(name) for name in SERVICES}
         settings["notification"] |= {**_trusting(authority, "SMTP"), "QS_SMTP_PORT": str(smtp_port)}
-        yield Managed(stack, settings, administrator)
+        observer = {"VERIFIER_ROLE": OBSERVER, "MANAGEMENT_URL": f"https://{HOST}:{fronts['rabbitmq-management']}"}
+        operator = {
+            "OWN_SERVERS": str(_directory(place, authority, common | observer | {"QS_BROKER_HOST": HOST})),
+            "QUICKSAND_STATE": str(stack.layout.root.parent),
+            "STACK": stack.name,
+        }
+        yield Managed(stack, settings, administrator, operator)
         for service in SERVICES:
             stack.lose(service)  # while the mail server's front can still see its connections end
+
+
+def _directory(place: Path, authority: Authority, common: dict[str, str]) -> Path:
+    """As docs/own-servers.md has it, with the authority's file by its path in a container."""
+    directory = place / "shop"
+    (directory / "certificates").mkdir(parents=True)
+    shutil.copy(authority.file, directory / "certificates" / "ca.pem")
+    files = {"servers": common | {"QS_DATABASE_CA_FILE": "/certificates/ca.pem"}}
+    for file, variables in (files | {name: _names(name) for name in SERVICES}).items():
+        (directory / f"{file}.env").write_text("".join(f"{name}={value}\n" for name, value in variables.items()))
+    return directory
 
 
 def _trusting(authority: Authority, *groups: str) -> dict[str, str]:
@@ -148,7 +172,8 @@ def _administrators(stack: Stack, place: Path, issued: Issued) -> dict[str, str]
         stack.restart(node)
     management = Management(stack.url("rabbitmq-management"), "topology", stack.secret("topology"))
     management.put("users", "admin", body={"password": password, "tags": "administrator"})
-    management.delete("users", "order")
+    for user in ("order", "monitor"):
+        management.delete("users", user)
     stack.control("redis", "FUNCTION", "FLUSH")
     return {
         "SECRETS": str(stack.secrets),

@@ -20,6 +20,12 @@ from quicksand.stack import READY_SECONDS, probes
 from quicksand.stack.ports import HOST
 from quicksand.stack.waiting import until
 
+# How many tables a role may change.
+WRITABLE = """
+    SELECT count(*) FROM pg_class WHERE relnamespace = CAST('public' AS regnamespace) AND relkind IN ('r', 'p')
+    AND has_table_privilege('{}', oid, 'INSERT, UPDATE, DELETE, TRUNCATE')
+"""
+
 
 @contextmanager
 def open_directory() -> Iterator[Path]:

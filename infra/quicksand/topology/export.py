@@ -2,11 +2,10 @@
 
 import os
 import sys
-from collections.abc import Mapping
 
 from quicksand.topology.apply import USER
 from quicksand.topology.environment import read_secret, secret, secrets_directory
-from quicksand.topology.files import Definitions, dump_definitions, users_of, vhosts_of
+from quicksand.topology.files import Definitions, dump_definitions, renamed, users_of, vhosts_of
 from quicksand.topology.users import user
 
 
@@ -30,15 +29,6 @@ def names(vhosts: str, known: list[str]) -> dict[str, str]:
     if len({*found.values()}) < len(found):
         raise SystemExit("--vhosts gives two vhosts one name: give each its own, as their queues have the same names")
     return found
-
-
-def renamed(definitions: Definitions, theirs: Mapping[str, str]) -> Definitions:
-    """The definitions with these names for their vhosts."""
-    fields = {section: "name" if section == "vhosts" else "vhost" for section in definitions}
-    return {
-        section: [row | {field: theirs[row[field]]} for row in definitions[section]]
-        for section, field in fields.items()
-    }
 
 
 def _password(name: str) -> str:

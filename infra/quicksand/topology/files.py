@@ -1,6 +1,7 @@
 """The generated files: where they are and how they are written, one thing per line, so that a diff reads well."""
 
 import json
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +25,15 @@ def vhosts_of(definitions: Definitions) -> list[str]:
 def users_of(definitions: Definitions) -> list[str]:
     """Everybody who has a permission anywhere."""
     return sorted({row["user"] for row in definitions["permissions"]})
+
+
+def renamed(definitions: Definitions, theirs: Mapping[str, str]) -> Definitions:
+    """The definitions with these names for their vhosts."""
+    fields = {section: "name" if section == "vhosts" else "vhost" for section in definitions}
+    return {
+        section: [row | {field: theirs[row[field]]} for row in definitions[section]]
+        for section, field in fields.items()
+    }
 
 
 def dump_definitions(definitions: Definitions) -> str:

@@ -3,6 +3,7 @@
 import base64
 import http.client
 import json
+import ssl
 import sys
 import time
 import urllib.error
@@ -22,13 +23,14 @@ class ManagementError(Exception):
 class Management:
     """One broker's management API, used as one user."""
 
-    def __init__(self, url: str, user: str, password: str) -> None:
+    def __init__(self, url: str, user: str, password: str, tls: ssl.SSLContext | None = None) -> None:
         self.url = url
         self.timeout_seconds = REQUEST_TIMEOUT_SECONDS
         self.user = user
         token = base64.b64encode(f"{user}:{password}".encode()).decode()
         self._headers = {"Authorization": f"Basic {token}", "Content-Type": "application/json"}
-        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        trusting = [urllib.request.HTTPSHandler(context=tls)] if tls else []
+        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *trusting)
 
     def get(self, *path: str) -> Any:
         """A resource; path segments are escaped here. Raises `ManagementError`."""

@@ -45,6 +45,8 @@ def document(report: Report) -> dict[str, object]:
 def export_drift(stack: str | None) -> None:
     """Until it is interrupted. Raises `StackError` where no Pushgateway is known."""
     addresses = Addresses.load(stack)
+    if addresses.own:
+        raise StackError("--export-drift knows only our broker: doctor without it compares yours once")
     if not addresses.pushgateway:
         raise StackError("--export-drift needs PUSHGATEWAY_URL: python -m quicksand.runtime env prints it")
     try:

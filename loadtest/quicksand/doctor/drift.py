@@ -3,36 +3,55 @@
 `python -m quicksand.topology apply --check` compares those, too. It needs the administrator's password.
 """
 
+import ssl
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, nullcontext, suppress
 from typing import NoReturn
 
 from quicksand.errors import StackError
 from quicksand.meters.drift import registry
 from quicksand.meters.gateway import push
-from quicksand.topology.drift import KINDS, compare, named
-from quicksand.topology.files import Definitions, Row, read_definitions, vhosts_of
+from quicksand.topology.drift import APPLY, KINDS, compare, named
+from quicksand.topology.files import Definitions, Row, read_definitions, renamed, vhosts_of
 from quicksand.topology.leftovers import owner
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import as_grown
+from quicksand.verify.addresses import Addresses
 
 USER = "monitor"
 SECTIONS = ("exchanges", "queues", "bindings", "policies")
 ANSWER_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
+IMPORT = "import the definitions again (docs/own-servers.md)"  # the topology job has no user on another's broker
 
 
-def monitor(url: str, password: str) -> Management:
-    management = Management(url, USER, password)
+def monitor(url: str, password: str, tls: ssl.SSLContext | None = None) -> Management:
+    management = Management(url, USER, password, tls)
     management.timeout_seconds = ANSWER_SECONDS
     return management
 
 
-def differences(management: Management) -> list[str]:
-    """A sentence for each, with what to do. Raises `ManagementError`."""
-    declared = as_grown(read_definitions(), management)
+@contextmanager
+def monitoring(addresses: Addresses) -> Iterator[Management]:
+    """The same for any servers. Inside, a `ManagementError` that TLS has caused says what to do."""
+    own = addresses.own
+    tls = own.management_tls(addresses.management) if own else None
+    try:
+        with own.broker.explaining_tls("it") if own and tls else nullcontext():
+            yield monitor(addresses.management, addresses.monitor_password, tls)
+    except ConnectionError as error:
+        raise ManagementError(str(error)) from None
+
+
+def differences(management: Management, vhosts: Mapping[str, str] | None = None) -> list[str]:
+    """A sentence for each, with what to do. Raises `ManagementError`.
+
+    `vhosts` are the names that a broker of the user's own has for ours.
+    """
+    definitions = read_definitions()
+    declared = as_grown(renamed(definitions, vhosts) if vhosts else definitions, management)
     live: Definitions = {section: management.get(section) for section in SECTIONS}
     limits: list[Row] = management.get("vhost-limits")
     ours = _comparable(live, declared)
@@ -48,7 +67,7 @@ def differences(management: Management) -> list[str]:
         for section in SECTIONS:
             kind = KINDS[section]
             lines += compare(kind, vhost, named(kind, vhost, declared[section]), named(kind, vhost, ours[section]))
-    return lines
+    return [line.replace(APPLY, IMPORT) for line in lines] if vhosts else lines
 
 
 def export(connect: Callable[[], Management], gateway: str) -> NoReturn:

@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Self
@@ -42,6 +42,8 @@ class Patient:
     def load(cls, name: str | None = None) -> Self:
         """The stack of this name, or else that of the environment. Raises `StackError` where there is none."""
         addresses = Addresses.load(name)
+        if addresses.own:
+            return cls(addresses, addresses.own.prometheus, None)
         told = "" if name else os.environ.get("PROMETHEUS_URL", "")
         with suppress(StackError):
             stack = runtime.running(name)
@@ -70,6 +72,7 @@ class Report:
 async def examine(patient: Patient) -> Report:
     """Look at everything, and change nothing. Each part that hangs is given up after some seconds."""
     prometheus = Prometheus(patient.prometheus, ANSWER_SECONDS) if patient.prometheus else None
+    own = patient.addresses.own
 
     def ask(question: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
         try:
@@ -80,18 +83,29 @@ async def examine(patient: Patient) -> Report:
     def absent() -> tuple[list[Finding], list[Finding]]:
         if patient.stack:
             return components.absent(patient.stack)
-        return ask(lambda each: signals.read(each, signals.UNSEEN)), []
+        return ask(lambda each: signals.read(each, signals.UNSEEN_OF_THE_SHOP if own else signals.UNSEEN)), []
 
     (gone, unready), (obstacles, orders), at_broker, signs, alerts = await asyncio.gather(
         asyncio.to_thread(absent),
         _databases(patient.addresses, prometheus),
         asyncio.to_thread(_broker, patient.addresses),
         asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, signals.SIGNS)]),
-        asyncio.to_thread(ask, signals.alerts),
+        asyncio.to_thread(ask, lambda each: signals.alerts(each, signals.OUR_SERVERS_JOBS if own else ())),
     )
     explained = {(sign.where, sign.runbook) for sign in signs}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
-    return Report(arranged([*gone, *obstacles, *at_broker, *unready, *signs], alerts), orders)
+    unseen = [warning("not seen", sentence) for sentence in _unseen(patient)] if own else []
+    # They come before other warnings, so that the end of the screen does not hide them.
+    return Report(arranged([*unseen, *gone, *obstacles, *at_broker, *unready, *signs], alerts), orders)
+
+
+def _unseen(patient: Patient) -> Iterator[str]:
+    """On servers of the user's own."""
+    yield "failover, replication, backups and Redis itself, because these servers are yours"
+    if not patient.addresses.management:
+        yield "the broker's alarms, queues and bindings, because MANAGEMENT_URL is not set"
+    if not patient.prometheus:
+        yield "whether the services run, their state and the alerts, because PROMETHEUS_URL is not set"
 
 
 def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
@@ -114,7 +128,8 @@ async def _databases(
             with suppress(StackError):  # the other questions to it say so
                 needed = await asyncio.to_thread(signals.needed_connections, prometheus) if prometheus else {}
             for service, connection in node.items():
-                obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE))
+                role = addresses.own.roles[service] if addresses.own else ""
+                obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
                 found += [finding async for finding in obstacles]
             return found, await overdue.examine(node)
     except StackError as error:
@@ -125,7 +140,10 @@ async def _databases(
 
 
 def _broker(addresses: Addresses) -> list[Finding]:
+    if not addresses.management:
+        return []
     try:
-        return broker.troubles(drift.monitor(addresses.management, addresses.monitor_password))
+        with drift.monitoring(addresses) as management:
+            return broker.troubles(management, addresses.own.vhosts if addresses.own else None)
     except ManagementError as error:
         return [broken("rabbitmq", f"its management API cannot be used: {error}", "BrokerConnectionDown")]

@@ -2,7 +2,7 @@
 
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import NamedTuple
 
 from quicksand.doctor.findings import Finding, broken, warning
@@ -25,6 +25,18 @@ class Sign(NamedTuple):
     runbook: str = ""
 
 
+def _silent(jobs: str) -> Sign:
+    query = f'max by (instance) (up{{job=~"{jobs}"}}) == 0'
+    return Sign(broken, query, "{instance}", "does not answer Prometheus", "TargetDown")
+
+
+NO_INSTANCE = Sign(
+    broken,
+    'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})',
+    "{service}",
+    "has no instance left",
+    "InstanceGone",
+)
 # For whoever does not see the components themselves.
 UNSEEN = (
     Sign(
@@ -34,22 +46,13 @@ UNSEEN = (
         "has not answered any Postgres node for {value:.0f} s",
         "EtcdAway",
     ),
-    Sign(
-        broken,
-        'max by (instance) (up{job=~"services|rabbitmq|edge|patroni|provider"}) == 0',
-        "{instance}",
-        "does not answer Prometheus",
-        "TargetDown",
-    ),
+    _silent("services|rabbitmq|edge|patroni|provider"),
     Sign(broken, "min(redis_up) == 0", "redis", "does not answer", "RedisAway"),
-    Sign(
-        broken,
-        'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})',
-        "{service}",
-        "has no instance left",
-        "InstanceGone",
-    ),
+    NO_INSTANCE,
 )
+# On servers of the user's own, Prometheus still asks for ours, which are not there.
+OUR_SERVERS_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
+UNSEEN_OF_THE_SHOP = (_silent("services|edge|provider"), NO_INSTANCE)
 # Causes before their consequences.
 SIGNS = (
     Sign(
@@ -133,9 +136,10 @@ def differing_settings(prometheus: Prometheus) -> list[Finding]:
     return found
 
 
-def alerts(prometheus: Prometheus) -> list[Finding]:
+def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[Finding]:
     """One for each name that fires, pages first."""
     firing = [alert for alert in prometheus.alerts() if alert["state"] == "firing"]
+    firing = [alert for alert in firing if alert["labels"].get("job") not in without_jobs]
     firing.sort(key=lambda alert: (alert["labels"].get("severity") != "page", alert["labels"]["alertname"]))
     found: dict[str, Finding] = {}
     for alert in firing:

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 from chassis import cli
-from quicksand import compose, runtime
+from quicksand import compose, own_servers, runtime
 from quicksand.cli.parser import Parser
 from quicksand.command import sentences
 from quicksand.compose import docker
@@ -23,6 +23,7 @@ def main() -> None:
         if os.environ.get("RUNTIME") == "remote":  # in the container
             os.environ["QS_SECRETS_DIR"] = str(Path(os.environ["QUICKSAND_SECRETS"]) / service)
             os.environ.update(SERVICES[service].variables(**ADDRESSES))
+            os.environ.update(own_servers.variables(service))
         elif isinstance(stack := runtime.running(), compose.Stack):
             words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
             sys.exit(docker.show(*words, *sys.argv[1:], environment=stack.environment()))

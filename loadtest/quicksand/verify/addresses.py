@@ -1,17 +1,22 @@
 """Where everything is: what the environment says, and for the rest the stack that runs under the name in STACK.
 
 The variables have the names that `python -m quicksand.runtime env` prints, so that any other kind of stack only has to
-set them.
+set them. On servers of the user's own, the services' settings say where the databases and the broker are.
 """
 
 import os
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Self
+from typing import TYPE_CHECKING, Self
 
-from quicksand import runtime
+from quicksand import own_servers, runtime
 from quicksand.errors import StackError
+from quicksand.stack import addresses, passwords
+
+if TYPE_CHECKING:
+    from quicksand.verify.servers import Servers
 
 VARIABLES = {
     "edge": "EDGE_URL",
@@ -31,6 +36,7 @@ class Addresses:
     """URLs, `host:port` pairs and the two passwords that `verify` needs.
 
     Which of the two Postgres nodes is the primary is asked of the nodes, not believed: they may have changed places.
+    With `own`, that has the nodes, and a URL that nobody has named is empty.
     """
 
     edge: str
@@ -43,6 +49,12 @@ class Addresses:
     verifier_password: str
     monitor_password: str
     pushgateway: str = ""
+    own: "Servers | None" = None
+
+    @property
+    def advice(self) -> str:
+        """For a server that cannot be used."""
+        return "see python -m quicksand.check" if self.own else "see make status"
 
     @classmethod
     def load(cls, stack: str | None = None, given: Mapping[str, str] = os.environ) -> Self:
@@ -52,12 +64,44 @@ class Addresses:
         """
         if stack is not None:
             given = {}
+        if own_servers.in_use(given):
+            return cls._on_own_servers(given)
         values = _named(given) | _secrets(given)
         if not {*VARIABLES, *SECRETS} <= {*values, "pushgateway"}:
             running = runtime.running(stack or given.get("STACK"))
             known = _named(running.addresses)
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
-        return cls(**values)
+        return cls(**values, own=None)
+
+    @classmethod
+    def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
+        from quicksand.verify.servers import Servers  # noqa: PLC0415  see there
+
+        told = own_servers.variables(given=given)
+        if not told.get("EDGE_URL"):
+            told = _shop(told.get("STACK")) | told
+        secrets = _secrets(told)
+        secrets |= {field: _from_directory(told, field) for field in SECRETS if field not in secrets}
+        own = Servers.load(given, **secrets, prometheus=told.get("PROMETHEUS_URL", ""))
+        servers = {"amqp": f"{own.broker.host}:{own.broker.port}", "postgres_primary": "", "postgres_replica": ""}
+        return cls(**dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets, own=own)
+
+
+def _shop(stack: str | None) -> dict[str, str]:
+    """What a stack on this machine has published, if one runs. A broker of its own is not the user's."""
+    with suppress(StackError):
+        running = runtime.running(stack)
+        return addresses.variables(running.places) | {"MANAGEMENT_URL": "", "SECRETS": str(running.secrets)}
+    return {}
+
+
+def _from_directory(given: Mapping[str, str], field: str) -> str:
+    directory, user = given.get("QUICKSAND_SECRETS") or given.get("SECRETS"), SECRETS[field]
+    if not directory or not Path(directory, passwords.FILES[user]).exists():
+        raise StackError(
+            f"the observer has no password: set {field.upper()}, or SECRETS to a directory with {passwords.FILES[user]}"
+        )
+    return passwords.read(Path(directory), user)
 
 
 def _named(given: Mapping[str, str]) -> dict[str, str]:

@@ -10,7 +10,7 @@ import asyncio
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Mapping
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from typing import Any, NamedTuple
 
 import aio_pika
@@ -52,8 +52,26 @@ def declared() -> Subscribers:
     return found
 
 
+def declared_queues() -> list[tuple[str, str]]:
+    """Each queue of the definitions, after its vhost."""
+    return [(row["vhost"], row["name"]) for row in read_definitions()["queues"]]
+
+
 class Broker:
-    def __init__(self, url: str, management: aiohttp.ClientSession, connections: Mapping[str, AbstractConnection]):
+    """`connections` are by the broker's names of the vhosts.
+
+    Without a `url`, `queues` are counted instead of those that the management API lists, and nothing is known to be
+    unacknowledged.
+    """
+
+    def __init__(
+        self,
+        url: str,
+        management: aiohttp.ClientSession,
+        connections: Mapping[str, AbstractConnection],
+        queues: Collection[tuple[str, str]] = (),
+    ) -> None:
+        self._declared = [{"vhost": vhost, "name": name} for vhost, name in queues]
         self._url = url
         self._management = management
         self._connections = connections
@@ -79,6 +97,8 @@ class Broker:
             await asyncio.sleep(LEADER_SECONDS)
 
     async def _queues(self) -> list[dict[str, Any]]:
+        if not self._url:
+            return self._declared
         rows = await ask(self._management, "GET", f"{self._url}/api/queues", columns=COLUMNS)
         return [row for row in rows if row["vhost"] in self._connections]
 
@@ -124,17 +144,23 @@ async def connect(addresses: Addresses) -> AsyncIterator[Broker]:
     if not host or not port.isdigit():
         raise StackError(f"'{addresses.amqp}' is no address of a broker: write it as host:port")
     login: dict[str, Any] = {"host": host, "port": int(port), "login": USER, "password": addresses.monitor_password}
+    own = addresses.own
+    vhosts = own.vhosts if own else {service.vhost: service.vhost for service in SERVICES.values()}
     async with AsyncExitStack() as stack:
-        client = await stack.enter_async_context(session(USER, addresses.monitor_password))
+        tls = own.management_tls(addresses.management) if own else None
+        client = await stack.enter_async_context(session(USER, addresses.monitor_password, tls))
         connections: dict[str, AbstractConnection] = {}
-        for vhost in (service.vhost for service in SERVICES.values()):
-            url = make_url(**login, virtualhost=vhost)
-            connection = aio_pika.Connection(url, client_properties={"connection_name": "verify"})
+        for vhost in vhosts.values():
+            tls = own.broker.tls_context() if own else None
+            url = make_url(**login, virtualhost=vhost, ssl=tls is not None)
+            connection = aio_pika.Connection(url, ssl_context=tls, client_properties={"connection_name": "verify"})
             stack.push_async_callback(connection.close)  # first: the client itself does not close one that is refused
             try:
-                await connection.connect(timeout=5)
+                with own.broker.explaining_tls("it") if own else nullcontext():
+                    await connection.connect(timeout=5)
             except (AMQPError, OSError, TimeoutError) as error:
-                told = f"no broker at {addresses.amqp} for vhost {vhost}: {error}; see make status"
+                told = f"no broker at {addresses.amqp} for vhost {vhost}: {error}; {addresses.advice}"
                 raise StackError(told) from None
             connections[vhost] = connection
-        yield Broker(addresses.management, client, connections)
+        queues = [] if addresses.management else [(vhosts[vhost], name) for vhost, name in declared_queues()]
+        yield Broker(addresses.management, client, connections, queues)

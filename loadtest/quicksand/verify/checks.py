@@ -1,10 +1,11 @@
 """One run: wait for rest, read everything, check it all; again if something moved meanwhile."""
 
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from contextlib import AsyncExitStack
 from functools import partial
 
+from quicksand.errors import StackError
 from quicksand.meters import tell
 from quicksand.verify import broker, closed, database, endings, facts, lost, mails, messages, money, promises, stock
 from quicksand.verify.addresses import Addresses
@@ -14,7 +15,7 @@ from quicksand.verify.own import check_own
 from quicksand.verify.quiescence import say, take, wait
 from quicksand.verify.reads import check_reads
 from quicksand.verify.replication import check_replica
-from quicksand.verify.report import Report
+from quicksand.verify.report import Report, Result
 from quicksand.verify.statements import check_statements
 
 CHECKS = (
@@ -47,6 +48,8 @@ async def run(
 
     `record` is what clients were told, `explained` the ids of what is as it is on purpose.
     """
+    if not addresses.provider:
+        raise StackError("the books cannot be checked without the provider's ledger: set PROVIDER_URL")
     started = time.monotonic()
     async with AsyncExitStack() as stack:
         databases = await stack.enter_async_context(database.connect(addresses))
@@ -62,11 +65,30 @@ async def run(
             if not rest.ok or await sampling() == sample:
                 break
             say("something moved while it was being checked: checking again")
+    if not addresses.mailsink:
+        unasked = Result(5, "mails", asked=False, remark="no mail server to ask")
+        results = [unasked if result.name == unasked.name else result for result in results]
     results.sort(key=lambda result: result.number)
     if losses:
         told = next(result for result in results if result.name == "told")
         told.counts, told.loud = told.counts | losses, True
-    report = Report(results, time.monotonic() - started, closed=await closed.reason(addresses.edge))
+    seconds = time.monotonic() - started
+    shut = await closed.reason(addresses.edge) if addresses.edge else ""
+    report = Report(results, seconds, closed=shut, unseen=tuple(_unseen(addresses, databases)))
     if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
         say(f"nobody at {addresses.pushgateway}: dashboards will not show this result")
     return report
+
+
+def _unseen(addresses: Addresses, databases: database.Databases) -> Iterator[str]:
+    """What could not be looked at. On our servers there is nothing of the kind."""
+    if alone := [service for service in databases.primary if service not in databases.replica]:
+        yield f"no replica was compared for {', '.join(alone)}, because QS_DATABASE_HOSTS names none"
+    if databases.others:
+        yield f"one primary and one replica were read, and not {', '.join(databases.others)}"
+    if not addresses.management:
+        yield "messages that consumers hold, and undeclared queues, were not counted, because MANAGEMENT_URL is not set"
+    if not addresses.mailsink:
+        yield "the mails were not checked, because MAILSINK_URL is not set"
+    if not addresses.edge:
+        yield "whether the shop takes orders was not tried, because EDGE_URL is not set"

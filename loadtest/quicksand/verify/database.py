@@ -2,8 +2,8 @@
 
 import asyncio
 import time
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import TypeAlias
@@ -34,8 +34,11 @@ TODAY = "SELECT current_date"
 
 @dataclass(frozen=True)
 class Databases:
+    """On servers of the user's own `replica` may lack databases, and `others` are the nodes that are not read."""
+
     primary: Node
     replica: Node
+    others: tuple[str, ...] = ()
 
 
 class _SwitchingError(StackError):
@@ -52,7 +55,7 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
     while True:
         async with AsyncExitStack() as stack:
             try:
-                databases = await _pair(stack, addresses)
+                databases = await (_any if addresses.own else _pair)(stack, addresses)
             except _SwitchingError:
                 if time.monotonic() > deadline:
                     raise
@@ -65,37 +68,86 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
 async def _pair(stack: AsyncExitStack, addresses: Addresses) -> Databases:
     nodes: dict[str, Node] = {}
     for address in (addresses.postgres_primary, addresses.postgres_replica):
-        node = {service: await _open(stack, addresses, address, name) for service, name in DATABASES.items()}
-        replica = node["order"].get_settings().in_hot_standby == "on"
-        nodes["replica" if replica else "primary"] = node
+        node = {service: await _open(stack, addresses, address, service) for service in DATABASES}
+        nodes["replica" if is_replica(node["order"]) else "primary"] = node
     if len(nodes) < 2:
         (role,) = nodes
         raise _SwitchingError(
             f"{addresses.postgres_primary} and {addresses.postgres_replica} are each a {role}: one must be the"
             " primary and the other its replica; see make status"
         )
-    return Databases(**nodes)
+    return Databases(nodes["primary"], nodes["replica"])
 
 
-async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, database: str) -> Connection:
+async def _any(stack: AsyncExitStack, addresses: Addresses) -> Databases:
+    """Of any number of nodes, the first primary and the first replica. Each service may have nodes of its own."""
+    primary: Node = {}
+    replica: Node = {}
+    others = []
+    for service in DATABASES:
+        for address in nodes_of(addresses, service):
+            connection = await _open(stack, addresses, address, service)
+            if (replica if is_replica(connection) else primary).setdefault(service, connection) is not connection:
+                others.append(address)
+        if service not in primary:
+            raise _SwitchingError(f"no node in {service}'s QS_DATABASE_HOSTS is the primary; {addresses.advice}")
+    return Databases(primary, replica, tuple(dict.fromkeys(others)))
+
+
+def nodes_of(addresses: Addresses, service: str) -> list[str]:
+    """Where a service's database is, as `host:port`."""
+    if addresses.own:
+        return [f"{host}:{port}" for host, port in addresses.own.databases[service].nodes]
+    return [addresses.postgres_primary, addresses.postgres_replica]
+
+
+def name_of(addresses: Addresses, service: str) -> str:
+    """What its database is called."""
+    return addresses.own.databases[service].name if addresses.own else DATABASES[service]
+
+
+def is_replica(connection: Connection) -> bool:
+    return bool(connection.get_settings().in_hot_standby == "on")
+
+
+async def log_in(
+    addresses: Addresses, address: str, service: str, settings: Mapping[str, str], command_seconds: float | None = None
+) -> Connection:
+    """A connection to a service's database on this node. Raises what the driver does, or the chassis' `TlsError`."""
+    host, _, port = address.rpartition(":")
+    own = addresses.own.databases[service] if addresses.own else None
+    with own.explaining_tls(f"database {address}") if own else nullcontext():
+        connection: Connection = await asyncpg.connect(
+            host=host,
+            port=int(port),
+            user=own.user if own else ROLE,
+            password=addresses.verifier_password,
+            database=name_of(addresses, service),
+            timeout=CONNECT_TIMEOUT_SECONDS,
+            command_timeout=command_seconds,
+            ssl=(own.tls_context() if own else None) or False,
+            target_session_attrs=SessionAttribute.any,  # whatever PGTARGETSESSIONATTRS says in the caller's shell
+            server_settings={} if own else dict(settings),
+        )
+    if own:  # a pooler refuses most settings as start-up parameters
+        statements = "; ".join(f"SET {name} = '{value}'" for name, value in settings.items())
+        try:
+            await connection.execute(statements, timeout=CONNECT_TIMEOUT_SECONDS)
+        except BaseException:
+            connection.terminate()
+            raise
+    return connection
+
+
+async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, service: str) -> Connection:
     host, _, port = address.rpartition(":")
     if not host or not port.isdigit():
         raise StackError(f"'{address}' is no address of a database: write it as host:port")
     try:
-        connection = await asyncpg.connect(
-            host=host,
-            port=int(port),
-            user=ROLE,
-            password=addresses.verifier_password,
-            database=database,
-            timeout=CONNECT_TIMEOUT_SECONDS,
-            ssl=False,
-            target_session_attrs=SessionAttribute.any,  # whatever PGTARGETSESSIONATTRS says in the caller's shell
-            server_settings={"application_name": "verify", "work_mem": "64MB"},
-        )
+        connection = await log_in(addresses, address, service, {"application_name": "verify", "work_mem": "64MB"})
     except (OSError, TimeoutError, asyncpg.PostgresError) as error:
         reason = str(error) or type(error).__name__
-        complaint = f"cannot read database {database} at {address}: {reason}; see make status"
+        complaint = f"cannot read database {name_of(addresses, service)} at {address}: {reason}; {addresses.advice}"
         raise (_SwitchingError if isinstance(error, ENDED) else StackError)(complaint) from None
     stack.push_async_callback(connection.close)
     return connection

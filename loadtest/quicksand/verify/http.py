@@ -1,5 +1,6 @@
 """Asking the management API, the provider and the mail server: JSON, or one sentence why not."""
 
+import ssl
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
@@ -12,11 +13,14 @@ TIMEOUT_SECONDS = 60.0  # a page of ten thousand rows on a busy machine
 
 
 @asynccontextmanager
-async def session(user: str = "", password: str = "") -> AsyncIterator[aiohttp.ClientSession]:
-    """A client, with basic authentication if a user is named."""
+async def session(
+    user: str = "", password: str = "", tls: ssl.SSLContext | None = None
+) -> AsyncIterator[aiohttp.ClientSession]:
+    """A client, with basic authentication if a user is named. Without `tls` it trusts whom the system does."""
     headers = {"Authorization": aiohttp.encode_basic_auth(user, password)} if user else {}
     timeout = aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)
-    async with aiohttp.ClientSession(headers=headers, timeout=timeout) as client:
+    connector = aiohttp.TCPConnector(ssl=tls or True)
+    async with aiohttp.ClientSession(connector=connector, headers=headers, timeout=timeout) as client:
         yield client
 
 

@@ -25,11 +25,13 @@ Sums = dict[str, tuple[int, int]]  # by table: its rows, and a sum of their hash
 
 async def check_replica(databases: Databases) -> Result:
     """8. Primary and replica have the same tables, with the same rows."""
+    if not databases.replica:
+        return Result(8, "replica", asked=False, remark="there is none")
     result = Result(8, "replica", {"tables": 0, "rows compared": 0, "behind": 0})
     answers = await asyncio.gather(
-        *(_compare(primary, databases.replica[service]) for service, primary in databases.primary.items())
+        *(_compare(databases.primary[service], replica) for service, replica in databases.replica.items())
     )
-    for service, (ours, theirs) in zip(databases.primary, answers, strict=True):
+    for service, (ours, theirs) in zip(databases.replica, answers, strict=True):
         name = DATABASES[service]
         result.counts["tables"] += len(ours)
         result.counts["rows compared"] += sum(rows for rows, _ in ours.values())

@@ -73,11 +73,15 @@ class Result:
 
 @dataclass(frozen=True)
 class Report:
-    """All of it. `results[0]` is the rest that the others were checked at. `closed` says why nobody can order now."""
+    """All of it. `results[0]` is the rest that the others were checked at. `closed` says why nobody can order now.
+
+    `unseen` has a sentence for each thing that could not be looked at.
+    """
 
     results: list[Result]
     seconds: float
     closed: str = ""
+    unseen: tuple[str, ...] = ()
 
     @property
     def ok(self) -> bool:
@@ -91,12 +95,14 @@ class Report:
     @property
     def lines(self) -> list[str]:
         red = [str(result.number) for result in self.results if not result.ok]
-        verdict = f"RED: {', '.join(red)}" if red else "every invariant holds"
+        green = "every invariant holds as far as could be seen" if self.unseen else "every invariant holds"
+        verdict = f"RED: {', '.join(red)}" if red else green
         closed = (
             [f"!!       the shop is closed: {self.closed}; make status says what is missing"] if self.closed else []
         )
         return [
             *(line for result in self.results for line in result.lines),
+            *(f"--       {sentence}" for sentence in self.unseen),
             *closed,
             f"{verdict} ({self.seconds:.1f} s)",
         ]
@@ -105,7 +111,8 @@ class Report:
     def document(self) -> dict[str, Any]:
         seconds = round(self.seconds, 3)
         invariants = [result.document for result in self.results]
-        return {"ok": self.ok, "closed": self.closed, "seconds": seconds, "invariants": invariants}
+        unseen = {"unseen": list(self.unseen)} if self.unseen else {}
+        return {"ok": self.ok, "closed": self.closed, "seconds": seconds, "invariants": invariants, **unseen}
 
     def of(self, number: int) -> Result:
         return next(result for result in self.results if result.number == number)

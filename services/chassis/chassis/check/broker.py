@@ -24,9 +24,16 @@ Trial = Callable[[Link], Awaitable[str]]  # returns what is missing, or an empty
 
 
 async def check(settings: BrokerSettings, contract: Contract, definitions: str = DEFINITIONS) -> list[Finding]:
-    server = f"broker {settings.host}:{settings.port}"
     trials: list[tuple[str, str, Trial]] = [(contract.vhost, "publish", partial(_publishing, contract))]
     trials += [(vhost, "consume", partial(_consuming, contract)) for vhost in contract.consumes]
+    return await check_trials(settings, trials, definitions)
+
+
+async def check_trials(
+    settings: BrokerSettings, trials: list[tuple[str, str, Trial]], definitions: str
+) -> list[Finding]:
+    """Each trial comes after its vhost and its purpose."""
+    server = f"broker {settings.host}:{settings.port}"
 
     def missing(lack: str) -> Finding:
         return Finding(ok=False, sentence=f"{lack}: import the definitions below", repair=repair(settings, definitions))

@@ -1,7 +1,7 @@
 """What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from typing import Any, TypeAlias
 
@@ -53,6 +53,24 @@ LACKS = """
     WHERE pronamespace = public.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
     HAVING count(*) > 0
 """
+# The same for a role that only reads.
+READER_LACKS = """
+    SELECT format('%s may not use schema public', current_user) WHERE NOT has_schema_privilege('public', 'USAGE')
+    UNION ALL
+    SELECT format('%s may not read the tables that migrations will make', current_user)
+    WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'pg_read_all_data' AND pg_has_role(oid, 'USAGE'))
+      AND NOT EXISTS (
+        SELECT FROM pg_default_acl JOIN pg_roles ON pg_roles.oid = defaclrole, aclexplode(defaclacl)
+        WHERE rolname = $1 AND defaclobjtype = 'r' AND privilege_type = 'SELECT'
+          AND (grantee = 0 OR pg_has_role(grantee, 'USAGE')))
+    UNION ALL
+    SELECT format('%s lacks SELECT on %s', current_user, min(relname::text))
+           || CASE WHEN count(*) > 1 THEN ' and others' ELSE '' END
+    FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+    WHERE nspname = 'public' AND relkind IN ('r', 'p') AND NOT relispartition
+      AND NOT has_table_privilege(pg_class.oid, 'SELECT')
+    HAVING count(*) > 0
+"""
 CONNECTION_LIMIT = """
     SELECT least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
@@ -64,9 +82,23 @@ SHARED = (asyncpg.DuplicatePreparedStatementError, asyncpg.InvalidSQLStatementNa
 
 async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
     """Every node must let the service in, and one must be the primary."""
+    connector = _connector(settings)
+    return await _run([_Check(service, settings, connector, node) for node in settings.nodes])
+
+
+async def check_reader(service: str, settings: DatabaseSettings, password_file: str) -> list[Finding]:
+    """The same for a role that only reads the service's tables. Its password's file is below `SECRETS`."""
+    connector = _connector(settings)
+    return await _run([_ReaderCheck(service, settings, connector, node, password_file) for node in settings.nodes])
+
+
+def _connector(settings: DatabaseSettings) -> Connector:
     connector = Connector(settings, "primary", Cluster())
     connector.connect_seconds = ANSWER_SECONDS / 2
-    checks = [_Check(service, settings, connector, node) for node in settings.nodes]
+    return connector
+
+
+async def _run(checks: "list[_Check]") -> list[Finding]:
     findings = [finding for found in await asyncio.gather(*(one.run() for one in checks)) for finding in found]
     if all(finding.ok for finding in findings) and not any(one.primary for one in checks):
         findings.append(Finding(ok=False, sentence="no database node is the primary: add it to QS_DATABASE_HOSTS"))
@@ -172,24 +204,57 @@ class _Check:
         return Finding(ok=True, sentence=f"both roles have their rights in {self._settings.name}, and {state}")
 
     def _made_by_sql(self, lack: str) -> Finding:
-        return Finding(ok=False, sentence=f"{lack}: run the SQL below", repair=repair(self._service, self._settings))
+        return Finding(ok=False, sentence=f"{lack}: run the SQL below", repair=self._repair())
+
+    def _repair(self) -> str:
+        return repair(self._service, self._settings)
+
+
+class _ReaderCheck(_Check):
+    def __init__(self, service: str, settings: DatabaseSettings, connector: Connector, node: Node, file: str) -> None:
+        super().__init__(service, settings, connector, node)
+        self._file = file
+
+    async def _findings(self, session: Session) -> AsyncIterator[Finding]:
+        settings, role = self._settings, role_of(session)
+        self.primary = role == "primary"
+        lacks = await session.fetch(READER_LACKS, settings.owner_of(self._service)) if self.primary else []
+        for lack in lacks:
+            yield self._made_by_sql(f"in {settings.name}, {lack[0]}")
+        if not lacks:
+            sentence = f"{self._server}, a {role}, lets {settings.user} read {settings.name} {how(settings)}"
+            yield Finding(ok=True, sentence=sentence)
+
+    def _repair(self) -> str:
+        """It follows the service's own, which makes the database and the owner."""
+        settings = self._settings
+        owner, reader, database = map(_name, (settings.owner_of(self._service), settings.user, settings.name))
+        statements = [
+            *_login(settings.user, self._file),
+            _member_of(settings.owner_of(self._service)),
+            f"\\connect {database}",
+            f"GRANT CONNECT ON DATABASE {database} TO {reader};",
+            f"GRANT USAGE ON SCHEMA public TO {reader};",
+            f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT SELECT ON TABLES TO {reader};",
+            f"GRANT SELECT ON ALL TABLES IN SCHEMA public TO {reader};",
+        ]
+        return _psql([self._file], statements)
 
 
 def repair(service: str, settings: DatabaseSettings) -> str:
     """A call of psql that makes the roles, the database and the rights, as far as they are missing."""
     roles = {"owner": settings.owner_of(service), "app": settings.user}
+    files = {kind: f"postgres/{service}_{kind}" for kind in roles}
     owner, app, database = map(_name, (roles["owner"], roles["app"], settings.name))
     statements = []
     for kind, role in roles.items():
         statements += [
-            _unless(f"EXISTS (SELECT FROM pg_roles WHERE rolname = {_text(role)})", f"CREATE ROLE {_name(role)}"),
-            f"""\\set password `head -n 1 "$SECRETS/postgres/{service}_{kind}" | tr -d '\\r\\n'`""",
-            f"ALTER ROLE {_name(role)} LOGIN PASSWORD :'password';",
+            *_login(role, files[kind]),
             *(f"ALTER ROLE {_name(role)} SET {name} = '{value}';" for name, value in TIME_LIMITS.items()),
         ]
     statements += [
         *(f"ALTER ROLE {app} SET {name} = '{value}';" for name, value in PLANNER.items()),
-        _unless(f"pg_has_role({_text(roles['owner'])}, 'USAGE')", f"GRANT {owner} TO CURRENT_USER"),
+        _member_of(roles["owner"]),
         _unless(
             f"EXISTS (SELECT FROM pg_database WHERE datname = {_text(settings.name)})",
             f"CREATE DATABASE {database} OWNER {owner}",
@@ -209,12 +274,28 @@ def repair(service: str, settings: DatabaseSettings) -> str:
             f"GRANT {rights} ON ALL {things} IN SCHEMA public TO {app};",
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
+    return _psql(files.values(), statements)
+
+
+def _login(role: str, file: str) -> list[str]:
+    return [
+        _unless(f"EXISTS (SELECT FROM pg_roles WHERE rolname = {_text(role)})", f"CREATE ROLE {_name(role)}"),
+        f"""\\set password `head -n 1 "$SECRETS/{file}" | tr -d '\\r\\n'`""",
+        f"ALTER ROLE {_name(role)} LOGIN PASSWORD :'password';",
+    ]
+
+
+def _member_of(role: str) -> str:
+    return _unless(f"pg_has_role({_text(role)}, 'USAGE')", f"GRANT {_name(role)} TO CURRENT_USER")
+
+
+def _psql(files: Iterable[str], statements: list[str]) -> str:
     return "\n".join(
         [
             "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
             """SECRETS="${SECRETS:?}" psql "${POSTGRES_ADMIN:?}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
             # Without it, a file that is missing would take a role's password away.
-            *(_needs_file(f"$SECRETS/postgres/{service}_{kind}") for kind in roles),
+            *(_needs_file(f"$SECRETS/{file}") for file in files),
             *statements,
             "SQL",
         ]
