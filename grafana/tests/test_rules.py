@@ -15,6 +15,7 @@ from outside import rules
 PROMTOOL = shutil.which("promtool") or "promtool"
 TRIALS: dict[str, dict[str, dict[str, str | int]]] = yaml.safe_load(Path(__file__).with_name("trials.yml").read_text())
 SITUATION = re.compile(r"(fires|silent)(?: at (\w+))?")
+MINUTES, OBJECTIVE_MINUTES = 4, 30  # after which an alert is looked for
 FILES = {  # objectives take long to evaluate: they are tried apart
     "alerts": ("queues.yml", "instances.yml", "alerts.yml"),
     "objectives": ("slos.yml", "burn-rates.yml", "lab.yml"),
@@ -27,38 +28,40 @@ def written(tmp_path_factory: pytest.TempPathFactory) -> Path:
     directory = tmp_path_factory.mktemp("rules")
     shutil.copytree(rules.DIRECTORY, directory / "rules")
     for name, files in FILES.items():
-        (directory / f"{name}.yml").write_text(trials(files))
+        (directory / f"{name}.yml").write_text(trials(files, "1m" if name == "objectives" else "5s"))
     return directory
 
 
-def trials(files: Iterable[str]) -> str:
+def trials(files: Iterable[str], every: str) -> str:
     """promtool's unit tests."""
     tests = [trial for name in files for rule in rules.read(name) if "alert" in rule for trial in trials_of(rule)]
-    return yaml.safe_dump({"rule_files": [f"rules/{f}" for f in files], "evaluation_interval": "5s", "tests": tests})
+    return yaml.safe_dump({"rule_files": [f"rules/{f}" for f in files], "evaluation_interval": every, "tests": tests})
 
 
 def trials_of(alert: dict[str, Any]) -> Iterator[dict[str, Any]]:
     name: str = alert["alert"]
     labels = {"alertname": name, "alertstate": "firing", "set": "", **alert["labels"]}
+    pages, minutes = labels["severity"] == "page", OBJECTIVE_MINUTES if name.endswith("Burning") else MINUTES
     state = ",".join(f'{label}="{value}"' for label, value in labels.items())
     for words, series in TRIALS[name].items():
         situation = SITUATION.match(words)
         assert situation, f"{name}: '{words}' begins neither with fires nor with silent"
-        fires = situation[1] == "fires" and not ("pages nobody" in words and labels["severity"] == "page")
+        spared = labels["set"] != "lab" if "in the lab only" in words else "pages nobody" in words and pages
+        fires = situation[1] == "fires" and not spared
         firing = [{"labels": f'{{alertname="{name}"}}', "value": 1}] if fires else []
         expected = {"expr": f"count by (alertname) (ALERTS{{{state}}})", "exp_samples": firing}
         yield {
             "name": f"{name} {words}",
             "interval": "5s",
-            "input_series": [{"series": each, "values": played(values)} for each, values in series.items()],
-            "promql_expr_test": [{"eval_time": situation[2] or "4m", **expected}],
+            "input_series": [{"series": each, "values": played(values, minutes + 1)} for each, values in series.items()],
+            "promql_expr_test": [{"eval_time": situation[2] or f"{minutes}m", **expected}],
         }
 
 
-def played(values: str | int) -> str:
+def played(values: str | int, minutes: int) -> str:
     """In promtool's notation."""
     text = f"{values}+0" if isinstance(values, int) else values
-    return f"{text}x60" if re.search(r"\+\d+$", text) else text
+    return f"{text}x{12 * minutes}" if re.search(r"\+\d+$", text) else text
 
 
 def promtool(directory: Path, *words: str) -> str:

@@ -1,6 +1,6 @@
 # What promtool plays for each alert: series that make it fire, and series that leave it silent, as it is after four
-# minutes or at the time that is said. There is a value every five seconds: 3 stays for five minutes, "0+2" grows for as
-# long; else they are in promtool's own notation.
+# minutes (an objective's: thirty) or at the time that is said. There is a value every five seconds: 3 stays until then,
+# "0+2" grows for as long; else they are in promtool's own notation.
 SagaStuck:
   fires: {'sagas_in_flight{state="overdue",instance="order"}': 2}
   silent: {'sagas_in_flight{state="waiting",instance="order"}': 900}
@@ -202,8 +202,8 @@ RedisAway:
   silent: {redis_up: 1, 'redis_away_total{service="order"}': 3}
 AvailabilityBurning:
   fires:  # a service goes away: the edge answers 503 in its place
-    'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10x20 200+0x40"
-    'haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}': "0+0x20 0+10x40"
+    'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10x20 200+0x360"
+    'haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}': "0+0x20 0+10x360"
   silent:  # what customers do wrong, those who leave, and what Prometheus is answered
     'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10"
     'haproxy_frontend_http_responses_total{proxy="edge",code="4xx"}': "0+5"
@@ -212,6 +212,9 @@ AvailabilityBurning:
     'haproxy_frontend_http_responses_total{proxy="metrics",code="5xx"}': "0+5"
 OrdersLatencyBurning:
   fires:
+    'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
+    'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+2"
+  fires at 4m in the lab only, because a new stack's first minutes are no hour:
     'http_server_request_duration_seconds_count{job="services",route="/orders",method="POST",status="202"}': "0+10"
     'http_server_request_duration_seconds_bucket{job="services",route="/orders",method="POST",status="202",le="0.3"}': "0+2"
   fires but pages nobody where other programs take the processors:

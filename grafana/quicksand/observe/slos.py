@@ -71,6 +71,7 @@ SAGAS_IN_TIME = Objective(
 OBJECTIVES = (AVAILABILITY, ORDERS_LATENCY, SAGAS_IN_TIME)
 
 WINDOWS = ("1m", "5m", "30m", "1h", "2h", "6h", "1d", "3d")
+MINUTES = {"m": 1, "h": 60, "d": 24 * 60}
 # How fast the budget burns, the short and the long window. At 1 it is used up exactly in the period; at 13.44 8 % of a
 # week's are gone in an hour.
 Burns = tuple[tuple[float, str, str], ...]
@@ -129,14 +130,25 @@ def _metadata(slo: Objective) -> list[dict[str, object]]:
     return [{"record": name, "expr": expr, "labels": slo.labels} for name, expr in expressions.items()]
 
 
+def _known_share(window: str, selector: str) -> str:
+    """Of how much of this window Prometheus has figures, from 0 to 1."""
+    minutes = int(window[:-1]) * MINUTES[window[-1]]
+    return f"max(count_over_time(slo:objective:ratio{selector}[{window}:1m])) / {minutes}"
+
+
 def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, object]:
     name, budget = f"{slo.name.title().replace('-', '')}Burning", f"{1 - slo.target:.6g}"
     selector = f'{{sloth_id="{slo.labels["sloth_id"]}"}}'
 
-    def above(window: str, factor: float) -> str:
-        return f"max(slo:sli_error:ratio_rate{window}{selector}) > {factor:g} * {budget}"
+    def errors(window: str) -> str:
+        return f"max(slo:sli_error:ratio_rate{window}{selector})"
 
-    expr = " or ".join(f"({above(short, factor)} and {above(long, factor)})" for factor, short, long in burns)
+    def burning(factor: float, short: str, long: str) -> str:
+        # The time without figures has used no budget. Else ten slow orders of a new stack would count as three bad days.
+        spent = errors(long) if burns is LAB else f"{errors(long)} * {_known_share(long, selector)}"
+        return f"({errors(short)} > {factor:g} * {budget} and {spent} > {factor:g} * {budget})"
+
+    expr = " or ".join(burning(*burn) for burn in burns)
     if slo is ORDERS_LATENCY and labels["severity"] == "page":
         expr = f"({expr}) unless {CROWDED}"
     summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} do not, {slo.target:.4g} should"
