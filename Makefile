@@ -119,8 +119,8 @@ test-room:  ## the control room in a browser: payment, the broker and the leadin
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
 test-room-drills:  ## everything that the control room can break, once
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py
-test-room-soak:  ## the control room stays open while orders flow, and does not grow (SOAK_MINUTES=60, SOAK_RATE=20)
-	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_soak.py -s
+test-room-soak:  ## the control room stays open while orders flow: it does not grow, and no alert fires (SOAK_MINUTES=60, SOAK_RATE=20)
+	@infra/native/bootstrap browser && ROOM_REPLICAS=1 $(PY) -m pytest tests/front/test_control_room_soak.py -s
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s
 test-upgrade: dev  ## the last release's services: their tests with today's chassis, and beside today's while orders flow

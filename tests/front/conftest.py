@@ -27,14 +27,14 @@ async def page(tmp_path: Path) -> AsyncIterator[Page]:
 
 @pytest.fixture(scope="session")
 def room_stack() -> Iterator[Stack]:
-    """As `make up REPLICAS=2` starts one. ROOM_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
+    """With two instances of each service, or ROOM_REPLICAS. ROOM_STACK names it, and KEEP_STACK=1 leaves it running."""
     stack, keep = Stack(os.environ.get("ROOM_STACK", "room")), "KEEP_STACK" in os.environ
     with alone(stack, "ROOM_STACK"):
         if not keep:
             stack.down(volumes=True)  # what a run that was broken off has left
         if not stack.running:
             stack = Stack(stack.name, base_port=free_base())
-        stack.up(replicas=2)
+        stack.up(replicas=int(os.environ.get("ROOM_REPLICAS", "2")))
         yield stack
         if not keep:
             stack.down(volumes=True)

@@ -42,6 +42,18 @@ class Camera:
             assert (self._directory / "film.gif").write_bytes(await asyncio.to_thread(self._film.gif)) < FILM_BYTES
 
 
+async def test_choices_and_links_work_inside_the_dialogs(room: Room) -> None:
+    await room.page.click(f"{await room.order()} button")
+    await room.page.until("document.querySelector('#story[open] h2')")
+    click = "new MouseEvent('click', {bubbles: true, cancelable: true})"
+    assert await room.page.run(f"document.querySelector('#story h2').dispatchEvent({click})"), "it was cancelled"
+    await room.page.click("#story")
+
+    await room.page.click("[data-part='payment']")
+    await room.page.click("#part [value=one]")
+    await room.page.until("document.querySelector('#part [data-drill=kill-one-payment]')")
+
+
 async def test_payment_the_broker_and_the_leading_database_are_broken_and_nothing_is_lost(room: Room) -> None:
     camera = Camera(room)
     await room.order()

@@ -1,7 +1,6 @@
 """An hour of orders with the page open: neither the page nor its server grows, and no alert fires.
 
-SOAK_MINUTES (60) says for how long. SOAK_RATE (20) orders come each second: on two cores that is at least a third
-of the capacity.
+SOAK_MINUTES (60) says for how long. SOAK_RATE (20) orders come each second: about a third of what two cores carry.
 """
 
 import asyncio

@@ -21,6 +21,11 @@ function filled(element, attributes, children) {
   return element;
 }
 
+// A listener, because an `onclick` that returns false would cancel the clicks on links and choices inside.
+export function closeByClickBeside(dialog) {
+  dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
+}
+
 // Shows what `render` makes of this value, unless it shows that already: who has the focus keeps it.
 export function show(element, value, render) {
   const key = JSON.stringify([value]);

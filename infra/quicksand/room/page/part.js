@@ -1,6 +1,6 @@
 // One part of the map: what it is for, and what can be done to it.
 import { because, offer, play } from "./breaking.js";
-import { $, make, show } from "./dom.js";
+import { $, closeByClickBeside, make, show } from "./dom.js";
 import { file, grafana, links } from "./links.js";
 
 const service = (name, does) => [name, does, "services", `services/${name}/${name}/handlers.py`, "docs/architecture.md"];
@@ -22,7 +22,7 @@ const dialog = $("part");
 const body = make("div");
 const refusal = make("p", { class: "refusal", role: "alert" });
 dialog.append(body, refusal, make("button", { type: "button", class: "act", click: () => dialog.close() }, "Close"));
-dialog.onclick = ({ target }) => target === dialog && dialog.close(); // beside it
+closeByClickBeside(dialog);
 
 let [chosen, onlyOne, latest] = [null, false, null];
 

@@ -1,10 +1,10 @@
 // One order from all sides.
-import { $, ask, make } from "./dom.js";
+import { $, closeByClickBeside, ask, make } from "./dom.js";
 import { file } from "./links.js";
 
 const dialog = $("story");
 const close = make("button", { type: "button", class: "act", click: () => dialog.close() }, "Close");
-dialog.onclick = ({ target }) => target === dialog && dialog.close(); // beside it
+closeByClickBeside(dialog);
 
 const after = (seconds) => (seconds === null ? "not yet" : `${seconds.toFixed(2)} s`);
 
