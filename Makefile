@@ -24,7 +24,7 @@ endif
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
-.PHONY: test-room test-room-drills test-room-soak test-restore test-managed
+.PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -117,8 +117,10 @@ test-front:  ## the pages for people in a headless browser, which this installs,
 	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/front -s
 test-room:  ## the control room in a browser: payment, the broker and the leading Postgres are broken (PICTURES=docs/control-room)
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
-test-room-drills:  ## everything that the control room can break, once
-	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py
+test-room-drills:  ## every drill that the control room offers, once
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_drill
+test-room-parts:  ## and everything that it can do to a single part
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_part
 test-room-soak:  ## the control room stays open while orders flow: it does not grow, and no alert fires (SOAK_MINUTES=60, SOAK_RATE=20)
 	@infra/native/bootstrap browser && ROOM_REPLICAS=1 $(PY) -m pytest tests/front/test_control_room_soak.py -s
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
@@ -131,7 +133,9 @@ test-dashboards: dev  ## the short set of drills on a stack of its own, and no p
 	@$(PY) -m pytest tests/panels
 test-oncall: dev  ## incidents on a stack of its own: an alert and doctor name each, and its runbook repairs it
 	@$(PY) -m pytest tests/oncall -s
-test-restore: dev  ## backups, and DELETE FROM orders under load, on a stack of its own
+test-oncall-short: dev  ## two of them
+	@$(PY) -m pytest tests/oncall/test_incidents.py -s -k "right-revoked or index-dropped"
+test-restore: dev  ## backups, and DELETE FROM orders under load, on a stack of its own; also with gigabytes (RESTORE_GB=1)
 	@$(PY) -m pytest tests/restore -s
 test-managed: dev  ## the shop on servers that behave as managed ones: TLS, a pooler, other names
 	@$(PY) -m pytest tests/managed

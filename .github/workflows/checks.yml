@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint types compatibility test-grafana, test, test-compose, test-installed test-room, test-dashboards]
+        part: [lint types compatibility test-grafana, test, test-compose, test-installed test-room, test-dashboards test-oncall-short]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

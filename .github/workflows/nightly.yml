@@ -26,6 +26,7 @@ jobs:
           - test-compose-all
           - test-installed-all
           - test-room-drills
+          - test-room-parts
           - test-room-soak
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -1,39 +1,18 @@
-"""On plain processes, which have the oldest servers."""
+"""Backups, restores, and what goes wrong with them."""
 
 import asyncio
-import os
 import shutil
 import time
-from collections.abc import AsyncIterator, Iterator
 
-import aiohttp
 import pytest
 
-from outside.alone import alone
 from outside.waiting import eventually
 from quicksand.backup.nodes import survey
-from quicksand.native import Stack, free_base, postgres
+from quicksand.native import Stack, postgres
 from quicksand.observe.prometheus import Prometheus
 from restore.story import NOW, Scene, deleted_and_restored, restored_beside
 
 PATIENCE_SECONDS = 180
-
-
-@pytest.fixture(scope="module")
-def restore_stack() -> Iterator[Stack]:
-    stack = Stack("restore", base_port=free_base())
-    with alone(stack, "QUICKSAND_STATE"):
-        stack.down(volumes=True)
-        stack.up()
-        yield stack
-        if "KEEP_STACK" not in os.environ:
-            stack.down(volumes=True)
-
-
-@pytest.fixture(scope="module")
-async def scene(restore_stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Scene]:
-    async with aiohttp.ClientSession() as session:
-        yield Scene(restore_stack, session, tmp_path_factory.mktemp("restore"))
 
 
 async def test_a_backup_is_taken_by_itself_and_prometheus_knows_its_age(scene: Scene) -> None:

@@ -4,8 +4,8 @@ import asyncio
 import json
 import os
 import time
-from collections.abc import AsyncIterator, Callable, Iterator
-from contextlib import asynccontextmanager, suppress
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -14,12 +14,12 @@ import pytest
 
 from containers.live.conftest import compose, say
 from faults.verdict import verify
+from outside.autoscale import autoscale
 from outside.provider import Provider
 from outside.recording import RecordingShop
 from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.bearer import Tokens
-from quicksand.checkout import PYTHON
 from quicksand.compose import Stack
 from quicksand.observe.prometheus import Prometheus
 
@@ -103,21 +103,6 @@ def outlasts_first_step(log: Path) -> Callable[[int], bool]:
     return goes_on
 
 
-@asynccontextmanager
-async def autoscale(project: Stack, log: Path) -> AsyncIterator[None]:
-    with log.open("w") as file:
-        words = (str(PYTHON), "-m", "quicksand.autoscale", "--stack", project.name, *OPTIONS)
-        process = await asyncio.create_subprocess_exec(*words, stdout=file, stderr=file)
-    try:
-        yield
-    finally:
-        with suppress(ProcessLookupError):
-            process.terminate()
-        await process.wait()
-        print(await asyncio.to_thread(log.read_text))
-    assert process.returncode == 0
-
-
 @pytest.mark.usefixtures("narrow")
 async def test_it_confirms_more_orders_of_a_surge_and_gives_the_instances_back_without_an_alert(
     project: Stack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, request: pytest.FixtureRequest
@@ -131,7 +116,7 @@ async def test_it_confirms_more_orders_of_a_surge_and_gives_the_instances_back_w
 
     began = time.time()
     async with Provider(session, project.url("provider")).faults(latency_ms=LATENCY_MS):
-        async with autoscale(project, log):
+        async with autoscale(project, log, *OPTIONS):
             with_it = await surge(project, shop, outlasts_first_step(log))
             await eventually(
                 lambda: values('service:up:count{service="payment"}'),
