@@ -11,6 +11,7 @@ from statistics import median
 import pytest
 
 from front.room import DRILL_SECONDS, Room
+from outside.waiting import eventually
 from quicksand.checkout import PYTHON
 from quicksand.native import Stack
 from quicksand.observe.prometheus import Prometheus
@@ -57,14 +58,17 @@ async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
     return seen
 
 
-def fired(stack: Stack, since: float) -> set[str]:
+def fired(prometheus: Prometheus, since: float) -> set[str]:
     ever = f'max_over_time(ALERTS{{alertstate="firing"}}[{time.time() - since:.0f}s])'
-    return {alert.labels["alertname"] for alert in Prometheus(stack.url("prometheus")).at(ever, time.time())}
+    return {alert.labels["alertname"] for alert in prometheus.at(ever, time.time())}
 
 
 async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stack) -> None:
     await room.page.tell("Network.disable")  # the browser would keep the whole stream for us
     await room.page.tell("Performance.enable")
+    prometheus = Prometheus(room_stack.url("prometheus"))
+    # To Prometheus a slow start looks like an outage.
+    await eventually(lambda: asyncio.to_thread(prometheus.alerts), lambda alerts: not alerts, seconds=DRILL_SECONDS)
     began = time.time()
     load = await asyncio.create_subprocess_exec(
         *(PYTHON, "-m", "quicksand", "load", "smoke", "--duration", f"{SECONDS:.0f}", "--rate", str(RATE)),
@@ -81,7 +85,7 @@ async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stac
     early, late = seen[LOOKS // 4 : LOOKS // 2], seen[-LOOKS // 4 :]
     grown = {what: median(one[what] for one in late) - median(one[what] for one in early) for what in MOST_GROWTH}
     too_much = {what: more for what, more in grown.items() if more > MOST_GROWTH[what]}
-    assert (too_much, fired(room_stack, began), load.returncode) == ({}, set(), 0)
+    assert (too_much, fired(prometheus, began), load.returncode) == ({}, set(), 0)
     assert seen[-1]["server MB"] < MOST_SERVER_MB
     await room.page.click("#check")
     await room.page.until("document.querySelector('#books h2').innerText.includes('no rule is broken')", DRILL_SECONDS)
