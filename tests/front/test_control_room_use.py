@@ -10,6 +10,8 @@ from front.chromium import chromium
 from front.room import DRILL_SECONDS, Room
 from outside.waiting import eventually
 from quicksand.drill.declared import drills
+from quicksand.meters import faults
+from quicksand.meters.gateway import groups
 from quicksand.native import Stack
 
 WAITING = r"^The card provider is down\. \d+ orders wait safely"
@@ -109,6 +111,7 @@ async def test_the_page_goes_on_when_the_stack_is_stopped_in_a_drill_and_started
     await asyncio.to_thread(room_stack.down)
     await room.says("^The stack does not answer")
     await asyncio.to_thread(room_stack.up, replicas=2)
+    assert groups(room_stack.url("pushgateway"), faults.JOB) == [], "the page would go on showing the fault"
     await room.says("^Everything works")
     await room.order()
     await room.page.click("#check")

@@ -85,13 +85,13 @@ def test_etcd_forgets_a_cluster_whose_databases_are_gone_and_no_other(layout: La
 
 def test_the_leader_stops_after_its_standby_and_etcd_last(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(postgres, "_leads", lambda _, node: node == "postgres-2")
-    known = ["edge", "order", "rabbitmq", "etcd", "postgres-1", "postgres-2"]
+    known = ["edge", "order", "room", "rabbitmq", "etcd", "postgres-1", "postgres-2"]
     gone: set[str] = set()
     stopped = []
     for names in components.stages(Plan(), known, kept=True):
         stopped.append(names - gone)
         gone |= names
-    assert stopped == [{"edge", "order"}, {"rabbitmq", "postgres-1"}, {"postgres-2"}, {"etcd"}]
+    assert stopped == [{"room"}, {"edge", "order"}, {"rabbitmq", "postgres-1"}, {"postgres-2"}, {"etcd"}]
     assert components.stages(Plan(), known, kept=False) == [{"postgres-1"}, {"postgres-2"}]
 
 

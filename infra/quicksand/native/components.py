@@ -77,17 +77,18 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 
 
 def stages(plan: Plan | None, known: Iterable[str], *, kept: bool) -> list[set[str]]:
-    """What runs, in the order in which it is to stop: clients, servers, the Postgres node that leads, etcd.
+    """What runs, in the order in which it is to stop: the control room, clients, servers, the leading node, etcd.
 
-    A standby that goes first is not promoted, and a leader that can still reach etcd gives its key back: otherwise the
-    next start would wait until that has expired. Where no data is `kept` there are only the Postgres nodes, which would
-    leave their shared memory behind if they were killed.
+    The room needs the others to undo its fault, and the Pushgateway to take back what it has said of it. A standby that
+    goes first is not promoted, and a leader that can still reach etcd gives its key back: otherwise the next start
+    would wait until that has expired. Where no data is `kept` there are only the Postgres nodes, which would leave
+    their shared memory behind if they were killed.
     """
     everything = set(known)
     if not kept:
         return [{node} & everything for node in reversed(postgres.primary_first(plan))] if plan else []
     last = {"etcd", postgres.primary_first(plan)[0]} if plan and plan.patroni else set()
-    return [everything - SERVERS, everything - last, everything - {"etcd"}, everything]
+    return [everything & {"room"}, everything - SERVERS, everything - last, everything - {"etcd"}, everything]
 
 
 def _postgres(plan: Plan) -> ModuleType:
