@@ -31,6 +31,8 @@ LOOK_SECONDS = 0.5
 ANSWER_SECONDS = 1.0
 ORDER_SECONDS = 15.0
 LEAVE_SECONDS = 10.0  # a page that is loaded anew is away for a moment
+RETURN_SECONDS = 90.0  # for a part that was killed
+JUDGE_AGAIN_SECONDS = 3.0
 RECENT_LOOKS = 20  # before a drill that are in its curve
 MOST_RECORDED = 20_000  # orders: `verify` reads what was told of all of them
 A_FEW = 4  # orders a second: a drill needs some to show anything
@@ -167,11 +169,19 @@ class Room:
             while not (run.over or playing.done()):
                 await asyncio.wait({playing}, timeout=LOOK_SECONDS)
             if run.over:
-                await self._check()
-                run.verdict = self._verdict
+                run.verdict = await self._judge()
             await playing
         finally:
             await ended(playing)
+
+    async def _judge(self) -> Verdict:
+        """The shop may sell again before a Postgres node is back, and the books are read from both."""
+        deadline = time.monotonic() + RETURN_SECONDS
+        await self._check()
+        while self._verdict.refusal and time.monotonic() < deadline:
+            await asyncio.sleep(JUDGE_AGAIN_SECONDS)
+            await self._check()
+        return self._verdict
 
     async def _stop_drill(self) -> None:
         if self._playing:
