@@ -53,7 +53,9 @@ def trials_of(alert: dict[str, Any]) -> Iterator[dict[str, Any]]:
         yield {
             "name": f"{name} {words}",
             "interval": "5s",
-            "input_series": [{"series": each, "values": played(values, minutes + 1)} for each, values in series.items()],
+            "input_series": [
+                {"series": each, "values": played(values, minutes + 1)} for each, values in series.items()
+            ],
             "promql_expr_test": [{"eval_time": situation[2] or f"{minutes}m", **expected}],
         }
 

@@ -144,7 +144,7 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
         return f"max(slo:sli_error:ratio_rate{window}{selector})"
 
     def burning(factor: float, short: str, long: str) -> str:
-        # The time without figures has used no budget. Else ten slow orders of a new stack would count as three bad days.
+        # Time without figures has used no budget. Else ten slow orders of a new stack would count as three bad days.
         spent = errors(long) if burns is LAB else f"{errors(long)} * {_known_share(long, selector)}"
         return f"({errors(short)} > {factor:g} * {budget} and {spent} > {factor:g} * {budget})"
 
