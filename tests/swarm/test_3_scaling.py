@@ -1,6 +1,7 @@
 """`autoscale` puts an instance on the third machine and takes it away again, while orders flow."""
 
 import asyncio
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -20,19 +21,15 @@ async def test_an_instance_comes_and_goes_unnoticed(
 ) -> None:
     log = tmp_path / "autoscale.log"
 
-    async def step(words: str, *options: str) -> int:
-        """Returns how many instances there are afterwards."""
+    async def step(before: int, after: int, *options: str) -> None:
+        patiently = partial(eventually, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS)
         async with autoscale(swarm, log, "payment", *options):
-            await eventually(
-                lambda: asyncio.to_thread(log.read_text),
-                lambda said: words in said,
-                seconds=HEALED_SECONDS,
-                poll_seconds=LOOK_SECONDS,
-            )
+            await patiently(lambda: asyncio.to_thread(log.read_text), lambda said: f"from {before} to {after}" in said)
         say(request, log.read_text())
-        return len(await asyncio.to_thread(swarm.instances, "payment"))
+        # One that is removed finishes its work first.
+        await patiently(lambda: asyncio.to_thread(swarm.instances, "payment"), lambda names: len(names) == after)
 
     # The lab's three machines share two cores, so a third instance would end no backlog: a bound asks for it.
     async with under_load(swarm, shop, told, request) as watched, watched.fault("autoscale", unnoticed=True):
-        assert await step("payment went from 2 to 3", "--min", "3") == 3
-        assert await step("payment went from 3 to 2: fewer would have done", "--calm", "10") == 2
+        await step(2, 3, "--min", "3")
+        await step(3, 2, "--calm", "10")
