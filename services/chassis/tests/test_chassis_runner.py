@@ -238,7 +238,7 @@ async def test_what_is_asked_for_while_stopping_is_left_to_others(
         await ask(database)
         await eventually(lambda: _running(call, 1))
         stopping = asyncio.create_task(runner.stop(5))
-        await asyncio.wait([stopping], timeout=0.05)
+        await runner.polling.loop.ended.wait()  # a poll that is under way would take the new effect
         answer.set()
         await stopping
     assert await words(sql) == ["again"]
