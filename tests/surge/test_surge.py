@@ -38,6 +38,10 @@ REFUSED_SECONDS = 0.05
 AS_BEFORE = 1.5
 AFTERWARDS_SECONDS = 120
 REFUSALS = (429, 503)
+BY_THE_EDGE = b"more to do than it can do in time"
+PASSED_SHARE = 0.35  # refusals that the edge's throttle leaves to others, for each accepted order
+# With so much time for an answer, the service lets in more than the edge sends it at once, as it does on fast cores.
+PATIENT = {"order": {"QS_SHEDDING_TARGET_SECONDS": "10"}}
 CONFIRMED = "SELECT count(*) FROM outbox WHERE type = 'order.confirmed.v1'"
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
 UNSENT = "SELECT count(*) FROM notifications WHERE status = 'waiting'"
@@ -120,6 +124,12 @@ class Phase:
         """Confirmed orders a second, for each core that the customers left to the stack."""
         return self.confirmed_per_second / ((os.cpu_count() or 1) - self.cores["generator"])
 
+    @property
+    def passed_share(self) -> float:
+        """Refusals that the edge's throttle did not make, for each accepted order."""
+        passed = sum(each.status in REFUSALS and BY_THE_EDGE not in each.answer for each in self.asked)
+        return passed / len(of(self.asked, 202))
+
     def __str__(self) -> str:
         accepted, refused = of(self.asked, 202), of(self.asked, *REFUSALS)
         used = ", ".join(f"{name} {share:.2f}" for name, share in self.cores.items())
@@ -164,6 +174,7 @@ async def test_a_surge_is_refused_early_and_as_much_gets_done_as_without_it(
         refusal, acceptance = typical(surge.asked, *REFUSALS), typical(surge.asked, 202)
         print(f"goodput {goodput:.0%} of that without the surge")
         print(f"median of a refusal {refusal * 1000:.1f} ms, of a 202 {acceptance:.2f} s")
+        print(f"{surge.passed_share:.2f} refusals behind the edge's throttle for each accepted order")
         if len(surge.asked) < SENT_SHARE * rate * MEASURED_SECONDS:
             print("too few have asked: this round does not count")
             goodput = 0.0
@@ -175,6 +186,21 @@ async def test_a_surge_is_refused_early_and_as_much_gets_done_as_without_it(
     checked = await asyncio.to_thread(verified, surge_stack, shop.told, asked)
     assert checked.returncode == 0, checked.stdout + checked.stderr
     assert goodput >= GOODPUT_SHARE
+    assert min(surge.passed_share for surge in phases[1::2]) < PASSED_SHARE
     await eventually(
         lambda: lone_seconds(shop, skus[0]), lambda took: took <= AS_BEFORE * lone_before, seconds=AFTERWARDS_SECONDS
     )
+
+
+async def test_a_surge_is_refused_early_although_the_service_refuses_nothing(
+    surge_stack: Stack, books: Books, shop: RecordingShop
+) -> None:
+    await asyncio.to_thread(surge_stack.up, settings=PATIENT)
+    skus = [await eventually(lambda: shop.stock_up(1_000_000), bool) for _ in range(PRODUCTS)]
+    crowd = Crowd(surge_stack.ports["edge"], skus, shop.tokens)
+    rate = TIMES * len(await crowd.closed(CLIENTS, SETTLING_SECONDS)) / SETTLING_SECONDS
+    await crowd.open(rate, MEASURED_SECONDS / 2)  # the service's limit grows
+    surge = await phase(surge_stack, books, crowd.open(rate, MEASURED_SECONDS))
+    print(f"{surge.passed_share:.2f} refusals behind the edge's throttle for each accepted order")
+    assert surge.passed_share < PASSED_SHARE
+    assert typical(surge.asked, *REFUSALS) < REFUSED_SECONDS
