@@ -151,7 +151,8 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
     expr = " or ".join(burning(*burn) for burn in burns)
     if slo is ORDERS_LATENCY and labels["severity"] == "page":
         expr = f"({expr}) unless {CROWDED}"
-    summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} do not, {slo.target:.4g} should"
+    allowed = f"{100 * (1 - slo.target):.4g}%"
+    summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} miss that, and only {allowed} may"
     return {
         "alert": name,
         "expr": expr,

@@ -7,7 +7,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} do not, 0.999 should'
+      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: AvailabilityBurning
@@ -15,7 +15,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} do not, 0.999 should'
+      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: OrdersLatencyBurning
@@ -23,7 +23,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} do not, 0.99 should'
+      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: OrdersLatencyBurning
@@ -31,7 +31,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} do not, 0.99 should'
+      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: SagasInTimeBurning
@@ -39,7 +39,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} do not, 0.99 should'
+      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
   - alert: SagasInTimeBurning
@@ -47,6 +47,6 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} do not, 0.99 should'
+      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: http://127.0.0.1:8094/d/slo
