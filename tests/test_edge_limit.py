@@ -6,6 +6,7 @@ import re
 import socket
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 
 from outside.shop import Shop
 from quicksand.native import Stack
@@ -72,10 +73,11 @@ def hold(port: int) -> Iterator[socket.socket]:
     while True:
         try:
             connection = socket.create_connection(("127.0.0.1", port), source_address=(HOLDER, 0))
-            connection.sendall(UNFINISHED)
-            yield connection
         except OSError:
             return
+        with suppress(OSError):  # the edge may have closed it already, which `is_refused` finds
+            connection.sendall(UNFINISHED)
+        yield connection
 
 
 def is_refused(connection: socket.socket) -> bool:
