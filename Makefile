@@ -126,7 +126,7 @@ test-room-soak:  ## the control room stays open while orders flow: it does not g
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s
 test-upgrade: dev  ## the last release's services: their tests with today's chassis, and beside today's while orders flow
-	@$(PY) -m pytest tests/test_released_services.py tests/faults/test_upgrades.py
+	@$(PY) -m pytest tests/released/test_released_services.py tests/faults/test_upgrades.py
 dashboards: dev $(if $(filter 1,$(GRAFANA)),grafana-components)  ## the dashboards without Grafana, as a page and PNGs of the last MINUTES=15; GRAFANA=1 has them drawn by its own components
 	@$(Q) dashboards $(if $(filter 1,$(GRAFANA)),grafana) $(call option,--minutes,MINUTES)
 test-dashboards: dev  ## the short set of drills on a stack of its own, and no panel is empty

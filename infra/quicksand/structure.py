@@ -1,7 +1,7 @@
 """The chassis' structure, read from its source: packages, the imports between them, and the names in their facades.
 
-`python -m quicksand.structure` prints the figures and exits with status 1 if a rule is broken. tests/test_structure.py
-holds the same rules.
+`python -m quicksand.structure` prints the figures and exits with status 1 if a rule is broken.
+tests/repository/test_structure.py holds the same rules.
 """
 
 import ast

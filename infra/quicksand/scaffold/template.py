@@ -12,7 +12,7 @@ from quicksand.scaffold.trial import Trial
 
 TEMPLATE = "infra/templates/service"
 RECORD = ".copier-answers.yml"
-LIKE = "payment"  # has the dependencies of the template, and so its requirements: tests/test_new_service.py
+LIKE = "payment"  # has the dependencies of the template, and so its requirements: tests/scaffold/test_new_service.py
 
 
 def make(trial: Trial, answers: Answers) -> None:

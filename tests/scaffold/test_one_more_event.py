@@ -76,4 +76,4 @@ def test_the_code_passes_the_checks(copy: Path) -> None:
 
 def test_the_state_table_is_total_and_verify_knows_the_mail(copy: Path) -> None:
     total = f"{TESTS}/test_notification_transitions.py::test_the_table_is_total"
-    assert "order_placed" in python(copy, "-m", "pytest", "-v", total, "tests/test_mail_texts.py")
+    assert "order_placed" in python(copy, "-m", "pytest", "-v", total, "tests/repository/test_mail_texts.py")

@@ -8,9 +8,9 @@ from sqlalchemy import text
 
 from chassis.data.database import Database
 from order.models import TRANSITIONS
+from outside.sagas import DatabaseOf, World, open_databases
 from quicksand.checkout import CHECKOUT
 from quicksand.topology.contracts import load
-from sagas import DatabaseOf, World, open_databases
 
 PAGE = (CHECKOUT / "docs" / "alternatives.md").read_text()
 CALLS = text("SELECT causation_id FROM effects WHERE subject = :subject AND (done_at IS NOT NULL OR NOT :done)")

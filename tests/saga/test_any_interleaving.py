@@ -14,8 +14,8 @@ from chassis.data.database import Database
 from notification.models import Notification
 from order.models import Order
 from order.stock import Stock
+from outside.sagas import DatabaseOf, World, open_databases
 from payment.models import Payment
-from sagas import DatabaseOf, World, open_databases
 
 ACTIONS = ("deliver", "deliver", "perform", "perform", "repeat", "lose", "arrive_late", "give_up", "expire", "cancel")
 

@@ -13,7 +13,7 @@ from alembic.script import Script
 from chassis.schema.migrations import _scripts
 from quicksand.services import SERVICES
 
-LANDED = Path(__file__).parent / "released" / "migrations.sha256"
+LANDED = Path(__file__).parents[1] / "released" / "migrations.sha256"
 MIGRATIONS = {
     f"{service} {script.revision}": script
     for service in SERVICES

@@ -18,7 +18,7 @@ from quicksand.native import Stack, StackError, free_base, services
 from released.dump import DATABASES
 from released.restore import restore, send
 
-RELEASED = sorted(path for path in (Path(__file__).parent / "released").iterdir() if path.name.isdigit())
+RELEASED = sorted(path for path in Path(__file__).parent.iterdir() if path.name.isdigit())
 WAIT_SECONDS = 60
 # Everything but the days' partitions, and the sequence of columns, which no statement relies on.
 SCHEMA = """
