@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+from quicksand.errors import StackError
 from quicksand.native import postgres
 from quicksand.stack import READY_SECONDS
 from quicksand.stack.waiting import until
@@ -23,7 +24,13 @@ WITH_ITS_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # a test run that is kille
 @contextmanager
 def temporary_postgres() -> Iterator[str]:
     """Its address, for as long as the block. Raises `StackError` if PostgreSQL is not installed."""
-    programs, user = postgres.binaries(), postgres.user()
+    try:
+        programs, user = postgres.binaries(), postgres.user()
+    except StackError:
+        raise StackError(
+            "these tests need a PostgreSQL: on Debian or Ubuntu run make dev, elsewhere start one and set"
+            " TEST_DATABASE_URL=postgresql://user:password@host:port"
+        ) from None
     place = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # TMPDIR may be closed to its user
     there: dict[str, Any] = {"cwd": place, "user": user, "group": user, "extra_groups": [] if user else None}
     try:

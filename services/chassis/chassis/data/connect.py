@@ -36,12 +36,14 @@ LEADER_TIMEOUT_SECONDS = 5.0  # for a known primary: after a failover all proces
 READER_ON_PRIMARY_SECONDS = 5.0  # then a read pool looks for a replica again; else it would stay on a promoted node
 # They detect a lost host. Without them the kernel retries for 15 minutes. They do not detect a frozen process, whose
 # kernel still acknowledges: `watch` does.
-KERNEL_LIMITS = {
-    socket.TCP_USER_TIMEOUT: 10_000,  # ms that sent data may stay unacknowledged
-    socket.TCP_KEEPIDLE: 5,  # s of silence until the first keep-alive probe
-    socket.TCP_KEEPINTVL: 2,  # s between probes
-    socket.TCP_KEEPCNT: 3,  # unanswered probes until the connection is closed
+TCP_OPTIONS = {
+    "TCP_USER_TIMEOUT": 10_000,  # ms that sent data may stay unacknowledged; only Linux has it
+    "TCP_KEEPIDLE": 5,  # s of silence until the first keep-alive probe
+    "TCP_KEEPALIVE": 5,  # the same on macOS
+    "TCP_KEEPINTVL": 2,  # s between probes
+    "TCP_KEEPCNT": 3,  # unanswered probes until the connection is closed
 }
+KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
 # A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
 # the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
