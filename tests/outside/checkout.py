@@ -10,12 +10,14 @@ from os import environ
 from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
+from quicksand.cli.environment import make
 from quicksand.scaffold.trial import LEFT_OUT
 
 
 @contextmanager
 def copied(directory: Path) -> Iterator[Path]:
     """The copy, for as long as the block. It has no history."""
+    make("dev")  # the copy takes over its stamps; without current ones it would install everything again
     checkout = directory / "quicksand"
     shutil.copytree(CHECKOUT, checkout, ignore=shutil.ignore_patterns(*LEFT_OUT), symlinks=True)
     environment = checkout / ".venv"

@@ -113,9 +113,9 @@ def test_no_lock_names_a_download_address() -> None:
 
 
 def test_chassis_and_services_are_packages_that_name_each_other(tmp_path: Path) -> None:
-    command = [sys.executable, "-m", "uv", "build", "--quiet", "--offline", "--wheel", "--all-packages", "--out-dir"]
-    subprocess.run([*command, tmp_path], cwd=CHECKOUT, check=True)
+    command = [sys.executable, "-m", "uv", "build", "--quiet", "--offline", "--wheel", "--out-dir", str(tmp_path)]
     for directory in PACKAGES:
+        subprocess.run([*command, directory], check=True)
         name = directory.name
         with zipfile.ZipFile(next(tmp_path.glob(f"quicksand_{name}-*.whl"))) as wheel:
             assert f"{name}/__init__.py" in wheel.namelist()

@@ -1,9 +1,13 @@
 """The checkout's Python environment, `.venv`: the libraries of a hashed lock, and the way to the repository's packages.
 
-`python -m quicksand.cli.environment tools|dev` makes it, and does nothing where it is up to date.
+`python -m quicksand.cli.environment tools|dev` makes or repairs it, and does nothing where it is up to date.
+
+Each installed lock has a stamp in `.venv`: the lock's hash, then a line for each of its packages with the names that
+the package has in site-packages. So one directory listing tells whether something was removed or replaced since.
 """
 
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -32,37 +36,47 @@ exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
 TURN = VENV / "lock"
 SHOWN_LINES = 5
+PIN = re.compile(r"^([\w.-]+)==(\S+) *(;?)", re.MULTILINE)  # name, version, and whether a marker follows
 
 
 def enter(libraries: str) -> None:
-    """Go on in the environment, with these libraries: from another Python, the command line is run anew in it.
+    """Go on in the environment, with these libraries.
 
-    Raises `StackError` where they cannot be installed.
+    From another Python, and after an installation, the command line is run anew in it. Raises `StackError` where they
+    cannot be installed.
     """
     if libraries == "none":
         return
-    make(libraries)
-    if Path(sys.prefix).resolve() != VENV.resolve():
+    if make(libraries) or Path(sys.prefix).resolve() != VENV.resolve():
         _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
 
 
 def is_installed(libraries: str) -> bool:
-    """Whether it has `tools` or `dev` as they are locked now, or `any` that were locked once."""
+    """Whether it has all of `tools` or `dev` as they are locked now, or of `any` that were locked once."""
+    if libraries == "none":
+        return True
     if libraries == "any":
-        return PYTHON.exists() and _stamp("requirements.txt").exists()
-    return libraries == "none" or (PYTHON.exists() and all(map(_is_current, LOCKS[libraries])))
+        return PYTHON.exists() and _stamp("requirements.txt").exists() and not _damaged("requirements.txt")
+    return PYTHON.exists() and all(_is_current(lock) and not _damaged(lock) for lock in LOCKS[libraries])
 
 
-def make(libraries: str) -> None:
-    """Install what is missing. Raises `StackError`."""
+def make(libraries: str) -> bool:
+    """Install what is missing, and return whether anything was. Raises `StackError`."""
     try:
-        if not is_installed(libraries):
+        if missing := not is_installed(libraries):
             with _alone():
                 if not is_installed(libraries):  # by whoever was waited for
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
         find_packages()
     except OSError as error:
         raise StackError(f"{VENV} cannot be made ({error}): call this as the owner of {CHECKOUT}") from None
+    return missing
+
+
+def source_directories() -> list[str]:
+    """Where the repository's own packages are, relative to the checkout."""
+    services = sorted(f"services/{file.parent.name}" for file in CHECKOUT.glob("services/*/pyproject.toml"))
+    return [*services, "infra", *TEST_HELPERS]
 
 
 def find_packages() -> None:
@@ -70,17 +84,27 @@ def find_packages() -> None:
 
     The paths are relative: Python reads them in the locale's encoding, which the checkout's own path may not fit.
     """
-    services = sorted(f"services/{file.parent.name}" for file in CHECKOUT.glob("services/*/pyproject.toml"))
     for site in _sites():
         up = "../" * len(site.relative_to(CHECKOUT).parts)
-        _write(site / "quicksand.pth", "".join(f"{up}{path}\n" for path in (*services, "infra", *TEST_HELPERS)))
+        _write(site / "quicksand.pth", "".join(f"{up}{path}\n" for path in source_directories()))
     if os.name == "posix":
         _write(PYTHON.with_name("quicksand"), SCRIPT, 0o755)
 
 
 def _install(locks: tuple[str, ...]) -> None:
     started = time.monotonic()
-    print(f"installing the Python environment {VENV} from {locks[0]}", file=sys.stderr, flush=True)
+    damaged = {package for lock in locks for package in _damaged(lock)}
+    for site in _sites():
+        for package in damaged:  # pip takes a package for installed while its metadata is there
+            shutil.rmtree(site / package, ignore_errors=True)
+    found = _packages()
+    # After `uv sync` all is there, and pip only confirms it.
+    silent = not damaged and all(
+        _key(name, version) in found for name, version, marker in _pins(locks[0]) if not marker
+    )
+    if not silent:
+        doing = "repairing" if damaged else "installing"
+        print(f"{doing} the Python environment {VENV} from {locks[0]}", file=sys.stderr, flush=True)
     if not (PYTHON.exists() and any((site / "pip").exists() for site in _sites())):
         _create()
     command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
@@ -90,9 +114,47 @@ def _install(locks: tuple[str, ...]) -> None:
     if done.returncode:
         said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
         raise StackError(f"{said}\npip could not install {locks[0]}: correct what it says, or check the network")
+    found = _packages()
     for lock in locks:
-        _stamp(lock).write_text(f"{_hash(lock)}\n")
-    print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
+        keys = (_key(name, version) for name, version, _ in _pins(lock))
+        _write(_stamp(lock), "\n".join([_hash(lock), *(_contents(found[key]) for key in keys if key in found), ""]))
+    if not silent:
+        print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
+
+
+def _pins(lock: str) -> list[tuple[str, str, str]]:
+    return PIN.findall((CHECKOUT / lock).read_text())
+
+
+def _key(*name_and_version: str) -> str:
+    return re.sub(r"[-_.]+", "-", "-".join(name_and_version)).lower()
+
+
+def _packages() -> dict[str, Path]:
+    """The metadata directory of each installed package, by its name and version."""
+    return {_key(path.stem): path for site in _libraries() for path in site.glob("*.dist-info")}
+
+
+def _contents(metadata: Path) -> str:
+    """A package's line in a stamp. It begins with its metadata directory."""
+    record = metadata / "RECORD"
+    lines = record.read_text(encoding="utf-8").splitlines() if record.exists() else []
+    names = {re.split("[/,]", line)[0] for line in lines} - {metadata.name, "", "..", "__pycache__"}
+    kept = (name for name in names if " " not in name and (metadata.parent / name).exists())
+    return " ".join([metadata.name, *sorted(kept)])
+
+
+def _damaged(lock: str) -> list[str]:
+    """The metadata directories of the packages that were installed from this lock, and are not all there now."""
+    there = {path.name for site in _libraries() for path in site.iterdir()}
+    return [names[0] for names in map(str.split, _stamped(lock)[1:]) if not there.issuperset(names)]
+
+
+def _libraries() -> list[Path]:
+    """Its site-packages, and those of another environment that it borrows by a `libraries.pth`."""
+    files = (site / "libraries.pth" for site in _sites())
+    borrowed = (Path(line) for file in files if file.exists() for line in file.read_text().splitlines())
+    return [*_sites(), *filter(Path.is_dir, borrowed)]
 
 
 def _create() -> None:
@@ -150,7 +212,11 @@ def _hash(lock: str) -> str:
 
 
 def _is_current(lock: str) -> bool:
-    return _stamp(lock).exists() and _stamp(lock).read_text().strip() == _hash(lock)
+    return _stamped(lock)[:1] == [_hash(lock)]
+
+
+def _stamped(lock: str) -> list[str]:
+    return _stamp(lock).read_text().splitlines() if _stamp(lock).exists() else []
 
 
 def _write(file: Path, text: str, mode: int = 0o644) -> None:

@@ -1,0 +1,76 @@
+"""A damaged .venv is repaired by the next command, and an intact one is left alone."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import zipfile
+from hashlib import sha256
+
+import pytest
+from packaging.requirements import Requirement
+
+from quicksand.checkout import CHECKOUT
+
+# `status` in this checkout needs one library.
+STATUS = "import small; print('status works')"
+
+
+@pytest.fixture(scope="module")
+def checkout(tmp_path_factory):
+    """A checkout whose lock has one package, installed."""
+    root = tmp_path_factory.mktemp("checkout")
+    wheel = root / "small-1-py3-none-any.whl"
+    files = {
+        "small/__init__.py": "",
+        "small-1.dist-info/METADATA": "Metadata-Version: 2.1\nName: small\nVersion: 1\n",
+        "small-1.dist-info/WHEEL": "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+        "small-1.dist-info/RECORD": "",
+    }
+    with zipfile.ZipFile(wheel, "w") as archive:
+        for name, text in files.items():
+            archive.writestr(name, text)
+    (root / "requirements.txt").write_text(f"small==1 --hash=sha256:{sha256(wheel.read_bytes()).hexdigest()}\n")
+    shutil.copytree(CHECKOUT / "infra/quicksand", root / "infra/quicksand")
+    (root / "infra/quicksand/runtime/__init__.py").write_text("")
+    (root / "infra/quicksand/runtime/__main__.py").write_text(STATUS)
+    assert "installing" in run(root, sys.executable, "-m", "quicksand.cli.environment", "tools")
+    return root
+
+
+def run(root, *command):
+    variables = {**os.environ, "PIP_FIND_LINKS": str(root), "PIP_NO_INDEX": "1"}
+    done = subprocess.run(command, cwd=root / "infra", env=variables, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    return done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("removed", ["small*", "small"], ids=["uninstalled", "only its code deleted"])
+def test_a_command_repairs_the_environment_once(checkout, removed):
+    for directory in checkout.glob(f".venv/lib/*/site-packages/{removed}"):
+        shutil.rmtree(directory)
+
+    said = run(checkout, checkout / ".venv/bin/quicksand", "status")
+
+    assert "repairing" in said
+    assert "status works" in said
+    assert run(checkout, checkout / ".venv/bin/quicksand", "status") == "status works\n"
+
+
+def test_what_another_installer_has_installed_is_accepted_in_silence(checkout):
+    (checkout / ".venv/installed-requirements.txt").unlink()
+    assert run(checkout, checkout / ".venv/bin/quicksand", "status") == "status works\n"
+
+
+@pytest.mark.parametrize("lock", ["requirements.txt", "requirements-dev.txt", "services/order/requirements.txt"])
+def test_intel_macs_get_a_cryptography_that_has_a_wheel_for_them(lock):
+    pins = [*map(Requirement, re.findall(r"^cryptography==[^\\]*", (CHECKOUT / lock).read_text(), re.MULTILINE))]
+
+    def has_intel_wheel(**machine):
+        (pin,) = (pin for pin in pins if not pin.marker or pin.marker.evaluate(machine))
+        return int(str(pin.specifier).removeprefix("==").split(".")[0]) < 49
+
+    assert has_intel_wheel(sys_platform="darwin", platform_machine="x86_64")
+    assert not has_intel_wheel(sys_platform="darwin", platform_machine="arm64")
+    assert not has_intel_wheel(sys_platform="linux", platform_machine="x86_64")
