@@ -51,7 +51,7 @@ class Mailbox:
     async def recipients(self, message_id: str) -> set[str]:
         """Where every copy of this mail went."""
         found = await self._get("search", query=f"message-id:{message_id}")
-        return {to["Address"] for row in found["messages"] for to in (*row["To"], *row["Bcc"])}
+        return {to["Address"] for row in found["messages"] for to in (*row["To"], *(row["Bcc"] or ()))}
 
     async def mail_ids(self, customer: str) -> list[str]:
         """Their Message-IDs."""

@@ -15,7 +15,7 @@ from uuid import UUID, uuid5
 from quicksand.verify.amounts import USUAL_DECIMALS, with_decimals, written
 from quicksand.verify.report import Result
 from quicksand.verify.rows import Facts, Mail, Notification, Order
-from quicksand.verify.spellings import address
+from quicksand.verify.spellings import address, shows
 
 DOMAIN = "quicksand.example"
 ON_CALL = f"on-call@{DOMAIN}"  # alerts come by mail, too
@@ -145,7 +145,7 @@ def _faults(
         yield "a second copy, and nothing explains it"
     if address(row.email) != recipient:
         yield "asked for somebody else than who ordered"
-    if any({*map(address, mail.recipients)} != {recipient} for mail in copies):
+    if any({shows(shown, recipient) for shown in mail.recipients} != {True} for mail in copies):
         yield "arrived for somebody else"
     if order:
         told = placed if placed and placed.total_cents is not None else order

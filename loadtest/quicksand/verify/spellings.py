@@ -1,11 +1,13 @@
 """What clients sent, in the spelling that the shop has to store: somebody may have typed it with a blank behind it."""
 
+import re
 import unicodedata
 
 import idna
 
 TYPOGRAPHIC = str.maketrans("\u2010\u2019\u201c\u201d", '-\'""')
 JOINERS = "\u200c\u200d"  # they belong to some scripts
+QUOTED = re.compile(r'"((?:[^"\\]|\\.)*)"')  # a local part of RFC 5321 in quotation marks
 
 
 def meant(text: str) -> str:
@@ -19,7 +21,14 @@ def meant(text: str) -> str:
 
 
 def address(text: str) -> str:
-    """A mail address to compare: its domain in ASCII, its name without the quotation marks that some servers drop."""
+    """An email address to compare: its domain in ASCII, its local part without quotation marks and escapes."""
     name, _, domain = meant(text).rpartition("@")
     domain = domain if domain.isascii() else idna.encode(domain, uts46=True).decode()
-    return name.strip('"') + "@" + domain.removesuffix(".")
+    if quoted := QUOTED.fullmatch(name):
+        name = re.sub(r"\\(.)", r"\1", quoted[1])
+    return name + "@" + domain.removesuffix(".")
+
+
+def shows(shown: str, wanted: str) -> bool:
+    """Whether a mail server's API shows this `address()`. The mail sink shows it as sent, Mailpit already unquoted."""
+    return wanted in (shown, address(shown))

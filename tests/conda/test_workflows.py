@@ -1,0 +1,19 @@
+"""The GitHub workflows have no mistake that actionlint or ShellCheck knows."""
+
+import subprocess
+
+from outside.conda import program
+from quicksand.checkout import CHECKOUT
+
+
+def test_the_workflows_pass_actionlint():
+    workflows = sorted(CHECKOUT.glob(".github/workflows/*.yml"))
+    assert workflows
+    command = [
+        program("actionlint", "1.7.12"),
+        f"-shellcheck={program('shellcheck', '0.11.0')}",
+        "-pyflakes=",
+        *workflows,
+    ]
+    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
