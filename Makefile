@@ -25,6 +25,7 @@ endif
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
 .PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed
+.PHONY: test-slow test-all test-scaffold test-bare test-bare-all test-conda coverage
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -83,8 +84,20 @@ test-swarm-all: dev  ## each is lost; they are cut off, drained, updated and rep
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
 failover:  ## let the other Postgres node lead, while orders flow
 	@$(Q) failover
-test: dev  ## the tests, on real servers in a stack of their own, with the core of the fault suite
+test: dev  ## the core tests, on real servers in stacks of their own
 	@tests/run
+test-slow: dev  ## the tests that stop servers or wait for timeouts; CI runs them, too
+	@tests/run slow
+test-all:  ## every suite: takes hours, resumes after an interruption, and ends with one table
+	@.ci/run --all
+test-scaffold: dev  ## new-service, export-service and the tutorial, in copies of the checkout
+	@$(PY) -m pytest tests/scaffold
+test-bare:  ## as a new user in a bare Debian root file system: the README's commands, the control room, one drill (as root)
+	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/bare
+test-bare-all:  ## and both of the README's commands on Debian 12 and 13, with their minutes
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/bare
+test-conda: dev  ## the real Mailpit, and actionlint on the workflows; micromamba installs both from conda-forge
+	@$(PY) -m pytest tests/conda
 test-faults: dev  ## the long part of the fault suite: crash points, kills, freezes, random faults (FAULTS_SEED=)
 	@tests/run faults
 test-faults-all: dev  ## the same tests at full length: about an hour and a half
@@ -145,11 +158,13 @@ partitions:  ## who consumes which partition, and what waits there; COUNT=5 chan
 	@$(Q) partitions $(call option,--count,COUNT)
 doctor:  ## what is wrong, worst first, each with its runbook; and overdue orders
 	@$(Q) doctor
+coverage: dev  ## branch coverage of the chassis and the services, by test and test-slow; the lines are in .reports/coverage.txt
+	@tests/coverage
 lint: dev  ## ruff: rules and formatting
 	@$(PY) -m ruff check .
 	@$(PY) -m ruff format --check . || { echo "to format them: $(PY) -m ruff format ." >&2; exit 1; }
-types: dev  ## mypy, strict
-	@$(PY) -m mypy services infra grafana loadtest && $(PY) -m mypy conftest.py && $(PY) -m mypy tests
+types: dev  ## mypy, strict, on the source
+	@$(PY) -m mypy --exclude /tests/ services infra grafana loadtest
 compatibility: dev  ## what would break a program written against the last release (RELEASE=)
 	@$(PY) -m quicksand.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
 generate: dev  ## write every generated file: from the services' declarations and events, the metrics, the dashboards

@@ -6,19 +6,25 @@ its name, so that two runs do not meet.
 """
 
 import os
+import subprocess
 from collections.abc import Iterator
 
 import pytest
 
 from outside.alone import alone
 from outside.collector import Collector
+from outside.measured import measured
 from outside.postgres import temporary_postgres
 from quicksand.bearer import Tokens
+from quicksand.checkout import PYTHON
 from quicksand.native import Stack, free_base
 from quicksand.stack.ports import Ports
 from quicksand.stack.settings import traced
 
-pytest_plugins = ["chassis.fixtures"]  # its entry point is not there, because packages are not installed here
+pytest_plugins = [
+    "chassis.fixtures",  # its entry point is not there, because packages are not installed here
+    "outside.suites",
+]
 
 EFFECTS = {"QS_EFFECT_TIMEOUT_SECONDS": "0.5", "QS_EFFECT_LEASE_SECONDS": "2"}
 SETTINGS = {
@@ -26,24 +32,15 @@ SETTINGS = {
     "payment": {**EFFECTS, "QS_CHARGE_GIVE_UP_SECONDS": "8"},
     "notification": EFFECTS,
 }
-STACKS = {"stack": "servers", "database_address": "servers", "faults_stack": "faults"}
+DRAIN_SECONDS = 60
 
 for name in [name for name in os.environ if name.startswith("PG")]:
     del os.environ[name]  # where the caller's psql goes is no concern of the tests' connections
 
 
-@pytest.hookimpl(tryfirst=True)  # before `-m` chooses
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark what needs servers, by which ones it needs."""
-    for item in items:
-        for fixture, mark in STACKS.items():
-            if fixture in getattr(item, "fixturenames", ()):
-                item.add_marker(mark)
-
-
 @pytest.fixture(scope="session")
 def stack() -> Iterator[Stack]:
-    """Everything, up; and traced, to where the fixture `collector` listens or nobody does."""
+    """The running stack, which exports traces to the fixture `collector`. Its teardown verifies the invariants."""
     keep = "KEEP_STACK" in os.environ
     stack = Stack(os.environ.get("TEST_STACK", "tests"))
     with alone(stack, "TEST_STACK"):
@@ -52,10 +49,20 @@ def stack() -> Iterator[Stack]:
         base = stack.ports.base if stack.running else free_base()
         stack = Stack(stack.name, base_port=base)
         endpoint = f"http://127.0.0.1:{Ports(base)['collector']}"
-        stack.up(replicas=2, settings=traced(SETTINGS, endpoint), patroni=False)
+        stack.up(replicas=2, settings=measured(traced(SETTINGS, endpoint)), patroni=False)
         yield stack
-        if not keep:
-            stack.down(volumes=True)
+        try:
+            _verify(stack)
+        finally:
+            if not keep:
+                stack.down(volumes=True)
+
+
+def _verify(stack: Stack) -> None:
+    command = [str(PYTHON), "-m", "quicksand.verify", "--stack", stack.name, "--wait", str(DRAIN_SECONDS)]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  our own command
+    if done.returncode:
+        pytest.fail(f"after this run's tests, verify fails:\n{done.stdout}{done.stderr}", pytrace=False)
 
 
 @pytest.fixture

@@ -14,6 +14,7 @@ from faults.reset import reset
 from faults.system import System
 from outside.alone import alone
 from outside.books import open_books
+from outside.measured import measured
 from outside.shop import Shop
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, free_base
@@ -52,7 +53,7 @@ def own_stack(name: str, *, patroni: bool) -> Iterator[Stack]:
     with alone(stack, "FAULTS_STACK"):
         if not stack.running:
             stack = Stack(name, base_port=free_base())
-        stack.up(replicas=2, settings=SETTINGS, patroni=patroni)
+        stack.up(replicas=2, settings=measured(SETTINGS), patroni=patroni)
         yield stack
         if "KEEP_STACK" not in os.environ:
             stack.down(volumes=True)

@@ -28,7 +28,7 @@ TAKERS = {
 }
 SCRIPTS = [
     file
-    for place in (".ci/*", "tests/run", "infra/native/*", "infra/offline/*")
+    for place in (".ci/*", "tests/run", "tests/coverage", "infra/native/*", "infra/offline/*")
     for file in CHECKOUT.glob(place)
     if file.is_file() and file.read_bytes().startswith(b"#!/bin/bash") and file.name not in {"as-user", "master-worker"}
 ]

@@ -1,0 +1,66 @@
+"""The rules that every test run is under, tried on small tests in a folder with this repository's configuration."""
+
+import os
+import shutil
+import subprocess
+import sys
+from xml.etree import ElementTree
+
+import pytest
+
+from quicksand.checkout import CHECKOUT
+
+SKIPPED = {
+    "a test": "import pytest\ndef test_it(): pytest.skip('no server')\n",
+    "a module": "import pytest\npytest.importorskip('not_installed')\n",
+}
+MARKED = """
+import pytest
+@pytest.mark.slow
+def test_slow(): pass
+@pytest.mark.long
+def test_long(request): assert request.node.get_closest_marker("timeout").args == (3600,)
+"""
+
+
+@pytest.fixture
+def run(tmp_path):
+    shutil.copy(CHECKOUT / "pyproject.toml", tmp_path)
+    (tmp_path / "tests" / "swarm").mkdir(parents=True)
+    (tmp_path / "tests" / "swarm" / "test_own_suite.py").write_text("def test_swarm(): pass\n")
+    (tmp_path / "tests" / "test_core.py").write_text("def test_core(): pass\n")
+
+    def run(text, *words, **variables):
+        (tmp_path / "tests" / "test_more.py").write_text(text)
+        plugins = ("-p", "outside.suites", "-p", "pytest_timeout", "-p", "pytest_asyncio.plugin")
+        command = [sys.executable, "-m", "pytest", "--disable-plugin-autoload", *plugins, "-v", *words]
+        environment = {"PATH": os.environ["PATH"], **variables}
+        return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+
+    return run
+
+
+@pytest.mark.parametrize("what", SKIPPED)
+def test_a_skip_fails_in_ci_only(run, what):
+    assert run(SKIPPED[what]).returncode == 0
+    in_ci = run(SKIPPED[what], CI="true")
+    assert in_ci.returncode == 1
+    assert "CI accepts no skipped test" in in_ci.stdout
+
+
+def test_plain_pytest_runs_the_core_and_a_named_path_runs_whole(run):
+    plain = run(MARKED).stdout
+    assert "timeout: 300.0s" in plain
+    assert "1 passed, 2 deselected" in plain
+    assert " 3 passed in " in run(MARKED, "tests/test_more.py", "tests/swarm").stdout
+
+
+def test_a_test_that_hangs_in_the_event_loop_fails_alone(run):
+    hanging = "import asyncio\nasync def test_hangs(): await asyncio.Event().wait()\nasync def test_next(): pass\n"
+    assert "1 failed, 2 passed" in run(hanging, "--timeout=2").stdout
+
+
+def test_durations_are_reported_on_request(run, tmp_path):
+    assert "slowest 15 durations" in run("", TEST_REPORTS=str(tmp_path / "reports")).stdout
+    [report] = (tmp_path / "reports").iterdir()
+    assert [case.get("name") for case in ElementTree.parse(report).iter("testcase")] == ["test_core"]  # noqa: S314  ours

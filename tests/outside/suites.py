@@ -1,0 +1,48 @@
+"""A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (CONTRIBUTING.md, "Tests")."""
+
+import os
+from pathlib import Path
+
+import pytest
+
+CORE = "not slow and not long and not upgrade"
+MARKER_BY_FIXTURE = {"stack": "servers", "database_address": "servers", "faults_stack": "faults"}
+# Against a hang, not a measure of speed: several times what the slowest test takes on a slow machine. Fixtures count.
+LONG_TIMEOUT_SECONDS = 3600
+OWN_SUITE_TIMEOUT_SECONDS = 1200  # the first test of such a folder installs packages, or builds images
+DURATIONS_SHOWN = 15
+
+
+@pytest.hookimpl(tryfirst=True)  # before the JUnit plugin reads its option
+def pytest_configure(config: pytest.Config) -> None:
+    """Plain `pytest` runs what `make test` runs. With TEST_REPORTS, a directory, the durations are reported."""
+    if config.args_source != pytest.Config.ArgsSource.ARGS and not (config.option.markexpr or config.option.keyword):
+        config.option.markexpr = CORE
+    if reports := os.environ.pop("TEST_REPORTS", None):  # removed, because some tests run pytest themselves
+        config.option.xmlpath = str(Path(reports, f"{os.getpid()}.xml"))
+        config.option.durations = DURATIONS_SHOWN
+
+
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Mark each test with the servers that it needs, and raise the timeout of those that are known to take long."""
+    own_suites = [config.rootpath / folder for folder in config.getini("norecursedirs") if "/" in folder]
+    for item in items:
+        for fixture, marker in MARKER_BY_FIXTURE.items():
+            if fixture in getattr(item, "fixturenames", ()):
+                item.add_marker(marker)
+        markers = {marker.name for marker in item.iter_markers()}
+        if "timeout" in markers:
+            continue
+        if markers & {"long", "upgrade", "surge"}:
+            item.add_marker(pytest.mark.timeout(LONG_TIMEOUT_SECONDS))
+        elif any(map(item.path.is_relative_to, own_suites)):
+            item.add_marker(pytest.mark.timeout(OWN_SUITE_TIMEOUT_SECONDS))
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """In CI, fail a run in which a test or a module was skipped: it has proved less than it seems to."""
+    reporter = session.config.pluginmanager.get_plugin("terminalreporter")
+    if os.environ.get("CI") and reporter and reporter.stats.get("skipped"):
+        reporter.write_line("\nCI accepts no skipped test: install what it needs, or deselect it", red=True)
+        session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
