@@ -14,10 +14,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint types compatibility test-grafana, test, test-compose, test-installed test-room, test-dashboards test-oncall-short]
+        part: [lint types compatibility test-grafana test-conda, test, test-slow, test-bare, test-compose]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-        with: {fetch-depth: 0}  # the last release, to compare with
-      - run: .ci/run ${{ matrix.part }}
+        with: {fetch-depth: 0}  # the releases, to compare with
+      - uses: ./.github/actions/parts
+        with:
+          parts: ${{ matrix.part }}

@@ -1,4 +1,4 @@
-# What takes too long for every change. Each run draws other faults, and prints the seed that repeats them.
+# What `make test-all` adds to the checks. Each run draws other faults, and prints the seed that repeats them.
 name: nightly
 
 on:
@@ -15,33 +15,29 @@ jobs:
       fail-fast: false
       matrix:
         part:
+          - coverage
+          - test-scaffold
           - test-faults
+          - test-upgrade
           - test-surge
           - test-front
-          - test-upgrade
+          - test-room-drills
+          - test-room-parts
+          - test-dashboards
           - test-oncall
           - test-restore
           - test-managed
-          - test-swarm-all
           - test-compose-all
+          - test-compose-oldest
           - test-installed-all
-          - test-room-drills
-          - test-room-parts
+          - test-swarm-all
+          - test-bare-all
           - test-room-soak
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-        with: {fetch-depth: 0}  # the last release
-      - run: .ci/run ${{ matrix.part }}
-  oldest:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-      - run: sudo apt-get update && sudo apt-get install --yes mmdebstrap debian-archive-keyring
-      - name: The images, from the mirror that Debian's own image uses
-        run: |
-          mirror=$(docker run --rm debian:trixie sed -n 's/^URIs: //p' /etc/apt/sources.list.d/debian.sources | head -n 1)
-          sudo DEBIAN_MIRROR="$mirror" infra/offline/build
-      - run: .ci/run test-compose-oldest
+        with: {fetch-depth: 0}  # the releases
+      - uses: ./.github/actions/parts
+        with:
+          parts: ${{ matrix.part }}

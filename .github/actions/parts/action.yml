@@ -1,0 +1,36 @@
+name: parts
+description: Runs parts of .ci/run on an Ubuntu runner, and keeps their reports
+
+inputs:
+  parts:
+    description: make targets, separated by spaces
+    required: true
+
+runs:
+  using: composite
+  steps:
+    - uses: mamba-org/setup-micromamba@v2  # for Compose, Mailpit and actionlint (infra/offline/conda)
+      with: {init-shell: none}
+    - name: Debian's keys, and the mirror that its own image uses
+      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest')
+      shell: bash
+      run: |
+        docker run --rm debian:trixie cat /usr/share/keyrings/debian-archive-keyring.gpg > "$RUNNER_TEMP/keyring"
+        sudo apt-get update && sudo apt-get install --yes mmdebstrap debian-archive-keyring
+        sudo cp "$RUNNER_TEMP/keyring" /usr/share/keyrings/debian-archive-keyring.gpg  # Ubuntu's lacks Debian 13
+        mirror=$(docker run --rm debian:trixie sed -n 's/^URIs: //p' /etc/apt/sources.list.d/debian.sources | head -n 1)
+        echo "DEBIAN_MIRROR=$mirror" >> "$GITHUB_ENV"
+    - name: The parts, as root, because they make namespaces, mounts and root file systems
+      shell: bash
+      env:
+        PARTS: ${{ inputs.parts }}
+      run: |
+        read -ra parts <<< "$PARTS"
+        sudo git config --system --add safe.directory '*'
+        sudo --preserve-env=CI,DEBIAN_MIRROR env PATH="$PATH" .ci/run "${parts[@]}"
+    - uses: actions/upload-artifact@v4
+      if: always()
+      with:
+        name: ${{ inputs.parts }}
+        path: .reports
+        include-hidden-files: true
