@@ -11,6 +11,7 @@ from order import api, metrics, products, timeline
 from order.events import CONTRACT
 from order.handlers import consumer
 from order.models import PENDING, UNFINISHED
+from order.samples import SampleProducts
 from order.settings import Settings
 from order.sweeper import PACE_SECONDS, expire_orders
 
@@ -27,6 +28,7 @@ service = Service(
     Every(PACE_SECONDS, expire_orders, "expiry"),
     Every(metrics.PACE_SECONDS, metrics.show_waiting, "waiting orders"),
     OnCommit(metrics.count),
+    SampleProducts(),
     ReplicaReads(),
     Cache(redis, products.PRODUCTS),
     RateLimit(redis, settings.rate),
