@@ -28,7 +28,7 @@ def sentences() -> Iterator[None]:
     except ManagementError as error:
         words = f"RabbitMQ's management API cannot be used: {error}; see make status"
     except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
-        words = f"the stack cannot be looked at: {error or type(error).__name__}; see make status"
+        words = f"the stack cannot be looked at: {str(error) or type(error).__name__}; see make status"
     except KeyboardInterrupt:
         words = "interrupted: faults are undone, and orders that were placed go on; see make verify"
     else:

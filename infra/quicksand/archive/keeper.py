@@ -106,7 +106,12 @@ def _serve(keeper: Keeper, listen: str) -> None:
             """Nothing is logged of a scrape."""
 
     host, _, port = listen.rpartition(":")
+    logged = ""
     while True:
-        with suppress(OSError):  # the keeper before this one has the port until it sees that its Patroni is gone
+        try:
             HTTPServer((host, int(port)), Handler).serve_forever()
+        except OSError as error:  # the keeper before this one has the port until it sees that its Patroni is gone
+            if str(error) != logged:
+                print(f"backups: no metrics at {listen} yet: {error}", file=sys.stderr, flush=True)
+            logged = str(error)
         time.sleep(LOOK_SECONDS)

@@ -24,7 +24,7 @@ def main() -> None:
     except StackError as error:
         sys.exit(str(error))
     if gateway := os.environ.get("PUSHGATEWAY_URL"):  # nothing else that always runs may look at the broker
-        watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway)
+        watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
         threading.Thread(target=drift.export, args=watched, name="broker drift", daemon=True).start()
     uvicorn.run(
         create_app(room),

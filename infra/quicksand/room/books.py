@@ -1,15 +1,18 @@
 """The books: what `verify` says, run from the page."""
 
+import math
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from quicksand.errors import StackError
+from quicksand.failures import Failures
 from quicksand.room.children import document
 
 WAIT_SECONDS = "90"
 NAMES_SHOWN = 5
+ACTIVITY = "Verifying"
 REST = 0  # the rule without which no other can be judged
 
 
@@ -24,12 +27,14 @@ class Verdict:
     refusal: str = ""
 
 
-async def check(told: Path) -> Verdict:
+async def check(told: Path, failures: Failures) -> Verdict:
     """Hold everything against each other, and against what the page's visitors were told."""
     try:
         report = await document("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(told))
     except StackError as error:
+        failures.report(ACTIVITY, error, grace_seconds=math.inf)  # the page shows it as the verdict
         return Verdict(time.time(), refusal=str(error))
+    failures.clear(ACTIVITY)
     found: list[dict[str, Any]] = report["invariants"]
     broken = {each["number"]: [_said(finding) for finding in each["findings"]] for each in found if not each["ok"]}
     if REST in broken:

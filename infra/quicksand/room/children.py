@@ -40,16 +40,19 @@ async def running(*words: str) -> AsyncIterator[Process]:
 
 
 async def document(*words: str) -> Any:
-    """The JSON document that it prints. Raises `StackError` with its last words where there is none."""
+    """The JSON document that it prints. Raises `StackError` with its last error line where there is none."""
     async with running(*words) as process:
         output, errors = await process.communicate()
     try:
         return json.loads(output)
     except ValueError:
-        raise StackError(last_words(errors)) from None
+        raise failure(errors) from None
 
 
-def last_words(errors: bytes) -> str:
-    """The sentence with which a command has ended."""
+def failure(errors: bytes) -> StackError:
+    """The last line of a command's standard error. Its note, which is for the log, has the lines before."""
     lines = errors.decode(errors="replace").strip().splitlines()
-    return lines[-1] if lines else "it ended without a word, as when it is killed for lack of memory"
+    error = StackError(lines.pop() if lines else "it ended without a message, as when it is killed for lack of memory")
+    if lines:
+        error.add_note("\n".join(lines))
+    return error

@@ -1,6 +1,7 @@
 """Both Postgres nodes, read as `verifier`, who may only look. The one that follows is asked, if it is up to date."""
 
 import asyncio
+import math
 import time
 from collections import defaultdict, deque
 from typing import TypeAlias
@@ -8,6 +9,7 @@ from typing import TypeAlias
 import asyncpg
 
 from quicksand.errors import StackError
+from quicksand.failures import Failures
 from quicksand.room.places import Places
 from quicksand.room.seen import Node
 from quicksand.services import SERVICES
@@ -56,7 +58,7 @@ class Server:
                 if broken := self._connections.pop(service, None):
                     broken.terminate()
                 kind = SilentError if isinstance(error, TimeoutError) else AwayError
-                raise kind(f"{self.name} does not answer: {error or type(error).__name__}") from None
+                raise kind(f"{self.name} does not answer: {str(error) or type(error).__name__}") from None
 
     async def _connect(self, service: str) -> Connection:
         connection = self._connections[service] = await asyncpg.connect(
@@ -77,7 +79,8 @@ class Server:
 
 
 class Databases:
-    def __init__(self, places: Places) -> None:
+    def __init__(self, places: Places, failures: Failures) -> None:
+        self._failures = failures
         password = places.password(ROLE)
         addresses = {"postgres-1": places.first_node, "postgres-2": places.second_node}
         self._servers = [Server(name, address, password) for name, address in addresses.items()]
@@ -127,11 +130,14 @@ class Databases:
             leader.took_over = time.monotonic() < self._new_until
 
     async def _state(self, server: Server) -> tuple[Node, float]:
+        activity = f"Checking {server.name}"
         try:
             [row] = await server.ask("order", STATE)
         except (AwayError, ValueError) as error:
+            self._failures.report(activity, error, grace_seconds=math.inf)  # the map shows it
             self._commits.pop(server.name, None)
             return Node(server.name, "silent" if isinstance(error, SilentError) else "gone"), 0.0
+        self._failures.clear(activity)
         counted = self._commits[server.name]
         counted.append((time.monotonic(), row["commits"]))
         (then, before), (now, commits) = counted[0], counted[-1]

@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.errors import StackError
+from quicksand.failures import Failures
 from quicksand.room.books import Verdict
-from quicksand.room.children import Process, document, last_words, running
+from quicksand.room.children import Process, document, failure, running
 from quicksand.room.seen import Alert
 
 AGAIN_SECONDS = 5.0
@@ -60,22 +61,23 @@ class Run:
 class Drills:
     """`offered` are all drills by name, once `learn` has asked the stack what it can have."""
 
-    def __init__(self) -> None:
+    def __init__(self, failures: Failures) -> None:
+        self._failures = failures
         self.offered: dict[str, Offer] = {}
         self._learning = asyncio.Lock()
         self._process: Process | None = None
 
     async def learn(self) -> None:
-        """Takes some seconds, once. A stack that does not answer is asked again."""
+        """Takes some seconds, once. After a failure, which the page shows, it tries again."""
         async with self._learning:
             while not self.offered:
-                try:
+                with self._failures.attempt("Listing the drills"):
                     self.offered = {each["name"]: each for each in await document("quicksand.drill.steered")}
-                except StackError:
+                if not self.offered:
                     await asyncio.sleep(AGAIN_SECONDS)
 
     async def play(self, run: Run, told: Path) -> None:
-        """Until its alerts have ended. Cancelled, it undoes the fault first."""
+        """Until its alerts have ended. Cancelled, it undoes the fault first. Raises `StackError` if it fails."""
         async with running("quicksand.drill.steered", run.name, str(told)) as process:
             assert process.stdout is not None
             assert process.stderr is not None
@@ -85,9 +87,8 @@ class Drills:
                     run.facts.append(json.loads(line))
                     run.over = run.happened("recovered") is not None
             errors = await process.stderr.read()
-            if await process.wait() and not run.over:
-                run.refusal = last_words(errors)
-        self._process = None
+            if await process.wait():
+                raise failure(errors)
 
     async def repair(self) -> None:
         """Undo the fault now, whatever has not been seen of it yet. Raises `StackError` where there is none."""

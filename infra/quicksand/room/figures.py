@@ -7,11 +7,13 @@ from typing import Any
 
 import aiohttp
 
+from quicksand.failures import Failures
 from quicksand.meters.drill import AT_WORK
-from quicksand.room.outside import FAILURES
+from quicksand.room.outside import FAILURES, GRACE_SECONDS
 from quicksand.room.places import Places
 from quicksand.room.seen import Alert
 
+ACTIVITY = "Querying Prometheus"
 AGAIN_SECONDS = 2.5  # Prometheus has new ones every five
 READS = "sum(rate(cache_requests_total[30s]))"
 FIGURES = {
@@ -27,7 +29,8 @@ FAULTS = f"faults_active == 1 or ({AT_WORK})"
 
 
 class Figures:
-    def __init__(self, http: aiohttp.ClientSession, places: Places) -> None:
+    def __init__(self, http: aiohttp.ClientSession, places: Places, failures: Failures) -> None:
+        self._failures = failures
         self._http = http
         self._url = f"{places.prometheus}/api/v1"
         self._again = 0.0
@@ -47,9 +50,11 @@ class Figures:
         try:
             rows = (await self._ask("query", query=f"{query} or {FAULTS}"))["result"]
             alerts = (await self._ask("alerts"))["alerts"]
-        except FAILURES:
+        except FAILURES as error:
+            self._failures.report(ACTIVITY, error, *FAILURES, grace_seconds=GRACE_SECONDS)
             self.known, self.faults, self.drill = {}, [], ""
             return
+        self._failures.clear(ACTIVITY)
         found = [(row["metric"], float(row["value"][1])) for row in rows]
         self.known = {labels["figure"]: value for labels, value in found if "figure" in labels and isfinite(value)}
         self.faults = sorted({f"{labels['fault']} {labels['target']}" for labels, _ in found if "fault" in labels})

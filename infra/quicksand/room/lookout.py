@@ -6,12 +6,13 @@ from typing import TypeVar
 
 import aiohttp
 
-from quicksand.room.databases import AwayError, Databases
+from quicksand.failures import Failures
+from quicksand.room.databases import Databases
 from quicksand.room.edge import Edge
 from quicksand.room.figures import Figures
 from quicksand.room.lanes import Lanes
 from quicksand.room.orders import Orders
-from quicksand.room.outside import FAILURES, Neighbours
+from quicksand.room.outside import FAILURES, GRACE_SECONDS, Neighbours
 from quicksand.room.places import Places
 from quicksand.room.seen import Flow, Instance, Node, Outside, Seen
 
@@ -20,13 +21,14 @@ START_SECONDS = 150.0  # what is missing for longer after the room's own start i
 
 
 class Lookout:
-    def __init__(self, http: aiohttp.ClientSession, places: Places) -> None:
-        self.databases = Databases(places)
+    def __init__(self, http: aiohttp.ClientSession, places: Places, failures: Failures) -> None:
+        self._failures = failures
+        self.databases = Databases(places, failures)
         self.orders = Orders(self.databases)
-        self.figures = Figures(http, places)
+        self.figures = Figures(http, places, failures)
         self._edge = Edge(http, places.edge_metrics, places.stand_ins)
         self._lanes = Lanes(self.databases)
-        self._neighbours = Neighbours(http, places)
+        self._neighbours = Neighbours(http, places, failures)
         self._flow = Flow()
         self._last: dict[str, Node | Outside] = {}
         self._starting_until = time.monotonic() + START_SECONDS
@@ -61,17 +63,16 @@ class Lookout:
         return last if found.state == "silent" and isinstance(last, type(found)) and last.state == "ready" else found
 
     async def _ask_edge(self) -> tuple[dict[str, list[Instance]], float | None]:
-        try:
-            return await self._edge.look()
-        except FAILURES:
-            return {}, None
+        services: dict[str, list[Instance]] = {}
+        requests = None
+        with self._failures.attempt("Reading the edge's statistics", *FAILURES, grace_seconds=GRACE_SECONDS):
+            services, requests = await self._edge.look()
+        return services, requests
 
     async def _read_books(self) -> list[Node]:
         nodes, orders = await self.databases.look(), self.orders
-        try:
+        with self._failures.attempt("Reading the orders", grace_seconds=GRACE_SECONDS):
             shown, pending, todo = await orders.look(), await orders.pending(), await orders.todo()
             lanes, counts = await self._lanes.look(), await orders.count()
             self._flow = Flow(shown, counts, pending, todo, lanes, orders.typical_seconds)
-        except AwayError:
-            pass
         return nodes

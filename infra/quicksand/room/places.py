@@ -1,7 +1,7 @@
 """Where everything answers, from the variables that `python -m quicksand.runtime env` prints."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Self
 
@@ -38,6 +38,7 @@ class Places:
     secrets: Path
     logs: Path | None = None  # where the services' logs are, if they can be read here
     stand_ins: frozenset[str] = frozenset()  # instances that are there only while others are replaced
+    optional: Mapping[str, str] = field(default_factory=dict)  # `host:port` of servers that may run, by host
 
     @classmethod
     def load(cls, given: Mapping[str, str]) -> Self:
@@ -45,10 +46,11 @@ class Places:
         needed = {"secrets": "QUICKSAND_SECRETS", **VARIABLES}
         if missing := [variable for variable in needed.values() if not given.get(variable)]:
             raise StackError(f"the control room needs {', '.join(missing)}: make up sets them")
-        found = {field: given[variable] for field, variable in VARIABLES.items()}
+        found = {name: given[variable] for name, variable in VARIABLES.items()}
         logs = Path(given["ROOM_LOGS"]) if given.get("ROOM_LOGS") else None
         stand_ins = frozenset(given.get("ROOM_STAND_INS", "").split())
-        return cls(**found, secrets=Path(given["QUICKSAND_SECRETS"]), logs=logs, stand_ins=stand_ins)
+        optional = {address.partition(":")[0]: address for address in given.get("ROOM_OPTIONAL", "").split()}
+        return cls(**found, secrets=Path(given["QUICKSAND_SECRETS"]), logs=logs, stand_ins=stand_ins, optional=optional)
 
     def password(self, user: str) -> str:
         return passwords.read(self.secrets, user)

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import math
 import signal
 import tempfile
 import time
@@ -16,7 +17,8 @@ from uuid import UUID
 import aiohttp
 
 from quicksand.errors import StackError
-from quicksand.room import books
+from quicksand.failures import Failures
+from quicksand.room import books, links
 from quicksand.room.books import Verdict
 from quicksand.room.drills import Drills, Point, Run
 from quicksand.room.lookout import Lookout
@@ -35,6 +37,7 @@ RETURN_SECONDS = 90.0  # for a part that was killed
 JUDGE_AGAIN_SECONDS = 3.0
 RECENT_LOOKS = 20  # before a drill that are in its curve
 MOST_RECORDED = 20_000  # orders: `verify` reads what was told of all of them
+DRILL = "The drill"
 A_FEW = 4  # orders a second: a drill needs some to show anything
 
 
@@ -43,7 +46,9 @@ class Room:
 
     def __init__(self, places: Places) -> None:
         self._places = places
-        self.drills = Drills()
+        self.failures = Failures()
+        self.drills = Drills(self.failures)
+        self._links = links.Links(places.optional)
         self._watching = 0
         self._news = asyncio.Condition()
         self._latest = b""
@@ -64,14 +69,15 @@ class Room:
                 for seconds in (ANSWER_SECONDS, ORDER_SECONDS)
             ]
             directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-"))
-            self._lookout = Lookout(self._looking, self._places)
-            self.visitors = Visitors(ordering, self._places, Path(directory))
+            self._lookout = Lookout(self._looking, self._places, self.failures)
+            self.visitors = Visitors(ordering, self._places, Path(directory), self.failures)
             stack.callback(self._lookout.databases.close)
             stack.callback(self.visitors.close)
-            for forever in (self._look_on(), self.visitors.come()):
+            for forever in (self._look_on(), self._look_for_links(), self.visitors.come()):
                 task = asyncio.create_task(forever)
                 task.add_done_callback(_fail)
                 stack.push_async_callback(ended, task)
+            stack.push_async_callback(self._end_tasks)
             stack.push_async_callback(self._stop_drill)
             yield
 
@@ -79,7 +85,7 @@ class Room:
         """All that is known, as a JSON document, whenever it is new."""
         self._watching += 1
         if not self.drills.offered:
-            self._soon(self.drills.learn())
+            self._soon("Listing the drills", self.drills.learn())
         try:
             while True:
                 async with self._news:
@@ -133,7 +139,7 @@ class Room:
         """Begin to check the books. Raises `StackError` during a drill, and while they are checked already."""
         self._refuse_busy()
         self._checking = True
-        self._soon(self._check())
+        self._soon("Checking the invariants", self._check())
 
     def _refuse_busy(self) -> None:
         if self._run and self._is_busy:
@@ -146,15 +152,23 @@ class Room:
         self._checking = True
         try:
             async with self.visitors.away():
-                self._verdict = await books.check(self.visitors.told)
+                self._verdict = await books.check(self.visitors.told, self.failures)
         finally:
             self._checking = False
 
-    def _soon(self, work: Coroutine[None, None, None]) -> None:
-        """Do it, and let nobody wait for it."""
-        task = asyncio.create_task(work)
+    def _soon(self, activity: str, work: Coroutine[None, None, None]) -> None:
+        """Do it in the background. The page shows its failure under this name."""
+
+        async def attempt() -> None:
+            with self.failures.attempt(activity):
+                await work
+
+        task = asyncio.create_task(attempt())
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
+
+    async def _end_tasks(self) -> None:
+        await asyncio.gather(*map(ended, self._tasks))
 
     @property
     def _is_busy(self) -> bool:
@@ -164,6 +178,7 @@ class Room:
 
     async def _play(self, run: Run) -> None:
         """A drill, and the verdict as soon as the shop has recovered; its alerts may take longer to end."""
+        self.failures.clear(DRILL)
         playing = asyncio.create_task(self.drills.play(run, self.visitors.told))
         try:
             while not (run.over or playing.done()):
@@ -171,6 +186,10 @@ class Room:
             if run.over:
                 run.verdict = await self._judge()
             await playing
+        except Exception as error:  # noqa: BLE001  no caller waits for it
+            refused = isinstance(error, StackError) and not run.over  # the page shows that in place of a verdict
+            run.refusal = str(error) if refused else ""
+            self.failures.report(DRILL, error, grace_seconds=math.inf if refused else 0)
         finally:
             await ended(playing)
 
@@ -215,10 +234,17 @@ class Room:
             elif not empty and began - left > LEAVE_SECONDS:
                 empty = True
                 self._lookout.databases.close()
-                self._soon(self._leave())
+                self._soon("Undoing the faults", self._leave())
             if self.visitors.recorded > MOST_RECORDED and not self._turn.locked():
-                self._soon(self._shorten_record())
+                self._soon("Starting a new client history", self._shorten_record())
             await asyncio.sleep(max(0.05, began + LOOK_SECONDS - time.monotonic()))
+
+    async def _look_for_links(self) -> None:
+        while True:
+            async with self._news:
+                await self._news.wait()  # there is none while the page is closed
+            await self._links.look()
+            await asyncio.sleep(links.AGAIN_SECONDS)
 
     async def _state(self) -> dict[str, Any]:
         playing = self.drills.offered[self._run.name] if self._run and self._is_busy else {}
@@ -238,6 +264,8 @@ class Room:
             "visitors": {"per_second": visitors.per_second, "card": visitors.card, "refusal": visitors.refusal},
             "run": run and {**asdict(run), "busy": self._is_busy},
             "books": {**asdict(self._verdict), "checking": self._checking},
+            "failures": [] if seen.starting else self.failures.lasting,
+            "running": sorted(self._links.running),
         }
 
     def _fault(self, seen: Seen) -> Fault | None:

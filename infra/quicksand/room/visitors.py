@@ -17,6 +17,7 @@ import aiohttp
 
 from quicksand.demo.shop import Product, Shop
 from quicksand.errors import StackError
+from quicksand.failures import Failures
 from quicksand.room.places import Places
 from quicksand.verify.client_record import Recorder
 
@@ -44,7 +45,8 @@ EMAIL = "visitor@mail.example"
 class Visitors:
     """`per_second` orders come while nobody pauses them."""
 
-    def __init__(self, http: aiohttp.ClientSession, places: Places, directory: Path) -> None:
+    def __init__(self, http: aiohttp.ClientSession, places: Places, directory: Path, failures: Failures) -> None:
+        self._failures = failures
         self._http = http
         self._places = places
         self._tokens = places.tokens()
@@ -111,8 +113,14 @@ class Visitors:
 
     def _leave(self, task: asyncio.Task[UUID]) -> None:
         self._placing.discard(task)
-        if not task.cancelled():
-            self.refusal = str(task.exception() or "")
+        if task.cancelled():
+            return
+        self.refusal = ""
+        with self._failures.attempt("Placing an order"):
+            try:
+                task.result()
+            except StackError as error:
+                self.refusal = str(error)
 
     async def _order(self, card: Card) -> UUID:
         if self._stocking.locked() and len(self._placing) > MOST_WAITING:

@@ -7,10 +7,11 @@ import ssl
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, nullcontext
 from typing import NoReturn
 
 from quicksand.errors import StackError
+from quicksand.failures import Failures
 from quicksand.meters.drift import registry
 from quicksand.meters.gateway import push
 from quicksand.topology.drift import APPLY, KINDS, compare, named
@@ -24,6 +25,7 @@ USER = "monitor"
 SECTIONS = ("exchanges", "queues", "bindings", "policies")
 ANSWER_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
+GRACE_SECONDS = 180.0  # longer than a drill keeps the broker down
 IMPORT = "import the definitions again (docs/own-servers.md)"  # the topology job has no user on another's broker
 
 
@@ -70,14 +72,16 @@ def differences(management: Management, vhosts: Mapping[str, str] | None = None)
     return [line.replace(APPLY, IMPORT) for line in lines] if vhosts else lines
 
 
-def export(connect: Callable[[], Management], gateway: str) -> NoReturn:
+def export(connect: Callable[[], Management], gateway: str, failures: Failures | None = None) -> NoReturn:
     """Leave their number at the Pushgateway every `EXPORT_SECONDS`. A broker that is away has alerts of its own.
 
     `connect` is called each time, because a password may have been replaced.
     """
+    failures = failures or Failures()
     while True:
-        with suppress(ManagementError, StackError):
-            push(gateway, registry(len(differences(connect()))), job="doctor")
+        with failures.attempt("Exporting the topology drift", ManagementError, grace_seconds=GRACE_SECONDS):
+            if not push(gateway, registry(len(differences(connect()))), job="doctor"):
+                raise StackError(f"the Pushgateway at {gateway} is unreachable: see make status")
         time.sleep(EXPORT_SECONDS)
 
 

@@ -31,12 +31,13 @@ class Recovery:
         self._edge = edge
         self._tokens = tokens
         self._read = 0  # bytes
+        self._watching: asyncio.Task[None] | None = None
         self._followed: list[tuple[float, bool]] = []  # when each was accepted, and whether it was completed as usual
         self.accepted: list[float] = []  # when each order was, in UNIX time
 
     @asynccontextmanager
     async def watching(self) -> AsyncIterator[None]:
-        task = asyncio.create_task(self._watch())
+        task = self._watching = asyncio.create_task(self._watch())
         try:
             yield
         finally:
@@ -47,6 +48,8 @@ class Recovery:
     async def since(self, moment: float) -> float:
         """Wait until the shop has recovered: how many seconds after this UNIX time it had; infinite if it has not."""
         while True:
+            if self._watching and self._watching.done():
+                self._watching.result()  # it has failed: without it, the shop would seem never to recover
             seconds = self._recovered(moment)
             if seconds < inf or time.time() > moment + PATIENCE_SECONDS:
                 return seconds

@@ -16,6 +16,7 @@ from quicksand.drill.expectations import Course, shown
 from quicksand.drill.facts import Fact, Tell, What, as_words
 from quicksand.drill.faults import gateway, whole
 from quicksand.drill.recovery import Recovery, longest_pause
+from quicksand.failures import Failures
 from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.target import Target
@@ -175,12 +176,13 @@ class Session:
     @staticmethod
     async def _until(holds: Callable[[], bool], since: float, most: float) -> float:
         """Seconds from then until it held; infinite if it did not in time. A busy Prometheus is asked again."""
+        failures = Failures()
         while time.time() < since + most:
             try:
                 if await asyncio.to_thread(holds):
                     return time.time() - since
-            except StackError:
-                pass
+            except StackError as error:
+                failures.report("Observing the drill", error)
             await asyncio.sleep(POLL_SECONDS)
         return inf
 

@@ -7,7 +7,6 @@ import sys
 import time
 from asyncio.subprocess import Process
 from collections.abc import Callable, Coroutine, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -18,6 +17,7 @@ import asyncpg
 
 from quicksand.bench import cpu
 from quicksand.bench.watch import PATIENCE_SECONDS, Watch
+from quicksand.failures import Failures
 from quicksand.load import calibrate, record, resources, results, series
 from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
@@ -182,9 +182,13 @@ def _allow_files(number: int) -> None:
 
 async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
     """Connects anew each time: the databases may be away meanwhile, or another node may lead."""
+    failures, outages = (
+        Failures(),
+        (OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError),
+    )
     while True:
         await asyncio.sleep(SAMPLE_SECONDS)
-        with suppress(StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError):
+        with failures.attempt("Sampling the resource usage", *outages):
             async with System(stack) as looks:
                 samples.append(await looks.sample())
 

@@ -37,4 +37,4 @@ async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object
                 raise kind(f"{url} answered {answer.status}: {(await answer.text())[:200]}")
             return await answer.json()
     except (aiohttp.ClientError, TimeoutError, ValueError) as error:
-        raise StackError(f"{url} does not answer ({error or type(error).__name__}); see make status") from None
+        raise StackError(f"{url} does not answer ({str(error) or type(error).__name__}); see make status") from None

@@ -44,9 +44,9 @@ export function offer({ name, question, button, seen, cannot }, start) {
   return make("li", { class: cannot && "soft" }, question, make("p", {}, ...(cannot ? [because(cannot)] : [act, ` ${seen}`])));
 }
 
-function offered(offers) {
+function offered(offers, failed) {
   const heading = make("h2", {}, "Break something ", make("small", {}, "or click it on the map"));
-  if (!offers?.drills.length) return [heading, make("p", { class: "soft" }, "Asking what can be broken here.")];
+  if (!offers?.drills.length) return [heading, make("p", { class: "soft" }, failed ? "The drills could not be listed: see above." : "Asking what can be broken here.")];
   const drills = offers.drills.filter(({ action }) => !action);
   const possible = drills.filter(({ cannot }) => !cannot);
   const first = FIRST.map((names) => names.map((name) => possible.find((each) => each.name === name)).find(Boolean)).filter(Boolean);
@@ -142,7 +142,7 @@ function showCourse({ curve: points, ...run }, drill, rules, now) {
   }
 }
 
-export function showBreaking({ run, seen, now }, offers) {
+export function showBreaking({ run, seen, now, failures }, offers) {
   const named = (name) => offers?.drills.find((each) => each.name === name);
   const drill = named(run?.name);
   course.hidden = !drill;
@@ -151,5 +151,6 @@ export function showBreaking({ run, seen, now }, offers) {
   show(elsewhere, [other?.name, faults], () => (other ? [make("b", {}, "Somebody plays a drill elsewhere. "), other.question]
     : faults.length > 0 && [make("b", {}, "Broken on purpose from elsewhere: "), faults.join(", ")]));
   list.hidden = Boolean(drill) && run.busy;
-  show(list, offers?.drills.map(({ name, cannot }) => [name, cannot]), () => offered(offers));
+  const failed = failures.some((failure) => failure.startsWith("Listing the drills"));
+  show(list, offers?.drills.length ? offers.drills.map(({ name, cannot }) => [name, cannot]) : failed, () => offered(offers, failed));
 }

@@ -1,5 +1,5 @@
 // Where to look closer: the manual and the code, which the room serves itself, and the other servers of this machine.
-import { $, ask, make } from "./dom.js";
+import { $, ask, make, show } from "./dom.js";
 
 const SERVERS = { // by the names of their ports
   mailsink: "Mails",
@@ -9,11 +9,14 @@ const SERVERS = { // by the names of their ports
   prometheus: "Prometheus",
   loadtest: "Locust",
 };
+const OPTIONAL = ["grafana", "loadtest"]; // they have a port even where their profile is off
 
 let ports = null;
+let running = [];
 
 const link = (href, words) => make("a", { href, target: "_blank" }, words); // a page that is left repairs its fault
-const server = (name, path, words) => ports?.[name] && link(`http://${location.hostname}:${ports[name]}${path}`, words);
+const runs = (name) => ports?.[name] && (running.includes(name) || !OPTIONAL.includes(name));
+const server = (name, path, words) => runs(name) && link(`http://${location.hostname}:${ports[name]}${path}`, words);
 
 export const anchor = (heading) => heading.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
 export const file = (path, words) => link(`/room/page/read.html?${path}`, words);
@@ -23,7 +26,11 @@ export const links = (...all) => make("p", { class: "links" }, ...all.filter(Boo
 
 export async function learnLinks() {
   ports ??= await ask("GET", "/front/addresses").catch(() => null);
-  $("links").replaceChildren(make("span", {}, "Look closer:"), link("/docs", "API"),
-    ...Object.entries(SERVERS).map(([name, words]) => server(name, "/", words)).filter(Boolean),
-    file("docs/control-room.md", "About this page"));
+}
+
+export function showLinks(state) {
+  running = state.running;
+  show($("links"), [ports, running], () => [make("span", {}, "Look closer:"), link("/docs", "API"),
+    ...Object.entries(SERVERS).map(([name, words]) => server(name, "/", words)),
+    file("docs/control-room.md", "About this page")]);
 }

@@ -2,7 +2,7 @@
 import { showBooks } from "./books.js";
 import { showBreaking } from "./breaking.js";
 import { $, ask, make, show } from "./dom.js";
-import { learnLinks } from "./links.js";
+import { learnLinks, showLinks } from "./links.js";
 import { showMap } from "./map.js";
 import { showOrdering } from "./ordering.js";
 import { showOrders } from "./orders.js";
@@ -27,11 +27,18 @@ function showSentence({ bad, rest, soft }) {
   show($("heard"), bad || rest, (words) => words); // read aloud when it changes, without the numbers
 }
 
+function showFailures({ failures }) {
+  show($("failures"), failures, () => failures.length > 0 && [...failures.map((failure) => make("p", { class: "bad" }, failure)),
+    make("p", { class: "soft" }, "The control room's log has the details: make logs C=room, or docker compose logs room")]);
+}
+
 function hear({ data }) {
   const state = JSON.parse(data);
   heardAt = Date.now();
   document.body.classList.remove("away");
   showSentence(state.sentence);
+  showFailures(state);
+  showLinks(state);
   showMap(state);
   showPart(state, offers);
   showOrdering(state);

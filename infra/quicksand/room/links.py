@@ -1,0 +1,33 @@
+"""Which of the optional servers run, so that the page links only to those."""
+
+import asyncio
+import socket
+from collections.abc import Mapping
+
+AGAIN_SECONDS = 10.0
+CONNECT_SECONDS = 2.0
+
+
+class Links:
+    """`running` are the names of those `host:port` addresses that accepted a connection at the last look."""
+
+    def __init__(self, addresses: Mapping[str, str]) -> None:
+        self._addresses = addresses
+        self.running: set[str] = set()
+
+    async def look(self) -> None:
+        """In one thread: looking up a container that does not exist may take seconds, and cannot be cancelled."""
+        for name, address in self._addresses.items():
+            if await asyncio.to_thread(_listens, address):
+                self.running.add(name)
+            else:
+                self.running.discard(name)
+
+
+def _listens(address: str) -> bool:
+    host, _, port = address.rpartition(":")
+    try:
+        socket.create_connection((host, int(port)), CONNECT_SECONDS).close()
+    except OSError:
+        return False
+    return True

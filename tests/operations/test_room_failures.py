@@ -1,0 +1,111 @@
+"""What fails in the control room's background is logged once and sent to the page, which links only to what runs."""
+
+import asyncio
+import json
+import socket
+from collections.abc import AsyncIterator, Callable
+from contextlib import aclosing
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quicksand.checkout import INFRA
+from quicksand.errors import StackError
+from quicksand.failures import Failures
+from quicksand.room import drills, links, lookout
+from quicksand.room.places import VARIABLES, Places
+from quicksand.room.room import Room
+
+State = dict[str, Any]
+pytestmark = pytest.mark.timeout(120)
+
+
+def address(of: socket.socket) -> str:
+    return f"127.0.0.1:{of.getsockname()[1]}"
+
+
+@pytest.fixture
+async def places(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Places]:
+    """Of a stack that is down: a port that refuses connections. The tools that the control room starts find none."""
+    monkeypatch.setattr(lookout, "START_SECONDS", 0)
+    monkeypatch.setenv("RUNTIME", "native")
+    monkeypatch.setenv("STACK", "there-is-none")
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        given = {name: ("http://" if name.endswith("_URL") else "") + address(closed) for name in VARIABLES.values()}
+        yield Places.load({**given, "QUICKSAND_SECRETS": str(INFRA / "compose" / "secrets")})
+
+
+async def until(room: Room, holds: Callable[[State], object]) -> State:
+    states: Any = room.watch()
+    async with aclosing(states):
+        while not holds(state := json.loads(await anext(states))):
+            pass
+    return dict(state)
+
+
+async def test_a_missing_library_is_shown_until_it_is_there_and_logged_once(
+    places: Places, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    attempts = tmp_path / "attempts"
+    (tmp_path / "yaml.py").write_text(f"print(end='.', file=open({str(attempts)!r}, 'a')); import not_installed")
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path))
+    monkeypatch.setattr(drills, "AGAIN_SECONDS", 0)
+    said = "Listing the drills failed: ModuleNotFoundError: No module named 'not_installed'"
+    room = Room(places)
+    async with room.open():
+        state = await until(room, lambda _: attempts.exists() and len(attempts.read_text()) >= 3)
+        assert said in state["failures"]
+        log = capsys.readouterr().err
+        assert log.count(said) == 1
+        assert 'yaml.py", line 1' in log
+        monkeypatch.delenv("PYTHONPATH")
+        await until(room, lambda state: said not in state["failures"])
+
+
+async def test_a_defect_in_a_drill_is_shown_and_logged(
+    places: Places, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    async def play(*_: object) -> None:
+        raise KeyError("what")
+
+    room = Room(places)
+    room.drills.offered = {"some": {"cannot": "", "alerts": []}}
+    monkeypatch.setattr(room.drills, "play", play)
+    async with room.open():
+        await room.drill("some")
+        state = await until(room, lambda state: not state["run"]["busy"])
+    assert "The drill failed: KeyError: 'what'" in state["failures"]
+    assert 'raise KeyError("what")' in capsys.readouterr().err
+
+
+async def test_an_optional_server_is_linked_while_it_runs(places: Places, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(links, "AGAIN_SECONDS", 0)
+    grafana = socket.create_server(("127.0.0.1", 0))
+    room = Room(replace(places, optional={"loadtest": places.redis, "grafana": address(grafana)}))
+    room.drills.offered = {"some": {}}
+    async with room.open():
+        with grafana:
+            assert (await until(room, lambda state: state["running"]))["running"] == ["grafana"]
+        await until(room, lambda state: not state["running"])
+
+
+async def test_a_failure_is_shown_after_its_grace_period_and_logged_again_after_a_success(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    failures = Failures()
+
+    def attempt(cause: str) -> list[str]:
+        with failures.attempt("Polling", grace_seconds=0.01):
+            if cause:
+                raise StackError(cause)
+        return failures.lasting
+
+    assert attempt("down") == []
+    await asyncio.sleep(0.02)
+    assert attempt("down") == ["Polling failed: down"]
+    assert attempt("slow") == ["Polling failed: slow"]
+    assert attempt("") == attempt("slow") == []
+    assert capsys.readouterr().err.splitlines() == [f"Polling failed: {cause}" for cause in ("down", "slow", "slow")]
