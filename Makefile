@@ -38,7 +38,7 @@ status:  ## what runs, since when, on which ports
 	@$(Q) status
 logs:  ## follow the logs, of one component with C=order
 	@$(Q) logs --follow $(call names,C)
-demo:  ## orders that end in every way an order can, then verify
+demo: tools  ## start the stack if it is not running, place orders that end in every way, verify
 	@$(Q) demo
 verify:  ## check every invariant; names what breaks them
 	@$(Q) verify
@@ -173,7 +173,7 @@ lock: dev  ## make all requirement files anew from the pyproject.toml files; UPG
 	@infra/native/lock $(if $(filter 1,$(UPGRADE)),--upgrade)
 
 # These look at a stack, so whoever has started it has made the environment.
-down status logs demo verify partitions bench contrast two-phase doctor token kill lose freeze resume restart stop start failover swarm-down retire-service: | $(PY)
+down status logs verify partitions bench contrast two-phase doctor token kill lose freeze resume restart stop start failover swarm-down retire-service: | $(PY)
 $(PY):
 	@echo "there is no Python environment yet: make up" >&2; exit 1
 

@@ -8,6 +8,8 @@ import urllib.request
 
 import pytest
 
+from order.samples import SAMPLES
+from quicksand.demo.stories import PRODUCTS
 from quicksand.native import Stack
 from quicksand.native.processes import is_frozen
 
@@ -56,9 +58,16 @@ def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(stack: St
         "cancelled (expired) in ",
     ):
         assert end in told
+    assert "1 expired on purpose in the demo" in told
+    assert "\n!!" not in told
+    assert told.splitlines()[-1] == f"Open {stack.url('edge')}"
     chains = told.partition("python -m quicksand.verify")[0]
     assert max(map(len, chains.splitlines())) <= COLUMNS
     assert in_force(stack) == faults
+
+
+def test_it_orders_the_sample_products_at_their_prices() -> None:
+    assert {product.sku: (product.name, product.price_cents) for product in PRODUCTS} == SAMPLES
 
 
 def test_interrupted_it_leaves_nothing_frozen_and_no_faults(stack: Stack, faults: dict[str, float]) -> None:

@@ -12,9 +12,9 @@ from functools import partial
 from pathlib import Path
 
 from quicksand.cli.parser import Parser
-from quicksand.runtime import faults
-from quicksand.runtime.choice import RUNTIMES, for_down, for_up, implementation, running
-from quicksand.stack import Component, StackError, addresses, remembered, rotation
+from quicksand.runtime import faults, starting
+from quicksand.runtime.choice import RUNTIMES, for_down, implementation, running
+from quicksand.stack import Component, StackError, remembered, rotation
 from quicksand.stack.ports import BLOCK, parse_base
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
@@ -38,7 +38,7 @@ def main() -> None:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         sys.exit(1)
     except KeyboardInterrupt:
-        sys.exit("interrupted: what was started keeps running; end it with: make down")
+        sys.exit(starting.INTERRUPTED)
 
 
 def _parser() -> Parser:
@@ -84,21 +84,7 @@ def _parser() -> Parser:
 
 def _up(arguments: argparse.Namespace) -> None:
     settings, base_port = parse(arguments.set), parse_base(arguments.base_port)
-    name = arguments.stack or remembered.name_or_default()
-    faults.forget(name)
-    runtime, why = for_up(name)
-    print(f"{runtime}: {why}", flush=True)
-    if base_port is None and "EDGE_PORT" not in os.environ:
-        base_port = remembered.base_port(name)
-    stack = implementation(runtime)(name, base_port=base_port, report=_say)
-    stack.prepare()
-    try:
-        if not stack.up(replicas=arguments.replicas, settings=settings):
-            print(f"'{stack.name}' is up already, nothing to do")
-    finally:
-        if stack.running:  # if only a part of it
-            remembered.started(name, runtime, base_port)
-    print("\n".join(addresses.lines(stack.places)))
+    starting.up(arguments.stack, base_port=base_port, replicas=arguments.replicas, settings=settings)
 
 
 def _down(arguments: argparse.Namespace) -> None:

@@ -1,9 +1,11 @@
 """`python -m quicksand.demo`: orders that end in every way an order can, each with its chain of events; then `verify`.
 
-Takes about half a minute. The exit status is that of `verify`.
+Starts the stack first if it is not running, as `up` does. The orders take about half a minute.
+The exit status is that of `verify`.
 """
 
 import asyncio
+import os
 import sys
 import tempfile
 from contextlib import AsyncExitStack
@@ -17,8 +19,10 @@ from quicksand.demo.chain import Chains
 from quicksand.demo.expiry import breakable_stack, hasty_orders
 from quicksand.demo.shop import Shop
 from quicksand.demo.stories import EVERYWHERE, PRODUCTS, Stage, Story, expired
+from quicksand.runtime import starting
 from quicksand.simulators import provider_faults
 from quicksand.stack import Stack, remembered
+from quicksand.stack.ports import HOST
 from quicksand.verify import broker, checks, client_record, database
 from quicksand.verify.addresses import Addresses
 
@@ -30,6 +34,8 @@ def main() -> None:
     parser.add_argument("--stack", help="a stack's name (env STACK, where no addresses are set)")
     arguments = parser.parse_args()
     with sentences():
+        if arguments.stack or not os.environ.get("EDGE_URL"):  # with addresses, the stack is somebody else's to start
+            starting.unless_running(arguments.stack)
         sys.exit(asyncio.run(_demonstrate(arguments.stack)))
 
 
@@ -42,6 +48,8 @@ async def _demonstrate(name: str | None) -> int:
         print("python -m quicksand.verify", flush=True)
         report = await checks.run(addresses, client_record.read(record))
     print("\n".join(report.lines))
+    if addresses.edge.startswith(f"http://{HOST}:"):  # a container knows the edge by a name that no browser does
+        print(f"\nThe shop keeps running until: make down\nOpen {addresses.edge}")
     return 0 if report.ok else 1
 
 

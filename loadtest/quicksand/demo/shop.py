@@ -45,10 +45,12 @@ class Shop:
         body = {"name": product.name, "price_cents": product.price_cents, "stocked": gone + SPARE}
         await _document(f"PUT /products/{product.sku}", self._client.put_product(product.sku, body), (200,))
 
-    async def place(self, items: dict[str, int], payment_token: str, at: str | None = None) -> UUID:
+    async def place(
+        self, items: dict[str, int], payment_token: str, at: str | None = None, customer: str = CUSTOMER
+    ) -> UUID:
         """Order these; `at` is an order service's own address, past the edge."""
         asking = self._client.post_order(
-            CUSTOMER, items, payment_token=payment_token, email=self._email, headers={KEY: str(uuid4())}
+            customer, items, payment_token=payment_token, email=self._email, headers={KEY: str(uuid4())}
         )
         with self._client.at(at) if at else nullcontext():
             return UUID((await _document("POST /orders", asking, (ACCEPTED,)))["id"])
@@ -60,18 +62,20 @@ class Shop:
         """From now on something is broken on purpose: that stands in the record, too."""
         self._recorder.add(Fault(at=time.time(), name=name))
 
-    async def wait_until(self, order_id: UUID, status: str) -> None:
+    async def wait_until(self, order_id: UUID, status: str, customer: str = CUSTOMER) -> None:
         """Look at the order until it has this status."""
         deadline = time.monotonic() + PATIENCE_SECONDS
-        while (found := (await self._call("GET", f"/orders/{order_id}"))["status"]) != status:
+        while (found := (await self._call("GET", f"/orders/{order_id}", customer=customer))["status"]) != status:
             if time.monotonic() > deadline:
                 raise StackError(
                     f"order {order_id} is {found} after {PATIENCE_SECONDS} s, not {status}: see make status"
                 )
             await asyncio.sleep(POLL_SECONDS)
 
-    async def _call(self, method: str, path: str, *, wanted: Collection[int] = (200,)) -> dict[str, Any]:
-        return await _document(f"{method} {path}", self._client.ask(method, path, customer=CUSTOMER), wanted)
+    async def _call(
+        self, method: str, path: str, *, wanted: Collection[int] = (200,), customer: str = CUSTOMER
+    ) -> dict[str, Any]:
+        return await _document(f"{method} {path}", self._client.ask(method, path, customer=customer), wanted)
 
 
 async def _document(request: str, asking: Awaitable[Answer], wanted: Collection[int]) -> dict[str, Any]:

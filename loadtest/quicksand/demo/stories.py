@@ -9,6 +9,7 @@ from quicksand.demo.expiry import HastyOrders
 from quicksand.demo.shop import Product, Shop
 from quicksand.simulators import provider_faults
 from quicksand.stack import Stack
+from quicksand.verify.endings import STAGED_EXPIRY
 
 PRODUCTS = (
     Product("concert-floor", "Concert, on the floor", 4_500),
@@ -80,9 +81,9 @@ async def expired(stage: Stage) -> UUID:
     await stage.hasty.ready()
     stage.shop.broken("payment frozen")
     with stage.stack.frozen("payment"):
-        order = await stage.shop.place({"festival-day": 2}, "tok_ok", at=stage.hasty.url)
+        order = await stage.shop.place({"festival-day": 2}, "tok_ok", at=stage.hasty.url, customer=STAGED_EXPIRY)
         stage.hasty.extra.stop()
-        await stage.shop.wait_until(order, "cancelled")
+        await stage.shop.wait_until(order, "cancelled", STAGED_EXPIRY)
     return order
 
 

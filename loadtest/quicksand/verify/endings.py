@@ -20,6 +20,7 @@ IN_TIME = timedelta(seconds=5)  # for an answer to get from the provider to the 
 FAILED_BEFORE = timedelta(minutes=5)  # a breaker stays open for other orders' failures
 REFUSED_FOR_NOW = (429, 503)
 PAUSE_SECONDS = 5.0  # whoever is refused asks again by then; later it is somebody else
+STAGED_EXPIRY = "demo-expiry"  # the customer whose order the demo lets expire; a later run knows it by that
 BEGINS, ENDS = 0, 1  # in this order, where both are at the same time
 
 
@@ -115,6 +116,8 @@ def check_liveness(facts: Facts, bounds: Bounds) -> Result:
     unasked = {order.id: why for order in orders if (why := _unasked(order, facts.record))}
     reasons = Counter(unasked.values())
     counts = {"ended badly unasked": len(unasked), **{why: reasons[why] for why in sorted(reasons)}}
+    if staged := sum(map(_staged, orders)):
+        counts["expired on purpose in the demo"] = staged
     result = Result(11, "liveness", counts, loud=bool(unasked))
     if bounds.max_unasked is not None and len(unasked) > bounds.max_unasked:
         names = [f"{id_}: {why}" for id_, why in unasked.items()]
@@ -133,9 +136,13 @@ def _unasked(order: Order, record: Record) -> str:
     """Why it ended badly, if that was not its customer's wish or card."""
     placed = record.accepted.get(order.id)
     card = order.reason == "payment_declined" and (placed is None or placed.payment_token in NEVER_PAY)
-    if order.status != "cancelled" or order.reason == "customer_request" or card:
+    if order.status != "cancelled" or order.reason == "customer_request" or card or _staged(order):
         return ""
     return order.reason or "no reason"
+
+
+def _staged(order: Order) -> bool:
+    return (order.customer, order.reason) == (STAGED_EXPIRY, "expired")
 
 
 def accepting_gap(placed: Iterable[Placed]) -> float:

@@ -1,0 +1,51 @@
+"""Starting a stack from the command line: `up`, and `demo` where none runs."""
+
+import os
+from functools import partial
+
+from quicksand.runtime import faults
+from quicksand.runtime.choice import ForeignError, for_up, implementation, running
+from quicksand.stack import Settings, StackError, addresses, remembered
+from quicksand.stack.ports import parse_base
+
+INTERRUPTED = "interrupted: what was started keeps running; end it with: make down"
+
+_say = partial(print, flush=True)
+
+
+def up(
+    name: str | None, *, base_port: int | None, replicas: int | None = None, settings: Settings | None = None
+) -> None:
+    """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`."""
+    name = name or remembered.name_or_default()
+    faults.forget(name)
+    runtime, why = for_up(name)
+    _say(f"{runtime}: {why}")
+    if base_port is None and "EDGE_PORT" not in os.environ:
+        base_port = remembered.base_port(name)
+    stack = implementation(runtime)(name, base_port=base_port, report=_say)
+    stack.prepare()
+    try:
+        if not stack.up(replicas=replicas, settings=settings):
+            _say(f"'{stack.name}' is up already, nothing to do")
+    finally:
+        if stack.running:  # if only a part of it
+            remembered.started(name, runtime, base_port)
+    _say("\n".join(addresses.lines(stack.places)))
+
+
+def unless_running(name: str | None) -> None:
+    """As `up` without options. A stack that runs keeps its replicas, settings and faults. Raises `StackError`."""
+    try:
+        running(name)
+    except ForeignError:
+        raise
+    except StackError:
+        pass
+    else:
+        return
+    try:
+        up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None))
+    except KeyboardInterrupt:
+        raise StackError(INTERRUPTED) from None
+    _say()
