@@ -58,15 +58,35 @@ def test_the_first_help_fits_a_screen_and_has_no_experiment() -> None:
     assert [name for name in COMMANDS if f"\n  {name} " not in everything] == []
 
 
-@pytest.mark.parametrize("libraries", ["tools", "dev"])
-def test_each_command_has_its_help_with_the_libraries_that_it_declares(libraries: str) -> None:
+def only(libraries: str) -> str:
+    """Code after which nothing can be imported that is not in this lock."""
     lock = (CHECKOUT / environment.LOCKS[libraries][0]).read_text()
     locked = {canonicalize_name(name) for name in re.findall(r"^([\w.-]+)==", lock, re.MULTILINE)}
     others = [
         name for name, owners in packages_distributions().items() if not locked & {*map(canonicalize_name, owners)}
     ]
+    return f"import sys; sys.modules.update(dict.fromkeys({others}))"  # importing None fails
+
+
+@pytest.mark.parametrize("libraries", ["tools", "dev"])
+def test_each_command_has_its_help_with_the_libraries_that_it_declares(libraries: str) -> None:
     commands = [command for command in COMMANDS.values() if (command.libraries == "dev") == (libraries == "dev")]
-    helped(commands, before=f"import sys; sys.modules.update(dict.fromkeys({others}))")  # importing None fails
+    helped(commands, before=only(libraries))
+
+
+def test_the_control_room_and_all_that_it_starts_need_only_what_up_installs() -> None:
+    source = "".join(file.read_text() for file in (CHECKOUT / "infra/quicksand/room").glob("*.py"))
+    started = set(re.findall(r'(?:document|running)\(\s*"(quicksand[\w.]+)"', source))
+    assert started >= {"quicksand.drill.steered", "quicksand.verify"}
+    code = f"{only('tools')}; import runpy; [runpy.run_module(name) for name in {['quicksand.room', *started]}]"
+    done = run(PYTHON, "-c", code)
+    assert done.returncode == 0, done.stderr
+
+
+def test_the_help_marks_what_installs_more_than_up_and_no_user_needs_that() -> None:
+    first = run(PROGRAM).stdout
+    assert re.findall(r"^  (\S+) .* \*$", first, re.MULTILINE) == ["new-service", "export-service", "generate"]
+    assert "* first installs the developers' libraries" in first
 
 
 def test_what_does_not_say_that_it_needs_linux_starts_without_it() -> None:

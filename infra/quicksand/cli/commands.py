@@ -12,6 +12,7 @@ from quicksand.errors import StackError
 TABLE = Path(__file__).with_name("commands.toml")
 SYSTEMS = {"Linux": ("linux",), "Linux or macOS": ("linux", "darwin")}
 CLONE = "a clone"
+MORE = "*"  # marks a command that needs more than `up` installs
 
 
 class Command(NamedTuple):
@@ -93,5 +94,9 @@ def listed(commands: Collection[Command]) -> str:
     lines: list[str] = []
     for group in dict.fromkeys(command.group for command in commands):
         lines += ["", group]
-        lines += [f"  {each.synopsis:<{width}}{each.does}" for each in commands if each.group == group]
+        lines += [_line(each, width) for each in commands if each.group == group]
     return "\n".join(lines)
+
+
+def _line(command: Command, width: int) -> str:
+    return f"  {command.synopsis:<{width}}{command.does}" + (f" {MORE}" if command.libraries == "dev" else "")

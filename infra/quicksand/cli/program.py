@@ -68,6 +68,8 @@ def _help(*, everything: bool, in_container: bool) -> str:
     lines = [f"usage: {program} COMMAND [OPTION ..]", commands.listed(shown), "", "Each command has its own --help."]
     if not in_container and not everything:
         lines[-1] += " `quicksand help --all` lists the rarer ones, too."
+    if not in_container:
+        lines.append(f"{commands.MORE} first installs the developers' libraries (requirements-dev.txt)")
     if everything and not in_container:
         lines.append(f"The stack's files are in {CHECKOUT}")
     return "\n".join(lines)
