@@ -15,7 +15,7 @@ from quicksand.observe.prometheus import Prometheus
 
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
 BLOCKS = [block.replace("\\\n", "").splitlines() for block in BLOCK.findall((CHECKOUT / "README.md").read_text())]
-COMMANDS = [BLOCKS[0][0], *BLOCKS[1]]
+COMMANDS = [BLOCKS[0][-1], *BLOCKS[1]]
 OFFERED = "max_over_time(loadtest_requests_offered_total[5m]) > 0"
 JUDGED = {0, 1, 3}  # a busy machine may be too slow for a profile's limits
 
