@@ -1,0 +1,1 @@
+"""The README's first commands on a bare Debian."""

@@ -1,0 +1,92 @@
+"""The first run as a user has it: a bare Debian, a fresh clone, and the README's commands as they are printed."""
+
+import re
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+from packaging.utils import canonicalize_name
+
+from bare.machine import PREREQUISITES, Machine, bare_machine
+from front.chromium import chromium
+from front.room import Room
+
+RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}
+BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
+PINNED = re.compile(r"^([\w.-]+)==", re.MULTILINE)
+WARNING = re.compile(r"^(?:!!|RED).*|.*(?:warning|traceback).*", re.MULTILINE | re.IGNORECASE)
+OF_VENV = {"pip", "setuptools"}
+
+
+def printed(machine: Machine) -> list[str]:
+    """The commands of the clone's README."""
+    blocks = BLOCK.findall(machine.types("cat README.md"))
+    return [line for block in blocks for line in block.replace("\\\n", "").splitlines()]
+
+
+def distributions(pins: str) -> set[str]:
+    return set(map(canonicalize_name, PINNED.findall(pins)))
+
+
+@contextmanager
+def timed(capsys: pytest.CaptureFixture[str], what: str) -> Iterator[None]:
+    began = time.monotonic()
+    try:
+        yield
+    finally:
+        with capsys.disabled():
+            print(f"\n{(time.monotonic() - began) / 60:5.1f} min  {what}", end=" ")
+
+
+def assert_clean(machine: Machine, demo: str) -> None:
+    assert "every invariant holds" in demo, demo
+    assert WARNING.findall(demo) == [], demo
+    assert f"http://127.0.0.1:{machine.port}" in demo.splitlines()[-1], demo
+
+
+@pytest.mark.timeout(1500)
+async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with bare_machine(RELEASES["Debian 12"]) as machine:
+        assert f"apt-get install {' '.join(PREREQUISITES)}" in machine.types("cat README.md")
+        demo, *others = printed(machine)
+        (order,) = (command for command in others if command.startswith("curl") and "make token" in command)
+
+        with timed(capsys, demo):
+            assert_clean(machine, machine.types(demo))
+        assert "202 Accepted" in machine.types(order)
+        assert WARNING.findall(machine.types("make verify")) == []
+        assert "Overview" in machine.types(".venv/bin/quicksand watch --once")
+        assert "provider-down" in machine.types(".venv/bin/quicksand drill list")
+
+        with timed(capsys, "the control room, and a drill in it"):
+            async with chromium(tmp_path) as page, Room.opened(page, f"http://127.0.0.1:{machine.port}") as room:
+                still = {"name": "prefers-reduced-motion", "value": "reduce"}  # moving dots take half a core
+                await page.tell("Emulation.setEmulatedMedia", features=[still])
+                await room.play("provider-down")
+                await room.step("Symptom: ")
+                await room.repair()
+                await room.ends_well()
+                assert await room.text("#failures") == ""
+                assert not re.search("Grafana|Locust", await room.text("#links"))
+                assert page.complaints == []
+
+        installed = distributions(machine.types(".venv/bin/python -m pip freeze --all"))
+        assert installed - distributions(machine.types("cat requirements.txt")) - OF_VENV == set()
+        assert machine.types("git status --short") == ""
+
+
+@pytest.mark.long
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("release", RELEASES)
+def test_both_commands_of_the_readme(release: str, capsys: pytest.CaptureFixture[str]) -> None:
+    with bare_machine(RELEASES[release]) as machine:
+        demo, test, *_ = printed(machine)
+        assert (demo.split()[:2], test.split()[:2]) == (["make", "demo"], ["make", "test"])
+        with timed(capsys, f"{release}: make demo"):
+            assert_clean(machine, machine.types(demo))
+        with timed(capsys, f"{release}: make test"):
+            machine.types(test)
