@@ -2,7 +2,8 @@
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
 from datetime import UTC, date, datetime, timedelta
 from typing import Any, TypeAlias, TypeVar
 from uuid import UUID
@@ -11,7 +12,7 @@ import asyncpg
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.cache.redis import RedisSettings
-from chassis.data import Changes
+from chassis.data import Changes, DatabaseSettings
 from chassis.data.database import Aggregate, Base, Database
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
@@ -178,6 +179,20 @@ def envelope(subject: UUID | None = None, word: str = "", **changes: Any) -> Env
         "sequence": 1,
     }
     return Envelope.model_validate({**fields, **changes})
+
+
+@asynccontextmanager
+async def connected(settings: DatabaseSettings) -> AsyncIterator[Sql]:
+    """A connection outside of all pools."""
+    ((host, port),) = settings.nodes
+    password = settings.password.get_secret_value()
+    sql: Sql = await asyncpg.connect(
+        host=host, port=port, user=settings.user, password=password, database=settings.name
+    )
+    try:
+        yield sql
+    finally:
+        await sql.close()
 
 
 async def make_days(sql: Sql, first: date, count: int) -> None:

@@ -11,7 +11,7 @@ import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from chassis_broker import SECRET, SERVICE, Broker, own_broker
-from chassis_kit import EMPTY, TABLES, AllSettings, Node, SettingsOf, Sql, eventually
+from chassis_kit import EMPTY, TABLES, AllSettings, Node, SettingsOf, Sql, connected, eventually
 from chassis_shop import Shop, open_shop
 from chassis_wire import Wire, wire_to_postgres
 from pydantic import SecretStr
@@ -24,6 +24,7 @@ from chassis.data.ids import uuid7
 from chassis.data.settings import DatabaseSettings
 from chassis.messaging.broker import Publisher
 from chassis.schema import create_chassis_tables
+from chassis.testing.databases import _recreate, settings_at
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, passwords
 
@@ -71,6 +72,35 @@ def _create_tables(connection: Connection) -> None:
         create_chassis_tables()
     for statement in TABLES.split(";\n"):
         connection.execute(text(statement))
+
+
+@pytest.fixture(scope="session")
+async def lone_settings(database_address: str) -> DatabaseSettings:
+    """A database with the same tables, for tests that need no stack."""
+    settings = settings_at(database_address, "test_chassis")
+    await _recreate(settings)
+    database = Database(settings)
+    async with database.engines["primary"].begin() as connection:
+        await connection.run_sync(_create_tables)
+    await database.close()
+    return settings.model_copy(update={"pool_size": 2})
+
+
+@pytest.fixture
+async def lone_sql(lone_settings: DatabaseSettings) -> AsyncIterator[Sql]:
+    """The test's own view of it, on empty tables."""
+    async with connected(lone_settings) as sql:
+        await sql.execute(EMPTY)
+        yield sql
+
+
+@pytest.fixture
+async def lone(lone_settings: DatabaseSettings, lone_sql: object) -> AsyncIterator[Database]:
+    """That database as a service has it."""
+    database = Database(lone_settings)
+    yield database
+    await eventually(lambda: _is_idle(database))
+    await database.close()
 
 
 @pytest.fixture(scope="session")

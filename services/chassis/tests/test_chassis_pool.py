@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from chassis_kit import SettingsOf, eventually
+from chassis_kit import SettingsOf, Sql, eventually
 from sqlalchemy import event, text
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
@@ -76,3 +76,30 @@ async def test_whoever_gives_up_waiting_takes_nobodys_turn(small: Database) -> N
         await use(small, served, number)
     assert served == [2, 3, 4, 5]
     await small.close()
+
+
+async def test_a_connection_that_returns_inside_a_transaction_is_closed_at_once(lone: Database, lone_sql: Sql) -> None:
+    async with lone.query("api") as query:
+        await (await query.driver()).execute("BEGIN; SELECT pg_advisory_xact_lock(7)")
+    await eventually(lambda: lone_sql.fetchval("SELECT pg_try_advisory_xact_lock(7)"), 5)
+    async with lone.command() as transaction:
+        assert await transaction.scalar(ONE) == 1
+
+
+@pytest.mark.parametrize("how", ["by SQLAlchemy", "by the driver", "cancelled"])
+async def test_a_connection_with_a_statement_in_flight_is_not_handed_out(
+    lone: Database, lone_sql: Sql, how: str
+) -> None:
+    waits = "SELECT pg_advisory_xact_lock(7)"
+    async with lone_sql.transaction():
+        await lone_sql.execute(waits)
+        async with lone.query("api") as query:
+            first = await query.driver()
+            stray = asyncio.create_task(query.execute(text(waits)) if how == "by SQLAlchemy" else first.fetch(waits))
+            await eventually(lambda: lone_sql.fetchval("SELECT count(*) FROM pg_locks WHERE NOT granted"))
+            if how == "cancelled":
+                stray.cancel()
+        async with lone.query("api") as query:
+            assert await query.driver() is not first
+            assert await query.scalar(ONE) == 1
+    await asyncio.gather(stray, return_exceptions=True)

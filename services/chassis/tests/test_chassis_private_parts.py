@@ -125,6 +125,15 @@ async def test_asyncpg_asks_about_types_by_introspect_types(
         assert len(Connection._known) == 1
 
 
+async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Database) -> None:
+    """`data/pool.py` reads `_top_xact`, `_stmt_exclusive_section`, `_cancellations` and `_execute_mutex`."""
+    async with lone.engines["api"].connect() as connection:
+        raw = await connection.get_raw_connection()
+        driver = raw.driver_connection
+        assert (driver.has_transaction, driver.has_statement) == (False, False)
+        assert not raw.dbapi_connection._execute_mutex.locked()
+
+
 async def test_asyncpg_has_its_socket_in_transport(database: Database) -> None:
     """`data/connect.py` sets the kernel's time limits on it."""
     async with database.query("api") as query:

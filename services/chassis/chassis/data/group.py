@@ -27,17 +27,26 @@ class CommandTransaction(Transaction):
 
     position: Position | None = None
     _members: Sequence[Changes] = ()
+    _loader: "Loader"
 
     def members(self, causes: Iterable[Cause]) -> list[Changes]:
-        """Changes for commands that share this transaction. `write_members` writes them."""
-        loader = Loader(self)
+        """Changes for commands that share this transaction. `write_members` writes them; `end_reads` must follow."""
+        loader = self._loader = Loader(self)
         members = [Member(loader, cause, self._state) for cause in causes]
         for member in members:
             member.now = self.now
         return [*members]
 
+    async def end_reads(self) -> None:
+        """Cancel the members' reads in flight, and reject further ones, so that none outlives the transaction."""
+        await self._loader.close()
+
     async def write_members(self, members: Sequence[Changes]) -> Refused:
-        """Write these members' changes without a commit. Returns the errors of refused ones, which write nothing."""
+        """Write these members' changes without a commit. Returns the errors of refused ones, which write nothing.
+
+        It first waits for a read whose commands have timed out, and raises that read's error.
+        """
+        await self._loader.wait()
         writes: dict[Changes, list[Write]] = {}
         rules: dict[Rule, list[Changes]] = {}
         refused: Refused = {}
@@ -68,22 +77,42 @@ class CommandTransaction(Transaction):
 
 
 class Loader:
-    """Combines reads by key that are asked for at the same time, after Facebook's *DataLoader*."""
+    """Combines reads by key that are asked for at the same time, after Facebook's *DataLoader*.
+
+    A read runs in a task of its own, and goes on when a command that waits for it is cancelled or times out.
+    """
 
     def __init__(self, transaction: Transaction) -> None:
         self._transaction = transaction
         self._connection = asyncio.Lock()
         self._asked: dict[type[Base], set[Any]] = {}
         self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
+        self._reads: list[asyncio.Task[Any]] = []
+        self._closed = False
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """The rows that exist, by key."""
+        if self._closed:
+            raise RuntimeError("`find`: this command's transaction has ended; await all reads before the endpoint ends")
         wanted = list(keys)
         self._asked.setdefault(model, set()).update(wanted)
         if self._next is None:
             self._next = asyncio.create_task(self._read())
+            self._reads.append(self._next)
         rows = (await asyncio.shield(self._next))[model]
         return {key: rows[key] for key in wanted if key in rows}
+
+    async def wait(self) -> None:
+        """Wait until no read uses the connection. Raises the error of a read that it has waited for."""
+        for read in self._reads:
+            if not read.done():
+                await read
+
+    async def close(self) -> None:
+        """Cancel the reads in flight, and wait until they have ended."""
+        self._closed = True
+        if running := [read for read in self._reads if read.cancel()]:
+            await asyncio.gather(*running, return_exceptions=True)
 
     async def _read(self) -> dict[type[Base], dict[Any, Row[Any]]]:
         async with self._connection:

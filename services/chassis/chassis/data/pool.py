@@ -12,6 +12,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import await_only
 
 from chassis.data import metrics
+from chassis.telemetry import get_logger
 
 FIRST_OWN_OID = 16_384  # types below it are the same in every database
 
@@ -35,12 +36,27 @@ class Connection(asyncpg.Connection):
             self._known[wanted] = types
         return types, statement
 
+    @property
+    def has_transaction(self) -> bool:
+        """Whether a transaction is open, as the server has last reported or as the driver believes."""
+        driver: Any = self  # the stubs lack its private attributes
+        return self.is_in_transaction() or driver._top_xact is not None  # noqa: SLF001  no public way
+
+    @property
+    def has_statement(self) -> bool:
+        """Whether a `fetch` of the driver is in flight, or any statement whose cancellation has not completed."""
+        driver: Any = self
+        return bool(driver._stmt_exclusive_section._acquired or driver._cancellations)  # noqa: SLF001  no public way
+
 
 class FairPool(AsyncAdaptedQueuePool):
     """Hands out connections in the order of the requests. It has a timeout, and no overflow.
 
     SQLAlchemy's own queue lets new requests overtake waiting ones: under load, some waited until the timeout while most
     were served at once. `pool_logging_name` is the pool's name in metrics.
+
+    It never hands out a connection that is in a transaction or has a statement in flight, whatever its last user did.
+    Such a connection is closed, and the engine's checkout listener replaces it. The checks need no round trip.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -57,10 +73,13 @@ class FairPool(AsyncAdaptedQueuePool):
         finally:
             metrics.POOL_WAIT.labels(self.logging_name).observe(time.perf_counter() - started)
         try:
-            return super()._do_get()
+            record = super()._do_get()
         except BaseException:
             self._turns.release()
             raise
+        if (driver := _open_driver(record)) and (driver.has_transaction or driver.has_statement or _executes(record)):
+            self._discard(driver)
+        return record
 
     async def _turn(self) -> None:
         try:
@@ -71,5 +90,24 @@ class FairPool(AsyncAdaptedQueuePool):
             raise PoolTimeoutError(f"no connection of pool '{self.logging_name}' became free") from None
 
     def _do_return_conn(self, record: ConnectionPoolEntry) -> None:
+        # A transaction ends now, because it holds locks. A cancelled statement may complete until the next checkout.
+        if (driver := _open_driver(record)) and driver.has_transaction:
+            self._discard(driver)
         super()._do_return_conn(record)
         self._turns.release()
+
+    def _discard(self, driver: Connection) -> None:
+        """Close the socket. Unlike `close`, this neither waits nor sends a cancel request, which could hit a COMMIT."""
+        driver.terminate()
+        get_logger().warning("closed a connection that was returned to its pool while in use", pool=self.logging_name)
+
+
+def _open_driver(record: ConnectionPoolEntry) -> Connection | None:
+    driver: Connection | None = record.driver_connection
+    return None if driver is None or driver.is_closed() else driver
+
+
+def _executes(record: ConnectionPoolEntry) -> bool:
+    """Whether a statement of SQLAlchemy is in flight. It holds this lock from the BEGIN to the last row."""
+    adapter: Any = record.dbapi_connection
+    return bool(adapter._execute_mutex.locked())  # noqa: SLF001  no public way

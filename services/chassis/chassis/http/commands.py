@@ -154,8 +154,11 @@ async def _commit(database: Database, commands: Sequence[Command]) -> dict[Comma
         outcomes = {command: _stored(command.key, row) for command, row in rows if row is not None}
         new = [command for command, stored in outcomes.items() if stored is None]
         members = dict(zip(new, transaction.members([command.cause for command in new]), strict=True))
-        outcomes |= await _run(members)
-        refused = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
+        try:
+            outcomes |= await _run(members)
+            refused = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
+        finally:
+            await transaction.end_reads()
         outcomes |= {command: refused[changes] for command, changes in members.items() if changes in refused}
         if any(map(_succeeded, outcomes.values())):
             await release(transaction, [command.key for command in new if not _succeeded(outcomes[command])])
