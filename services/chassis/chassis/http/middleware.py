@@ -3,6 +3,7 @@
 It is a plain ASGI middleware, because Starlette's base class starts a task and two streams for each request.
 """
 
+import asyncio
 import time
 from contextlib import AbstractContextManager
 from typing import Any
@@ -15,7 +16,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.data.ids import uuid7
 from chassis.http import metrics
-from chassis.http.problems import of_bug, problem
+from chassis.http.problems import LATER, of_bug, problem
 from chassis.telemetry import bound, get_logger, tracing
 
 CORRELATION_HEADER = b"x-correlation-id"
@@ -23,6 +24,7 @@ CLIENT_LEFT = 499  # nginx's status for it, in metrics and traces only, because 
 
 MAX_BODY_BYTES = 64 * 1024
 TOO_LONG = f"a request body may have at most {MAX_BODY_BYTES} bytes"
+STOPPING = "this instance is stopping; try again"
 
 
 class Telemetry:
@@ -59,6 +61,10 @@ class Telemetry:
         ):
             try:
                 await self._app(scope, listen, answer)
+            except asyncio.CancelledError:
+                if not status:  # the server cancels requests that outlast its drain, and would respond 500
+                    await problem(503, STOPPING, headers=LATER)(scope, receive, answer)
+                raise
             except Exception as error:
                 if status and not left:
                     raise
