@@ -14,16 +14,16 @@ from quicksand.checkout import CHECKOUT
 Document = dict[str, Any]
 
 
-def need_compose() -> None:
-    """Skip the test where there is no `docker compose`."""
+@pytest.fixture(scope="session", autouse=True)
+def _compose() -> None:
     if shutil.which("docker") is None or _fails("docker", "compose", "version"):
-        pytest.skip("there is no docker compose command here: make test-compose installs one")
+        pytest.fail("these tests need `docker compose`: make test-compose installs it", pytrace=False)
 
 
 def compose_config(*options: str, directory: Path = CHECKOUT, **variables: str) -> subprocess.CompletedProcess[str]:
     """`docker compose config` in an environment of its own."""
-    need_compose()
-    environment = {"PATH": os.environ["PATH"], "HOME": os.environ.get("HOME", "/"), **variables}
+    environment = {name: os.environ[name] for name in ("PATH", "HOME", "DOCKER_CONFIG") if name in os.environ}
+    environment |= variables
     command = ["docker", "compose", *options, "config", "--format", "json"]
     return subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True, check=False)
 

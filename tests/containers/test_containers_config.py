@@ -6,7 +6,7 @@ from pathlib import Path, PurePosixPath
 
 import pytest
 
-from containers.conftest import Document, compose_config, need_compose
+from containers.conftest import Document, compose_config
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import docker, images
 from quicksand.compose.containers import JOBS
@@ -274,7 +274,6 @@ def mounted(service: Document) -> dict[str, Document]:
 
 
 def test_other_settings_for_a_while_change_nothing_else() -> None:
-    need_compose()
     read, words = ("config", "--format", "json"), override("order", {"QS_MAX_PENDING_SECONDS": "5"})
     usual = json.loads(docker.run("compose", *read))
     changed = json.loads(docker.run("compose", *overriding(), *read, stdin=words))

@@ -1,5 +1,6 @@
 """What differs from machine to machine keeps no stack down: proxies, umask, line ends, the shell's variables."""
 
+import json
 import os
 import stat
 import subprocess
@@ -8,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from containers.conftest import Document, need_compose
+from containers.conftest import Document, compose_config
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import docker, images, preflight, prepare
 from quicksand.compose.images import Images
@@ -80,7 +81,6 @@ def test_make_up_refuses_a_checkout_that_is_closed_to_containers(closed: Path) -
 
 
 def test_make_up_looks_at_every_bind_source() -> None:
-    need_compose()
     found = preflight.bind_sources(dict(os.environ), Images((images.OFFICIAL,), ""))
     assert {CHECKOUT / "infra" / "compose" / "probe", CHECKOUT / "infra" / "tempo" / "tempo.yml"} <= set(found)
 
@@ -150,3 +150,10 @@ def test_no_path_is_unix_only() -> None:
     assert [name for name, value in values.items() if value.startswith("/")] == []
     for name in ("BUILD_CA", "BUILD_PIP_CONF"):
         assert (CHECKOUT / values[name]).read_bytes() == b""
+
+
+def test_nothing_that_starts_by_default_needs_the_hosts_network() -> None:
+    """Docker Desktop's Enhanced Container Isolation refuses such a container, and `up` would fail with it."""
+    services = json.loads(compose_config().stdout)["services"]
+    started = {name: one for name, one in services.items() if one.get("scale", 1)}
+    assert [name for name, one in started.items() if "host" in (one.get("network_mode"), one.get("userns_mode"))] == []

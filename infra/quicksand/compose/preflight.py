@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import containers, docker, images, ports
+from quicksand.compose import building, containers, docker, images, ports
 from quicksand.compose.images import Images
 from quicksand.stack import StackError
 from quicksand.stack.passwords import FILES
@@ -27,6 +27,7 @@ def refuse(project: str, variables: Mapping[str, str], chosen: Images) -> None:
     """Raises `StackError` for a variable, a file, a port or a volume that is wrong, missing or in the way."""
     refuse_environment()
     refuse_secrets(secrets_directory())
+    building.refuse_unreadable()
     refuse_closed(bind_sources(variables, chosen))
     refuse_half_a_cluster(project)
     refuse_ports(project, variables, chosen)

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import IO
 
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import container_stack, containers, docker, engine, images, ports, preflight
+from quicksand.compose import building, container_stack, containers, docker, engine, images, ports, preflight
 from quicksand.compose.changing import WAITING, Change, NotUpError, reload_edge
 from quicksand.compose.containers import Container
 from quicksand.compose.extra import Extra
@@ -22,7 +22,8 @@ from quicksand.stack.settings import refuse_production
 
 STOP_SECONDS = 60
 ROUTED = "EDGE_SERVICES"
-SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # where Debian and its kin keep it
+LOCALHOST, LOCALHOST_SCALE = "localhost", "LOCALHOST_SCALE"
+LOCALHOST_SECONDS = 40
 
 
 class Stack(container_stack.Stack):
@@ -58,8 +59,23 @@ class Stack(container_stack.Stack):
             culprit = self._alarm() or f"'{self.name}' did not come up: {containers.culprit(self.name)}"
             raise StackError(culprit) from None
         change.reread(before)
+        self.add_localhost()
         self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
         return True
+
+    def add_localhost(self) -> None:
+        """Let the ports answer on ::1, too, unless LOCALHOST_SCALE is set. An engine that refuses gets a warning."""
+        if LOCALHOST_SCALE in os.environ or LOCALHOST in self.containers:
+            return
+        compose = partial(
+            docker.run, "compose", *self.image_set.options, environment=self.environment() | {LOCALHOST_SCALE: "1"}
+        )
+        try:
+            compose("up", "--detach", "--wait", "--wait-timeout", str(LOCALHOST_SECONDS), LOCALHOST)
+        except StackError as error:
+            if failed := self.containers.get(LOCALHOST):
+                failed.tell("rm", "--force")
+            self._report(f"warning: the ports answer on 127.0.0.1 only, not on ::1 ({error})")
 
     def down(self, *, volumes: bool = False) -> None:
         """Stop everything, clients before servers, and remove the containers. The data stays, unless `volumes`.
@@ -161,14 +177,14 @@ class Stack(container_stack.Stack):
         A second `up` without a BASE_PORT keeps the ports that it has now.
         """
         chosen = ports.block(self._base_port) if self._base_port else ports.kept(self.published)
-        found = {**os.environ, "COMPOSE_PROJECT_NAME": self.name, **chosen}
-        if (edge := self.containers.get("edge")) and edge.runs and ROUTED in edge.environment:
+        found = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": self.name, **chosen}
+        now = self.containers
+        if LOCALHOST in now and now[LOCALHOST].ready:
+            found.setdefault(LOCALHOST_SCALE, "1")  # so that it stays
+        if (edge := now.get("edge")) and edge.runs and ROUTED in edge.environment:
             found[ROUTED] = edge.environment[ROUTED]  # so that it stays: `up` lets it read the new routes itself
         if not _is_ours(os.environ.get("COMPOSE_FILE", "")):
             found.pop("COMPOSE_FILE", None)
-        bundle = os.environ.get("BUILD_CA") or os.environ.get("PIP_CERT")
-        if bundle or SYSTEM_BUNDLE.is_file():
-            found["BUILD_CA"] = str(Path(bundle or SYSTEM_BUNDLE).resolve())  # whom the machine trusts, builds trust
         return found
 
     def variables(self, component: str) -> dict[str, str]:

@@ -21,7 +21,6 @@ def build(stack: str, base_port: int | None) -> dict[str, str]:
     """Build our own images. Returns the variables of infra/swarm/stack.yml."""
     chosen = sets.choose()
     environment = compose.Stack(stack).environment()
-    # Not --quiet: with it, Buildx 0.20 and newer asks for a privilege to read build secrets outside the checkout.
     if docker.show("compose", *chosen.options, "build", environment=environment):
         raise StackError("the images could not be built: see above")
     return {**chosen.variables, **environment, **block(base_port or DEFAULT_BASE), "COMPOSE_PROJECT_NAME": stack}
