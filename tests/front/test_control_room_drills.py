@@ -8,6 +8,8 @@ from quicksand.drill.offers import harms
 
 pytestmark = pytest.mark.long
 
+OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/swarm has these faults
+
 
 @pytest.fixture(autouse=True)
 async def still(room: Room) -> None:
@@ -15,16 +17,20 @@ async def still(room: Room) -> None:
     await room.page.tell("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
 
 
-async def offered(room: Room, name: str) -> None:
-    """Skip the test where the page says that this stack cannot have it."""
+async def why_not(room: Room, name: str) -> str:
+    """What the page says where this stack cannot have it."""
     offers = await room.page.run("fetch('/room/offers').then((answer) => answer.json())")
-    if cannot := next(offer["cannot"] for offer in offers["drills"] if offer["name"] == name):
-        pytest.skip(cannot)
+    return str(next(offer["cannot"] for offer in offers["drills"] if offer["name"] == name))
 
 
-@pytest.mark.parametrize("name", drills())
+@pytest.mark.parametrize("name", OF_SWARM)
+async def test_a_drill_for_three_machines_says_so(room: Room, name: str) -> None:
+    assert "make swarm" in await why_not(room, name)
+
+
+@pytest.mark.parametrize("name", [name for name in drills() if name not in OF_SWARM])
 async def test_a_drill_shows_its_symptom_and_ends_well(room: Room, name: str) -> None:
-    await offered(room, name)
+    assert not await why_not(room, name)
     await room.play(name)
     await room.step("Symptom: ")
     await room.repair()
@@ -33,7 +39,7 @@ async def test_a_drill_shows_its_symptom_and_ends_well(room: Room, name: str) ->
 
 @pytest.mark.parametrize("name", harms())
 async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> None:
-    await offered(room, name)
+    assert not await why_not(room, name)
     part, fault = harms()[name]
     await room.harm(part, fault.action, one="-one-" in name)
     if fault.lasts:

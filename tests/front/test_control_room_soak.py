@@ -76,7 +76,7 @@ async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stac
     )
     try:
         seen = await watched(room, room_stack)
-        await load.wait()  # its verdict is about times, too, which are the machine's: the page checks the books
+        assert await load.wait() == 0, "the load test has not passed: see its output"
     finally:
         if load.returncode is None:
             load.terminate()

@@ -3,13 +3,10 @@
 import shutil
 import subprocess
 
-import pytest
-
 from quicksand.room.app import PAGE
 
 
 def test_the_committed_library_is_the_one_that_the_lock_names() -> None:
-    if shutil.which("npm") is None:
-        pytest.skip("npm is not here")
+    assert shutil.which("npm"), "this test needs npm: infra/native/bootstrap node installs it"
     done = subprocess.run([PAGE / "library" / "install", "--check"], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr

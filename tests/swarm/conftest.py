@@ -52,7 +52,7 @@ def swarm(request: pytest.FixtureRequest) -> Iterator[Stack]:
     try:
         lab.refuse_unfit()
     except StackError as error:
-        pytest.skip(str(error))
+        pytest.fail(str(error), pytrace=False)
     have_images()
     stack = Stack(NAME, report=lambda line: say(request, line))
     if "KEEP_STACK" not in os.environ:
