@@ -5,6 +5,7 @@ COMPOSE_STACK is its name, so that two runs do not meet.
 """
 
 import os
+import shutil
 import subprocess
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
@@ -18,6 +19,7 @@ from quicksand.compose import Stack, docker, engine, images
 from quicksand.native import StackError, free_base
 
 NAME = os.environ.get("COMPOSE_STACK", "quicksand-test")
+APART = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 
 
 @pytest.fixture(scope="session")
@@ -72,6 +74,12 @@ def have_images() -> None:
         subprocess.run([CHECKOUT / "infra" / "offline" / "build", *words], check=True)
 
 
+def need_own_engine() -> None:
+    """Fail where a test cannot start a second engine."""
+    if os.geteuid() != 0 or shutil.which("dockerd") is None:
+        pytest.fail("this test starts an engine of its own: run it as root, with dockerd installed", pytrace=False)
+
+
 def inside(project: Stack, component: str, *command: str) -> subprocess.CompletedProcess[str]:
     """Run a command in a component's container."""
     words = ["docker", "exec", project.find(component).id, *command]
@@ -93,6 +101,11 @@ def say(request: pytest.FixtureRequest, words: str) -> None:
     assert capture is not None
     with capture.global_and_fixture_disabled():
         print(f"\n{words}", end="", flush=True)
+
+
+def starts(project: Stack) -> set[tuple[str, float]]:
+    """Each component, and when it was started."""
+    return {(name, one.started) for name, one in project.containers.items()}
 
 
 def memory(project: Stack) -> dict[str, str]:

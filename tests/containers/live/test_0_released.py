@@ -24,6 +24,8 @@ from quicksand.stack.waiting import until
 from quicksand.swarm.images import named, push
 from simulator.testing import free_port
 
+pytestmark = pytest.mark.long
+
 USED = re.compile(r"image: \$\{(IMAGE_\w+)\}")
 INSTALLED_SECONDS = 120
 

@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from containers.live.conftest import inside, memory, say
+from containers.live.conftest import inside, memory, say, starts
 from outside.waiting import eventually
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.compose import Stack
@@ -28,6 +28,14 @@ def test_rabbitmq_4_and_postgresql_17_run(project: Stack, request: pytest.Fixtur
     assert postgres.startswith("17.")
 
 
+def test_a_second_up_replaces_nothing(project: Stack) -> None:
+    before = starts(project)
+    project.up()
+    assert starts(project) == before
+    assert project.find("localhost").ready
+
+
+@pytest.mark.long
 def test_the_demonstration_ends_with_every_invariant_holding(project: Stack) -> None:
     demo = subprocess.run(
         [PYTHON, "-m", "quicksand.demo", "--stack", project.name],
@@ -53,11 +61,13 @@ async def test_prometheus_reaches_everything_that_has_metrics(project: Stack) ->
     await eventually(lambda: told(project, "up == 0"), lambda found: not found, seconds=SCRAPED_SECONDS)
 
 
+@pytest.mark.long
 async def test_the_demonstrations_verdict_is_shown(project: Stack) -> None:
     found = await eventually(lambda: told(project, "verify_invariant_violations"), len, seconds=SCRAPED_SECONDS)
     assert {series.values[0] for series in found} == {0.0}
 
 
+@pytest.mark.long
 async def test_what_is_broken_by_hand_is_shown_until_it_is_over(project: Stack) -> None:
     frozen = 'faults_active{fault="freeze", target="redis-exporter"}'
     by_hand(project, "freeze", "redis-exporter")

@@ -18,6 +18,7 @@ EVERYTHING = {
     "provider": ("provider", 8080),
     "mail": ("mail", 1025),
 }
+LATER_JOBS = ("topology", "migrate-order")
 CONNECT = """
 for target in "$@"; do
     IFS=' ' read -r name host port <<< "$target"
@@ -75,13 +76,14 @@ def test_a_container_is_nobody_and_can_change_nothing_of_its_own(project: Stack,
     assert inside(project, component, "touch", "/usr/here").returncode != 0
 
 
-@pytest.mark.parametrize("job", ["secrets", "topology", "migrate-order"])
+@pytest.mark.parametrize("job", ["secrets", *(pytest.param(job, marks=pytest.mark.long) for job in LATER_JOBS)])
 def test_production_refuses_development_secrets(project: Stack, job: str) -> None:
     done = compose(project, "run", "--rm", "--no-deps", job, ENVIRONMENT="production")
     assert done.returncode != 0
     assert "development secret" in done.stdout + done.stderr
 
 
+@pytest.mark.long
 def test_a_service_in_production_refuses_development_secrets_too(project: Stack) -> None:
     done = compose(project, "run", "--rm", "--no-deps", "order", ENVIRONMENT="production")
     assert done.returncode != 0

@@ -13,6 +13,8 @@ from quicksand.stack import StackError
 from quicksand.stack.waiting import until
 from quicksand.swarm.generated import STACK
 
+pytestmark = pytest.mark.long
+
 NAME = "quicksand-test-member"  # unlike any container of the stack
 SECONDS = 30.0
 PLACE = ("--network", "none", "--hostname", "etcd-1", "--add-host", "etcd-1:127.0.0.1")

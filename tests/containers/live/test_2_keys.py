@@ -4,10 +4,13 @@ import asyncio
 import shutil
 
 import aiohttp
+import pytest
 
 from outside.waiting import eventually
 from quicksand.bearer import Tokens
 from quicksand.compose import Stack, docker, preflight
+
+pytestmark = pytest.mark.long
 
 READ = "reloaded the token keys"
 

@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from containers.live.conftest import compose, inside
-from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack, docker
 from quicksand.compose.images import BUILT
 from quicksand.swarm import images
@@ -23,9 +22,40 @@ def test_what_is_built_here_is_not_pulled(project: Stack) -> None:
     assert done.returncode == 0, done.stderr
 
 
-def test_images_for_swarm_are_built_with_a_ca_bundle_outside_the_checkout(project: Stack) -> None:
-    assert not Path(project.environment()["BUILD_CA"]).is_relative_to(CHECKOUT)
+@pytest.mark.long
+def test_images_for_swarm_are_built(project: Stack) -> None:
     images.build(project.name, None)  # what Buildx refuses raises
+
+
+def test_buildx_needs_no_privilege_for_secrets_from_outside_the_checkout(
+    project: Stack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With --quiet, Buildx checks from 0.20 on what it always checks from 0.37.2 on."""
+    (tmp_path / "pip.conf").write_text("[global]\n")
+    monkeypatch.setenv("BUILD_PIP_CONF", os.environ.get("BUILD_PIP_CONF", str(tmp_path / "pip.conf")))
+    done = compose(project, "build", "--quiet", "etcd")
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.long
+def test_an_engine_that_refuses_the_container_localhost_gets_a_warning(
+    project: Stack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    said: list[str] = []
+    override = tmp_path / "refused.yml"
+    override.write_text(json.dumps({"services": {"localhost": {"runtime": "refused"}}}))
+    with monkeypatch.context() as patch:
+        patch.setenv("COMPOSE_FILE", os.pathsep.join(["docker-compose.yml", str(override)]))
+        if there := project.containers.get("localhost"):
+            there.remove()
+        done = compose(project, "up", "--wait")
+        assert done.returncode == 0, done.stderr
+        Stack(project.name, report=said.append).up()
+    assert [line for line in said if "not on ::1" in line and "refused" in line]
+    assert "localhost" not in project.containers
+
+    project.add_localhost()
+    assert project.find("localhost").ready
 
 
 @pytest.fixture
@@ -33,19 +63,22 @@ def behind_a_proxy(tmp_path: Path) -> str:
     """Docker's client configuration of somebody behind one, who has no exceptions."""
     own = Path(os.environ.get("DOCKER_CONFIG") or Path.home() / ".docker")
     if own.is_dir():
-        shutil.copytree(own, tmp_path / "docker")
+        shutil.copytree(own, tmp_path / "docker", symlinks=True)
     (tmp_path / "docker").mkdir(exist_ok=True)
     proxies = {"default": {"httpProxy": PROXY, "httpsProxy": PROXY, "noProxy": ""}}
+    (tmp_path / "docker" / "config.json").unlink(missing_ok=True)  # it may be a link to the user's
     (tmp_path / "docker" / "config.json").write_text(json.dumps({"proxies": proxies}))
     return str(tmp_path / "docker")
 
 
+@pytest.mark.long
 def test_a_proxy_in_dockers_configuration_does_not_reach_containers(project: Stack, behind_a_proxy: str) -> None:
     command = ["python", "-c", "import urllib.request; print(urllib.request.getproxies())"]
     done = compose(project, "run", "--rm", "--no-deps", "order", *command, DOCKER_CONFIG=behind_a_proxy)
     assert done.stdout.strip() == "{'no': '*'}", done.stdout + done.stderr
 
 
+@pytest.mark.long
 def test_the_first_job_says_which_environments_there_are(project: Stack) -> None:
     done = compose(project, "run", "--rm", "--no-deps", "secrets", ENVIRONMENT="staging")
     assert done.returncode == 1
@@ -56,6 +89,7 @@ def test_signals_reach_the_broker_itself(project: Stack) -> None:
     assert inside(project, "rabbitmq", "cat", "/proc/1/comm").stdout.strip() == "beam.smp"
 
 
+@pytest.mark.long
 def test_the_edge_is_a_master_and_a_worker_which_end_gracefully(project: Stack) -> None:
     assert "-W" in inside(project, "edge", "cat", "/proc/1/cmdline").stdout.split("\0")
     (worker,) = inside(project, "edge", "bash", "-c", CHILDREN).stdout.split()

@@ -1,58 +1,149 @@
-"""The first run with Docker alone: the commands of the README, word by word, and the tools that other pages name."""
+"""Every command of the README that needs only Docker and curl, as printed, and what each leaves behind."""
 
+import asyncio
 import os
 import re
 import subprocess
 import time
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 
+import aiohttp
 import pytest
 
-from containers.live.conftest import compose, say
+from containers.live.conftest import compose, starts
+from outside.provider import Provider
+from outside.shop import Shop, fresh
+from outside.waiting import eventually
+from quicksand.bearer import Tokens
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import Stack
-from quicksand.observe.prometheus import Prometheus
+from quicksand.drill.declared import drills
+from quicksand.observe.preview import boards
+from quicksand.observe.preview.sheet import Sheet
+from quicksand.observe.prometheus import Prometheus, Window
+from quicksand.stack.ports import DEFAULT_BASE
+from quicksand.stack.waiting import until
 
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
-BLOCKS = [block.replace("\\\n", "").splitlines() for block in BLOCK.findall((CHECKOUT / "README.md").read_text())]
-COMMANDS = [BLOCKS[0][-1], *BLOCKS[1]]
+LINES = "".join(BLOCK.findall((CHECKOUT / "README.md").read_text())).replace("\\\n", "").splitlines()
+WORDS = [line.partition(" #")[0].strip() for line in LINES if line.startswith(("docker ", "curl "))]
+COMMANDS = [command for command in WORDS if not re.search(r"\$\((make|quicksand) ", command)]
+# Each finds one of them.
+UP, DEMO, ORDER, LOAD, DRILL = r"up --wait$", "tools demo", "/orders", "tools load", "tools drill provider-down"
+SCALE, FAULT = "--scale payment=3", "/faults"
+
 OFFERED = "max_over_time(loadtest_requests_offered_total[5m]) > 0"
-JUDGED = {0, 1, 3}  # a busy machine may be too slow for a profile's limits
+FIRED = 'max_over_time(ALERTS{alertstate="firing"}[30m])'
+# They need a kernel with /proc/pressure, and an open control room.
+ELSEWHERE = {"Services: Pressure on the machine", "Messaging: Differences from the declaration"}
+PATIENCE_SECONDS = 180.0
+ORDERS = 8
 
 
-def typed(project: Stack, command: str) -> subprocess.CompletedProcess[str]:
-    """Run it in a shell that has Docker and no Python environment; the project has a name and ports of its own."""
-    environment = {name: value for name, value in project.environment().items() if name != "VIRTUAL_ENV"}
+def shell(project: Stack, command: str) -> str:
+    """What it prints in a shell that has Docker and no Python environment. Fails where it does.
+
+    The project has a name, ports and images of its own, and builds trust the machine's CAs.
+    """
+    ours = ("VIRTUAL_ENV", "LOCALHOST_SCALE", "BUILDX_NO_DEFAULT_ATTESTATIONS")
+    environment = {name: value for name, value in project.environment().items() if name not in ours}
     environment["PATH"] = os.pathsep.join(
         place for place in environment["PATH"].split(os.pathsep) if not place.startswith(str(CHECKOUT))
     )
     environment["COMPOSE_ENV_FILES"] = ",".join(map(str, project.image_set.files))
-    words = ["bash", "-c", command.replace("localhost:8080", f"localhost:{project.published['edge']}")]
-    return subprocess.run(
-        words, cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False, timeout=600
+    shift = project.published["edge"] - DEFAULT_BASE
+    here = re.sub(r"(?<=localhost:)\d+", lambda port: str(int(port[0]) + shift), command)
+    done = subprocess.run(
+        ["bash", "-c", here], cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False, timeout=900
     )
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
 
 
-def test_the_first_run_of_the_readme(project: Stack, request: pytest.FixtureRequest) -> None:
-    up, demo, order, load, drill = COMMANDS
-    done = {}
-    for command in COMMANDS:
-        began = time.monotonic()
-        done[command] = typed(project, command)
-        say(request, f"{time.monotonic() - began:5.0f} s  {command}")
-    assert done[up].returncode == 0, done[up].stderr
-    assert "every invariant holds" in done[demo].stdout, done[demo].stdout + done[demo].stderr
-    assert done[demo].returncode == 0
-    assert "202 Accepted" in done[order].stdout, done[order].stdout + done[order].stderr
-    assert done[load].returncode in JUDGED, done[load].stdout + done[load].stderr
-    assert Prometheus(project.url("prometheus")).at(OFFERED, time.time()), "the dashboard of load tests is empty"
-    assert done[drill].returncode == 0, done[drill].stdout + done[drill].stderr
+def printed(pattern: str) -> str:
+    (command,) = {command for command in COMMANDS if re.search(pattern, command)}
+    return command
 
 
-def test_the_report_of_a_load_test_can_be_taken_out(project: Stack) -> None:
-    assert "</html>" in typed(project, "docker compose run --rm tools report").stdout
+@pytest.fixture
+def typed(project: Stack) -> Callable[[str], str]:
+    """Runs the README's command that has this pattern."""
+    return lambda pattern: shell(project, printed(pattern))
 
 
+@pytest.fixture
+def prometheus(project: Stack) -> Prometheus:
+    return Prometheus(project.url("prometheus"))
+
+
+def test_no_command_is_left_out() -> None:
+    assert set(COMMANDS) == set(map(printed, (UP, DEMO, ORDER, LOAD, DRILL, SCALE, FAULT)))
+
+
+def test_up_leaves_what_runs(project: Stack, typed: Callable[[str], str]) -> None:
+    before = {each for each in starts(project) if each[0] != "localhost"}
+    typed(UP)
+    assert starts(project) == before
+
+
+def test_the_order_is_accepted_before_any_demo(typed: Callable[[str], str]) -> None:
+    assert "202 Accepted" in typed(ORDER)
+
+
+def test_the_demo_ends_with_every_invariant_holding(typed: Callable[[str], str]) -> None:
+    assert "every invariant holds" in typed(DEMO)
+
+
+def test_the_load_test_passes(project: Stack, typed: Callable[[str], str], prometheus: Prometheus) -> None:
+    # A load test fails with any alert that begins to fire, also with one that the stack's start has caused.
+    assert until(lambda: "pending" not in {alert["state"] for alert in prometheus.alerts()}, PATIENCE_SECONDS)
+    assert re.search(r"^passed\b", typed(LOAD), re.MULTILINE)
+    assert prometheus.at(OFFERED, time.time()), "the dashboard of load tests is empty"
+    assert "</html>" in shell(project, "docker compose run --rm tools report")
+
+
+async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
+    project: Stack, typed: Callable[[str], str], prometheus: Prometheus, session: aiohttp.ClientSession
+) -> None:
+    drill, began = drills()["provider-down"], project.find("prometheus").started
+    assert re.search(r"^passed\b", await asyncio.to_thread(typed, DRILL), re.MULTILINE)
+    assert {series.labels["alertname"] for series in prometheus.at(FIRED, time.time())} >= set(drill.alerts)
+
+    async def mails() -> str:
+        async with session.get(f"{project.url('mailsink')}/api/v1/search?query=to:on-call@quicksand.example") as found:
+            return await found.text()
+
+    await eventually(mails, lambda found: any(alert in found for alert in drill.alerts), seconds=PATIENCE_SECONDS)
+    window = Window(began, time.time())
+    empty = {f"{board['title']}: {title}" for board in boards() for title in Sheet(board, prometheus, window).empty}
+    assert empty <= ELSEWHERE
+
+
+@pytest.fixture
+def three_payments(project: Stack, typed: Callable[[str], str]) -> Iterator[None]:
+    typed(SCALE)
+    yield
+    for name in reversed(project.instances("payment")[1:]):
+        project.find(name).remove()
+
+
+@pytest.mark.usefixtures("three_payments")
+async def test_three_instances_whose_answers_are_lost_charge_nobody_twice(
+    project: Stack, typed: Callable[[str], str], session: aiohttp.ClientSession
+) -> None:
+    assert project.instances("payment") == ["payment", "payment-2", "payment-3"]
+    shop, customer = Shop(session, project.url("edge"), Tokens.load(project.name)), fresh("customer")
+    sku = await shop.stock_up()
+    async with Provider(session, project.url("provider")).faults():  # its end takes the README's away
+        assert re.search(r'"lost_answer_rate": ?0\.5', await asyncio.to_thread(typed, FAULT))
+        orders = [await shop.placed(customer, {sku: 1}) for _ in range(ORDERS)]
+    assert {(await shop.ended(customer, order))["status"] for order in orders} == {"confirmed"}
+    verdict = await asyncio.to_thread(shell, project, "docker compose run --rm tools verify")
+    assert "every invariant holds" in verdict
+
+
+@pytest.mark.long
 def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack) -> None:
     since = (datetime.now(UTC) - timedelta(hours=1)).isoformat(timespec="seconds")
     words = f"outbox republish order --to payment --since {since} --dry-run"
@@ -60,6 +151,7 @@ def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack) -> None:
     assert re.fullmatch(r"[1-9]\d* events would be republished to payment\s*", done.stdout), done.stderr
 
 
+@pytest.mark.long
 def test_nothing_is_parked_and_a_person_can_see_that(project: Stack) -> None:
     done = compose(project, "run", "--rm", "tools", "parked", "list", "payment")
     assert done.stdout.strip() == "0 parked", done.stderr

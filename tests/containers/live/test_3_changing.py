@@ -9,7 +9,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from containers.live.conftest import compose, inside
+from containers.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
 from outside.recording import RecordingShop
@@ -41,11 +41,6 @@ def has_line(project: Stack) -> bool:
     return LINE in inside(project, "order", "cat", "/opt/service/order/app.py").stdout
 
 
-def starts(project: Stack) -> set[tuple[str, float]]:
-    """Each component, and when it was started."""
-    return {(name, one.started) for name, one in project.containers.items()}
-
-
 def started_since(project: Stack, before: set[tuple[str, float]]) -> list[str]:
     return [name for name, _ in starts(project) - before]
 
@@ -57,6 +52,7 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     shop.told = told
     load = Load(shop, told, [await shop.stock_up(MANY)], "changing")
     refused = reasons(shop)
+    await asyncio.to_thread(project.add_localhost)  # `up` would, and a plain `docker compose up` has removed it
     change_order(tmp_path, monkeypatch, LINE)
 
     async with asyncio.TaskGroup() as group:

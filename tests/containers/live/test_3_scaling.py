@@ -10,6 +10,8 @@ from containers.live.conftest import compose, inside
 from outside.waiting import eventually, lasted
 from quicksand.compose import Stack, docker
 
+pytestmark = pytest.mark.long
+
 READS = 60
 DROPPED_SECONDS = 5.0
 

@@ -19,6 +19,8 @@ from quicksand.bearer import Tokens
 from quicksand.compose import Stack
 from quicksand.verify.client_record import record_fault
 
+pytestmark = pytest.mark.long
+
 FROZEN_SECONDS = 6.0
 PAUSE_SECONDS = 2.0
 REST_SECONDS = 180.0

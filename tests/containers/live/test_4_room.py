@@ -3,14 +3,14 @@
 import asyncio
 from pathlib import Path
 
+import pytest
+
 from front.chromium import chromium
 from front.room import Room
 from quicksand.compose import Stack
 
 
-async def test_payment_the_broker_and_the_leading_database_are_broken_from_the_page(
-    project: Stack, tmp_path: Path
-) -> None:
+async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: Stack, tmp_path: Path) -> None:
     async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
         await room.order()
         await page.click("[data-part=broker]")
@@ -22,7 +22,12 @@ async def test_payment_the_broker_and_the_leading_database_are_broken_from_the_p
         await room.says(r"^Payment (hangs|is down)\. \d+ orders wait safely in its queue")
         await room.repair()
         await room.ends_well()
+        assert page.complaints == []
 
+
+@pytest.mark.long
+async def test_the_broker_and_the_leading_database_are_broken_from_the_page(project: Stack, tmp_path: Path) -> None:
+    async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
         await room.play("broker-closed")
         await room.says(r"^Nobody reaches RabbitMQ\. \d\d+ orders wait safely in Postgres")
         await room.step("Alert: ")

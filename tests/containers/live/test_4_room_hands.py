@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -17,6 +16,7 @@ from pathlib import Path
 
 import pytest
 
+from containers.live.conftest import APART, need_own_engine
 from quicksand import reached
 from quicksand.compose import docker
 from quicksand.compose.containers import LABEL
@@ -25,13 +25,10 @@ from quicksand.native import free_base
 from quicksand.stack import StackError
 from quicksand.stack.waiting import until
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or shutil.which("dockerd") is None, reason="an engine of its own takes root and dockerd"
-)
+pytestmark = pytest.mark.long
 
 Docker = Callable[..., str]
 PATIENCE_SECONDS = 90.0
-APART = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 ENGINE = """
     mount -t tmpfs tmpfs /run && ip link set lo up && exec dockerd --data-root "$0/data" --host "unix://$0/engine" \
         --config-file "$0/daemon.json" --storage-driver vfs --iptables=false --bridge none --log-level error
@@ -49,6 +46,7 @@ def directory() -> Iterator[Path]:
 @pytest.fixture(scope="module")
 def engine(directory: Path) -> Iterator[Docker]:
     """With two projects whose containers sleep."""
+    need_own_engine()
     (directory / "daemon.json").write_text("{}")
     run = docker.at(f"unix://{directory}/engine")
 

@@ -12,6 +12,8 @@ from outside.waiting import eventually
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.compose import Stack
 
+pytestmark = pytest.mark.long
+
 ORDERS_A_SECOND, ENOUGH = 4, 40
 PROFILE = ("--profile", "loadtest")
 OFFERED = "http://127.0.0.1:9090/api/v1/query?query=count(loadtest_requests_offered_total%3E0)"

@@ -15,6 +15,8 @@ from quicksand.compose import Stack, images, ports
 from quicksand.native import free_base
 from simulator.testing import free_port
 
+pytestmark = pytest.mark.long
+
 NAME = "quicksand-exported"
 
 

@@ -14,9 +14,8 @@ from outside.recording import RecordingShop
 from outside.waiting import eventually
 from quicksand.bearer import Tokens
 from quicksand.compose import Stack
+from quicksand.observe.prometheus import Prometheus
 from quicksand.verify.client_record import record_fault
-
-pytestmark = pytest.mark.long
 
 patiently = partial(eventually, seconds=runbooks.WELL_SECONDS, poll_seconds=2.0)
 
@@ -26,11 +25,16 @@ def shell(project: Stack) -> dict[str, str]:
     return {**project.environment(), "COMPOSE_ENV_FILES": ",".join(map(str, project.image_set.files))}
 
 
-async def test_doctor_names_a_dropped_index_from_the_host_and_from_its_container(project: Stack) -> None:
+async def test_an_alert_and_doctor_name_a_dropped_index_and_its_runbook_repairs_it(project: Stack) -> None:
     run = partial(typed.run, project, environment=shell(project))
     named = "broken   order: its database lacks the index orders_deadline: "
     await asyncio.to_thread(project.sql, "DROP INDEX orders_deadline", "orders")
 
+    async def firing() -> set[str]:
+        alerts = await asyncio.to_thread(Prometheus(project.url("prometheus")).alerts)
+        return {alert["labels"]["alertname"] for alert in alerts if alert["state"] == "firing"}
+
+    await patiently(firing, lambda alerts: "IndexMissing" in alerts)
     first = (await patiently(lambda: run("quicksand doctor"), lambda done: done.said.startswith(named))).said
     inside = await run("docker compose run --rm tools doctor")
     statement = first.removeprefix(named).partition(" (docs/runbooks/IndexMissing.md)")[0]
@@ -42,6 +46,7 @@ async def test_doctor_names_a_dropped_index_from_the_host_and_from_its_container
     await patiently(lambda: run("quicksand doctor"), lambda done: named not in done.said)
 
 
+@pytest.mark.long
 async def test_every_command_works(project: Stack, session: aiohttp.ClientSession, told: Path) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     load = Load(shop, told, [await shop.stock_up()], "runbooks")

@@ -11,6 +11,8 @@ import pytest
 from quicksand.compose import Stack
 from restore.story import Scene, deleted_and_restored, restored_beside
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 async def scene(project: Stack, tmp_path: Path) -> AsyncIterator[Scene]:
@@ -27,11 +29,9 @@ async def test_both_nodes_share_one_store(scene: Scene) -> None:
     assert stored[0][0] == stored[1][0]
 
 
-@pytest.mark.long
 async def test_a_copy_of_an_earlier_moment_comes_up_beside(scene: Scene) -> None:
     await restored_beside(scene)
 
 
-@pytest.mark.long
 async def test_deleted_orders_are_restored_and_those_since_are_paid_back(scene: Scene) -> None:
     await deleted_and_restored(scene)
