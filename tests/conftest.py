@@ -1,6 +1,7 @@
 """What every whole-stack test has at hand: the shop at the edge, the outside world's own books, and the databases."""
 
 from collections.abc import AsyncIterator
+from pathlib import Path
 
 import aiohttp
 import pytest
@@ -13,7 +14,8 @@ from outside.provider import Provider
 from outside.release import Release
 from outside.shop import Shop, fresh
 from quicksand.bearer import Tokens
-from quicksand.native import Stack, StackError
+from quicksand.compatibility.release import RELEASES
+from quicksand.native import Stack
 
 CONNECTIONS = 500  # more than any test has requests at once
 
@@ -63,13 +65,11 @@ def bus(stack: Stack) -> Bus:
     return Bus(stack)
 
 
-@pytest.fixture(scope="session")
-def release(tmp_path_factory: pytest.TempPathFactory) -> Release:
-    """The last release. Only a clone with its history has it."""
-    try:
-        return Release(tmp_path_factory.mktemp("release"))
-    except StackError as error:
-        pytest.skip(str(error))
+@pytest.fixture(params=[each for each in RELEASES if "chassis" not in each.without], ids=lambda each: each.name)
+def release(request: pytest.FixtureRequest, tmp_path: Path) -> Release:
+    """Each release whose services were written against the chassis' public API. It needs a clone with its history."""
+    (tmp_path / "release").mkdir()
+    return Release(tmp_path / "release", request.param.commit)
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The last release's services, taken from git: as that release ran them, or with today's chassis."""
+"""A release's services, taken from git: as that release ran them, or with today's chassis."""
 
 import json
 import os
@@ -11,11 +11,11 @@ from quicksand.native import Stack, jobs, passwords, postgres
 
 
 class Release:
-    """The files of the last release, in this directory."""
+    """The files of a release, in this directory. Raises `StackError` if the clone does not have it."""
 
-    def __init__(self, directory: Path) -> None:
+    def __init__(self, directory: Path, commit: str) -> None:
         self.directory = directory
-        release.unpack(release.last(), directory, ("infra", "loadtest", "services"))
+        release.unpack(commit, directory, ("infra", "loadtest", "services"))
         package = directory / "infra" / "quicksand" / "__init__.py"
         if not package.exists():  # a namespace package would lose to today's, wherever it is on the path
             package.write_text(f"__path__.append({str(directory / 'loadtest' / 'quicksand')!r})\n")

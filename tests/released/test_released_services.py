@@ -1,4 +1,4 @@
-"""Services that were written against the last release's chassis work with today's: their own tests pass."""
+"""Services that were written against a release's chassis work with today's: their own tests pass."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""What would break a program written against the last release is named, each kind of it, and nothing else is."""
+"""What would break a program written against a release is named, each kind of it, and nothing else is."""
 
 import shutil
 from pathlib import Path
@@ -7,10 +7,11 @@ import pytest
 
 from quicksand.checkout import CHECKOUT
 from quicksand.compatibility import release
-from quicksand.compatibility.__main__ import breaks
+from quicksand.compatibility.__main__ import breaks, compare, judge
 from quicksand.compatibility.schemas import Schema, accepts_less, says_less
 from quicksand.errors import StackError
 
+LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.
 CHANGES = (
     ("services/chassis/chassis/http/__init__.py", "    anonymous,", "    anonymous as public,", ()),
@@ -48,20 +49,22 @@ CHANGES = (
     ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
     (
         "infra/quicksand/cli/commands.toml",
-        '"quicksand.demo", container = true',
-        '"quicksand.generate", needs = ["Linux"]',
-        (
-            "quicksand demo: needs Linux",
-            "quicksand demo: --stack is gone",
-            "docker compose run tools demo: is gone",
-        ),
+        '"quicksand.doctor", container = true',
+        '"quicksand.doctor", needs = ["Linux"]',
+        ("quicksand doctor: needs Linux", "docker compose run tools doctor: is gone"),
+    ),
+    (  # `load verdict`, in the same module, still has an option of this name
+        "loadtest/quicksand/load/__main__.py",
+        'runs.add_argument("--stack"',
+        'runs.add_argument("--on"',
+        ("quicksand load: --stack is gone",),
     ),
     ("Makefile", "PROFILE", "KIND", ("make .. PROFILE=: is gone",)),
     (
         "loadtest/quicksand/verify/__main__.py",
         '"--told"',
         '"--heard"',
-        ("python -m quicksand.verify: --told is gone",),
+        ("python -m quicksand.verify: --told is gone", "quicksand verify: --told is gone"),
     ),
     (
         "services/order/order/settings.py",
@@ -103,7 +106,7 @@ def copy(tmp_path: Path) -> Path:
     for name in release.OFFERED:
         source = CHECKOUT / name
         if source.is_dir():
-            shutil.copytree(source, tmp_path / name, ignore=shutil.ignore_patterns("tests", "__pycache__", "*.png"))
+            shutil.copytree(source, tmp_path / name, ignore=shutil.ignore_patterns(*LEFT_OUT))
         else:
             shutil.copy(source, tmp_path / name)
     return tmp_path
@@ -116,6 +119,31 @@ def test_each_kind_of_break_is_named_and_nothing_else(copy: Path) -> None:
         (copy / name).write_text(text.replace(before, after))
 
     assert sorted(breaks(CHECKOUT, copy)) == sorted(sentence for *_, said in CHANGES for sentence in said)
+
+
+@pytest.mark.slow
+def test_a_command_and_an_option_of_a_release_without_a_tag_are_guarded(copy: Path) -> None:
+    for name, before, after in (
+        ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc ="),
+        ("infra/quicksand/runtime/__main__.py", '"--volumes"', '"--data"'),
+    ):
+        (copy / name).write_text((copy / name).read_text().replace(before, after))
+    listed = release.find("3ba0b57")
+    assert listed in release.RELEASES
+
+    found = compare([listed._replace(without=("chassis", "commands", "configuration", "contracts"))], copy)
+
+    assert {"quicksand chaos: is gone", "quicksand down: --volumes is gone"} <= {*found["3ba0b57"]}
+
+
+def test_a_correction_counts_for_its_release_and_earlier_ones_only() -> None:
+    first, second, third = (each.name for each in release.RELEASES[:3])
+    found = {first: ["a"], second: ["a"], third: ["a"]}
+    assert [*judge(found, {second: {"a": "why", "b": "why"}, "v0": {}})] == [
+        "corrections.yml names v0, which is not in releases.toml",
+        f"is no break of {second}, remove it from corrections.yml: b",
+        f"breaks {third}: a",
+    ]
 
 
 def test_a_release_that_the_clone_does_not_have_is_named(tmp_path: Path) -> None:

@@ -1,1 +1,1 @@
-"""What programs were written against and the last release offered: each thing of it that is gone or has changed."""
+"""What programs were written against and a release offered: each thing of it that is gone or has changed."""

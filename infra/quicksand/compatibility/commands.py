@@ -1,13 +1,15 @@
-"""Commands, their options and make targets, read from the source."""
+"""Commands and their options."""
 
 import ast
 import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 from quicksand.cli import commands
+from quicksand.compatibility import scripts
 
 SOURCES = ("infra", "grafana", "loadtest", "services/chassis", "services/payment")
 TABLE = Path("infra/quicksand/cli/commands.toml")
@@ -15,9 +17,6 @@ TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in releases without that
 EXPERIMENTS = ".experiments."  # they are run without this part of their name
 NOT_OFFERED = {"tests", "templates"}
 OPTIONAL = ("?", "*")
-TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
-VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
-SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # by the Makefile itself
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
@@ -29,27 +28,26 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
             continue
         yield from (f"{command}: {word} is gone" for word in sorted(words.all - now[command].all))
         yield from (f"{command}: {word} is required" for word in sorted(now[command].required - words.required))
-    for what, pattern in (("make {}", TARGET), ("make .. {}=", VARIABLE)):
-        gone = _make(old, pattern) - _make(new, pattern)
-        yield from (f"{what.format(name)}: is gone" for name in sorted(gone))
-    yield from _subcommands(old, new, before, now)
     yield from (f"docker compose run tools {name}: is gone" for name in sorted(_tools(old) - _tools(new)))
 
 
-def _subcommands(old: Path, new: Path, before: "dict[str, Words]", now: "dict[str, Words]") -> Iterator[str]:
-    """Those of `quicksand`. Their options are their modules', so they are compared only where the module is another."""
+def subcommands(old: Path, new: Path) -> Iterator[str]:
+    """Those of `quicksand`. Their parsers are asked, because the source does not tell whose option is whose."""
     known = _table(new)
     for name, was in _table(old).items():
         if name not in known:
             yield f"quicksand {name}: is gone"
             continue
         yield from (f"quicksand {name}: needs {need}" for need in known[name].needs if need not in was.needs)
-        if known[name].module != was.module:
-            had, has = (
-                words.get(f"python -m {each.module}", Words()).all
-                for words, each in ((before, was), (now, known[name]))
-            )
-            yield from (f"quicksand {name}: {word} is gone" for word in sorted(had - has) if word.startswith("-"))
+        yield from (
+            f"quicksand {name}: {word} is gone" for word in _options(old)[name] if word not in _options(new)[name]
+        )
+
+
+@cache
+def _options(tree: Path) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = scripts.read("options", tree, str(tree / TABLE))
+    return found
 
 
 def _table(tree: Path) -> dict[str, commands.Command]:
@@ -106,8 +104,3 @@ def _note(call: ast.Call, method: str, words: Words) -> None:
     positional = method == "add_argument" and not any(name.startswith("-") for name in names)
     if given.get("required") or (positional and given.get("nargs") not in OPTIONAL):
         words.required.update(names)
-
-
-def _make(tree: Path, pattern: re.Pattern[str]) -> set[str]:
-    text = (tree / "Makefile").read_text()
-    return {name for found in pattern.findall(text) for name in found.split()} - {*SET.findall(text)}

@@ -1,18 +1,14 @@
 """What is configured and measured: settings, the Compose file's names, metrics."""
 
-import json
-import os
 import re
-import subprocess
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
-from quicksand.checkout import PYTHON
+from quicksand.compatibility import scripts
 from quicksand.compose_files import below, merged
-from quicksand.errors import StackError
 
-VARIABLES = Path(__file__).with_name("variables.py")
 PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # whatever address it listens on
 METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
 
@@ -33,25 +29,16 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _metrics(tree: Path) -> str:
-    """The manual's tables of metrics. In the first release they are a page of their own."""
+    """The manual's tables of metrics. In the first releases they are a page of their own."""
     page = tree / "docs" / "reference.md"
     return page.read_text().split("\n## Metrics\n")[1] if page.exists() else page.with_name("metrics.md").read_text()
 
 
+@cache
 def _variables(tree: Path) -> dict[str, dict[str, bool]]:
     """By process, the variables that it reads, and whether it needs them."""
-    services = sorted(file.parent.name for file in (tree / "services").glob("*/*/settings.py"))
-    paths = [str(tree / "services" / name) for name in ("chassis", "simulator", *services)]
-    done = subprocess.run(  # noqa: S603
-        [PYTHON, "-P", VARIABLES, *services],
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(paths)},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    if done.returncode:
-        raise StackError(f"the settings of {tree} cannot be read: {done.stderr.strip().splitlines()[-1]}")
-    found: dict[str, dict[str, bool]] = json.loads(done.stdout)
+    services = {file.parent.name for file in (tree / "services").glob("*/*/settings.py")} - {"chassis"}
+    found: dict[str, dict[str, bool]] = scripts.read("variables", tree, *sorted(services))
     return found
 
 

@@ -1,29 +1,36 @@
-"""The last release, as files."""
+"""The releases of `releases.toml`, and their files."""
 
 import subprocess
+import tomllib
 from collections.abc import Iterable
 from pathlib import Path
+from typing import NamedTuple
 
 from quicksand.checkout import CHECKOUT
 from quicksand.errors import StackError
 
-FIRST = "f96d57c"  # counts as released, though it has no tag
-OFFERED = (
-    "Makefile",
-    "docker-compose.yml",
-    "docs",
-    "grafana/quicksand",
-    "infra/compose",
-    "infra/quicksand",
-    "loadtest/quicksand",
-    "services",
+SHORT = 7  # digits of a commit's id in a release's name
+OFFERED = ("Makefile", ".env", "docker-compose.yml", "docs", "grafana", "infra", "loadtest", "services")
+
+
+class Release(NamedTuple):
+    """A release; `without` has the kinds of things that it did not offer yet."""
+
+    name: str
+    commit: str
+    without: tuple[str, ...] = ()
+
+
+RELEASES = tuple(  # oldest first
+    Release(row["commit"][:SHORT], row["commit"], tuple(row.get("without", ())))
+    for row in tomllib.loads(Path(__file__).with_name("releases.toml").read_text())["release"]
 )
 
 
-def last() -> str:
-    """The latest tag of a version before this commit, or the first release."""
-    tags = _git("describe", "--tags", "--abbrev=0", "--match", "v[0-9]*", "HEAD~1")
-    return tags.stdout.decode().strip() if tags.returncode == 0 else FIRST
+def find(name: str) -> Release:
+    """The release with this tag or commit. One that is not listed is taken to offer everything."""
+    commit = _git("rev-parse", "--verify", "--quiet", f"{name}^{{commit}}").stdout.decode().strip()
+    return next((release for release in RELEASES if release.commit == commit), Release(name, name))
 
 
 def unpack(release: str, directory: Path, paths: Iterable[str] = OFFERED) -> None:

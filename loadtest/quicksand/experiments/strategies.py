@@ -90,8 +90,9 @@ def _moved(before: Outcome, after: Outcome) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m quicksand.strategies", description=__doc__)
     parser.add_argument("strategy", nargs="*", default=list(STRATEGIES), help="or package.module:function")
+    names = parser.parse_args().strategy
     print(f"A partition needs {SERVICE_SECONDS * 1000:.0f} ms for an order.\n{HEAD}")
-    for name in parser.parse_args().strategy:
+    for name in names:
         for skewed in (False, True):
             line, before = row(name, PARTITIONS, None, skewed=skewed)
             print(line.rstrip())

@@ -1,0 +1,21 @@
+"""The Makefile's targets and variables."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
+VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
+SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # by the Makefile itself
+
+
+def breaks(old: Path, new: Path) -> Iterator[str]:
+    """Each target and variable that is gone."""
+    for what, pattern in (("make {}", TARGET), ("make .. {}=", VARIABLE)):
+        gone = _names(old, pattern) - _names(new, pattern)
+        yield from (f"{what.format(name)}: is gone" for name in sorted(gone))
+
+
+def _names(tree: Path, pattern: re.Pattern[str]) -> set[str]:
+    text = (tree / "Makefile").read_text()
+    return {name for found in pattern.findall(text) for name in found.split()} - {*SET.findall(text)}
