@@ -1,7 +1,6 @@
 """One service is cut off from a server, nobody else is, and it does not stay so, whatever becomes of who did it."""
 
 import os
-import shutil
 import signal
 import socket
 import subprocess
@@ -11,6 +10,7 @@ from contextlib import contextmanager
 
 import pytest
 
+from outside.privileges import require_root
 from quicksand.native import firewall
 from quicksand.stack.ports import HOST
 
@@ -25,13 +25,12 @@ with firewall.cut(int(sys.argv[1]), [int(sys.argv[2])]):
 """
 
 
-def able() -> bool:
-    """Whether we may: as root, with the program installed, and where this machine's kernel takes rules from us."""
-    nft = shutil.which("nft")
-    return nft is not None and subprocess.run([nft, "list", "tables"], capture_output=True, check=False).returncode == 0
+pytestmark = pytest.mark.slow
 
 
-pytestmark = pytest.mark.skipif(not able(), reason="connections are cut by root, with nftables")
+@pytest.fixture(autouse=True)
+def root() -> None:
+    require_root("cuts connections with nftables", "nft", "list", "tables")
 
 
 @pytest.fixture

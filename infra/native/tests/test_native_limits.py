@@ -21,8 +21,8 @@ MANY, FEW = 16384, 4096
 
 @pytest.mark.parametrize(("files", "least", "most"), [(MANY, 3900, 4100), (FEW, 1800, 2048)])
 def test_the_edge_takes_as_many_connections_as_files_allow(layout: Layout, files: int, least: int, most: int) -> None:
-    if resource.getrlimit(resource.RLIMIT_NOFILE)[1] < files:
-        pytest.skip(f"this machine allows fewer than {files} open files")
+    allowed = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    assert allowed >= files, f"this test needs {files} open files: raise the hard limit (ulimit -Hn)"
     plan = Plan(base_port=free_base())
     layout.config.mkdir(parents=True)
     tokens.generate(layout)

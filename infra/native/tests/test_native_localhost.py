@@ -1,6 +1,5 @@
 """What listens on 127.0.0.1 answers on ::1, too, and on no other address; a machine without IPv6 misses nothing."""
 
-import os
 import socket
 import subprocess
 import urllib.request
@@ -8,6 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from outside.privileges import require_root
 from quicksand.checkout import INFRA, PYTHON
 from quicksand.native import Stack, processes
 from quicksand.stack import addresses
@@ -54,10 +54,10 @@ def test_a_port_that_somebody_has_there_is_left_to_them(port: int) -> None:
         process.terminate()
 
 
+@pytest.mark.slow
 def test_a_machine_without_ipv6_misses_nothing(port: int) -> None:
     without = ["unshare", "--net", "sh", "-c", WITHOUT_IPV6, "sh"]
-    if os.geteuid() != 0 or subprocess.run([*without, "true"], capture_output=True, check=False).returncode:
-        pytest.skip("only root may make a network without IPv6")
+    require_root("makes a network without IPv6", *without, "true")
     with subprocess.Popen([*without, SCRIPT, "listen", str(port)]) as process:
         assert check(port, *without)
         assert process.poll() is None

@@ -72,8 +72,7 @@ def test_a_taken_port_is_refused_with_its_component_and_a_way_out() -> None:
 
 def test_a_port_that_only_the_second_loopback_has_is_taken() -> None:
     """Node.js 17 and newer listen there where they are told `localhost`."""
-    if not socket.has_dualstack_ipv6():
-        pytest.skip("this machine has no IPv6")
+    assert socket.has_dualstack_ipv6(), "this test needs IPv6 on the loopback interface: enable it"
     with socket.create_server(("::1", 0), family=socket.AF_INET6) as somebody:
         assert taken(somebody.getsockname()[1])
 

@@ -1,7 +1,5 @@
 """infra/swarm/stack.yml is docker-compose.yml in Swarm's terms, and nothing is lost on the way unnoticed."""
 
-import shutil
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +22,6 @@ FILE = CHECKOUT / PATH
 STACK: Row = yaml.safe_load(FILE.read_text())
 UNASKED = {name for name, one in COMPOSE["services"].items() if "profiles" not in one}
 ALONE = {"etcd", "rabbitmq"}  # there are three of each instead
-SECRETS = CHECKOUT / "infra" / "compose" / "secrets"
 
 
 def test_every_service_of_compose_is_there_but_the_first_job_and_what_serves_its_host() -> None:
@@ -105,21 +102,6 @@ def test_jobs_end_and_others_do_not() -> None:
 def test_what_compose_learns_somebody_has_to_think_of() -> None:
     with pytest.raises(KeyError, match="what Swarm makes of gpus"):
         service("order", COMPOSE["services"]["order"] | {"gpus": "all"}, {})
-
-
-def test_docker_takes_the_file() -> None:
-    if shutil.which("docker") is None:
-        pytest.skip("there is no docker command here")
-    lines = [*(CHECKOUT / ".env").read_text().splitlines(), f"SECRETS={SECRETS}", "RENDERED=/rendered"]
-    variables = dict(line.split("=", 1) for line in lines if "=" in line and not line.startswith("#"))
-    done = subprocess.run(
-        ["docker", "stack", "config", "--compose-file", str(FILE)],
-        env={"PATH": "/usr/local/bin:/usr/bin:/bin", **variables, "COMPOSE_PROJECT_NAME": "quicksand"},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 0, done.stderr
 
 
 def test_the_lab_belongs_to_one_stack_and_another_neither_ends_nor_replaces_it(

@@ -15,6 +15,7 @@ from chassis_kit import SettingsOf, Sql, eventually
 
 from chassis.data.database import Database
 from chassis.schema.migrations import APPLIED_TABLE, NoDatabaseError, NotMigratedError, check_migrated
+from outside.privileges import require_root
 from quicksand.native import Stack, postgres
 
 NAME = f"alone_chassis_{os.getpid()}_empty"
@@ -55,11 +56,11 @@ async def empty(stack: Stack, settings: SettingsOf) -> AsyncIterator[Sql]:
 @pytest.fixture
 def small_server() -> Iterator[Path]:
     """Its disk, where its socket is, too."""
+    require_root("mounts a small disk", "unshare", "--mount", "true")
     command: list[str | Path] = ["unshare", "--mount", "sh", "-c", SMALL_SERVER, "sh", postgres.binaries()]
     with subprocess.Popen(command, stderr=subprocess.PIPE) as process:
         assert process.stderr is not None
-        if not any(b"ready to accept connections" in line for line in process.stderr):
-            pytest.skip("only root may mount a small disk")
+        assert any(b"ready to accept connections" in line for line in process.stderr), "Postgres did not start"
         yield Path(f"/proc/{process.pid}/root/mnt/data")
         process.send_signal(signal.SIGQUIT)
 
@@ -139,6 +140,7 @@ async def test_a_migration_that_is_killed_half_way_is_made_whole_by_the_next_job
     assert await version(empty) == "0002"
 
 
+@pytest.mark.slow
 async def test_a_full_disk_changes_nothing_and_is_named(small_server: Path, settings: SettingsOf) -> None:
     connection: Sql = await asyncpg.connect(host=str(small_server), user="postgres")
     await connection.execute(f'CREATE DATABASE "{NAME}"')
