@@ -15,8 +15,10 @@ from verify_world import confirmation, harmed, mail_copied
 from quicksand.bearer import Tokens
 from quicksand.checkout import PYTHON
 from quicksand.load.__main__ import main
+from quicksand.load.profiles import PROFILES
 from quicksand.load.record import TOLD
 from quicksand.load.runs import RUNS, alone
+from quicksand.load.verdict import judge
 from quicksand.native import Stack
 from quicksand.stack import keys
 from quicksand.verify import client_record
@@ -27,7 +29,15 @@ WORDS = ("run", "smoke", "--id", NAME, "--rate", "8", "--duration", "3")
 TAKEN_OFF = "sold = sold + 1, available = available - 1"
 CONFIRMED = "SELECT id FROM orders WHERE status = 'confirmed' AND id = ANY ('{{{}}}')"
 SENT_AT_ONCE = "SELECT subject FROM effects WHERE attempt = 1 AND subject = ANY ('{{{}}}')"  # else copies are explained
-LIVENESS = 11
+# The command, with gates that hold on a slow and busy machine: every count of the smoke profile, and a wide latency
+# bound in place of the SLOs, the alerts (which other tests cause, too) and the generator's own lag.
+COMMAND = """
+from dataclasses import replace
+from quicksand.load.__main__ import main
+from quicksand.load.profiles import PROFILES, Gates
+PROFILES["smoke"] = replace(PROFILES["smoke"], gates=Gates(objectives=False, drops=True, place_p95=10, backlog=120))
+main()
+"""
 Load = Callable[..., tuple[object, str]]
 
 
@@ -48,20 +58,19 @@ def load(monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]) -> 
 def finished(stack: Stack) -> Iterator[Path]:
     """The directory of a short run."""
     shutil.rmtree(RUNS / NAME, ignore_errors=True)
-    command = [str(PYTHON), "-m", "quicksand.load", *WORDS, "--stack", stack.name]
+    command = [str(PYTHON), "-c", COMMAND, *WORDS, "--stack", stack.name]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode in (0, 1, 3), done.stdout + done.stderr  # how fast it was is this machine's affair
+    assert done.returncode == 0, done.stdout + done.stderr
     yield RUNS / NAME
     shutil.rmtree(RUNS / NAME)
 
 
-def test_a_run_ends_with_a_verdict_and_a_report(finished: Path) -> None:
+def test_a_run_passes_and_has_a_report(finished: Path) -> None:
     results = json.loads((finished / "results.json").read_text())
-    broken = [row for row in results["verify"]["invariants"] if not row["ok"]]
-    assert {row["number"] for row in broken} <= {LIVENESS}, broken  # on a slow machine orders may expire
-    assert len(results["verdict"]["broken"]) == sum(len(row["findings"]) for row in broken)
+    assert results["verdict"]["outcome"] == "passed"
+    assert {row["ok"] for row in results["verify"]["invariants"]} == {True}
     assert results["lost_reads"] == 0
-    asked = {check["name"]: check["wanted"] for check in results["verdict"]["checks"]}
+    asked = {check.name: check.wanted for check in judge(PROFILES["smoke"].gates, results, results["verify"]).checks}
     assert asked["orders-latency: not within 0.3 s"] == "at most 1.0%"
     assert results["alerts"] is not None  # Prometheus was asked
     record = client_record.read(finished / TOLD)

@@ -1,7 +1,6 @@
 """The timeline: all of it while everybody answers, what came in time while somebody does not, and never an error."""
 
 import asyncio
-import time
 from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -64,13 +63,12 @@ async def test_a_service_that_hangs_is_missing_in_time_and_is_there_again_when_i
     await eventually(lambda: timeline(shop, customer, order_id), whole)
     missing = {"result": "answered", "service": service}
     answered = await meters.total("order", "timeline_parts_total", **missing)
-    quickest, found = 30.0, Counter[tuple[object, ...]]()
+    unasked = await meters.total("order", "guarded_calls_total", dependency=service, result="open")
+    found = Counter[tuple[object, ...]]()
 
     async with frozen(stack, service):
         for _ in range(4 * POLICY.breaker.consecutive_failures):
-            began = time.monotonic()
             document = await timeline(shop, customer, order_id)
-            quickest = min(quickest, time.monotonic() - began)
             assert service in document["missing"]
             assert (document[part], document["order"]["id"]) == (None, str(order_id))
             found[document["harvest"], *document["missing"]] += 1
@@ -78,7 +76,7 @@ async def test_a_service_that_hangs_is_missing_in_time_and_is_there_again_when_i
     [(usual, _)] = found.most_common(1)
     assert usual == (0.67, service)
     # Once the breaker is open nobody waits for it any more.
-    assert quickest < POLICY.timeout_seconds
+    assert await meters.total("order", "guarded_calls_total", dependency=service, result="open") > unasked
     assert await meters.total("order", "timeline_parts_total", **missing) == answered
 
     await eventually(lambda: timeline(shop, customer, order_id), whole)

@@ -19,6 +19,7 @@ from chassis.messaging.consuming.streaks import LENGTH
 from chassis.messaging.consuming.subscription import Subscription, _acknowledge
 from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
+from chassis.messaging.publishing import relay
 from chassis.messaging.publishing.relay import Relay
 from chassis.runtime import crash_points
 from order.models import Order
@@ -141,6 +142,11 @@ def poison_in_a_streak() -> None:
     consumer._handlers[OrderPlaced.type] = event_type, failing
 
 
+def relay_without_poll() -> None:
+    """The relay publishes only when a commit wakes it."""
+    relay.POLL_SECONDS = 3600.0
+
+
 def _when_poisoned(act: Callable[[], None]) -> None:
     event_type, handler = consumer._handlers[OrderPlaced.type]
 
@@ -164,5 +170,6 @@ MUTANTS: dict[str, Callable[[], None]] = {
         poison_kills,
         poison_in_a_streak,
         orders_refused,
+        relay_without_poll,
     )
 }
