@@ -1,8 +1,8 @@
 """A machine that has nothing but Debian's essential packages and what the README asks for.
 
 Its root file system is a tmpfs in mount, PID and IPC namespaces that end with the test, even if that is killed. So no
-process and no file is left, and nothing has to be deleted. It shares this machine's network, and has its Debian mirror,
-proxies, name resolution and CA certificates.
+process and no mount is left, and no tree has to be deleted. It shares this machine's network, and has its Debian
+mirror, proxies, name resolution and CA certificates.
 """
 
 import os

@@ -57,6 +57,8 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
 
         with timed(capsys, demo):
             assert_clean(machine, machine.types(demo))
+        versions = machine.types(".venv/bin/quicksand admin primary -d orders -Atc 'SELECT version FROM products'")
+        assert versions.split() == ["2"] * 3, "the demo restocks the sample products, which `up` has added"
         assert "202 Accepted" in machine.types(order)
         assert WARNING.findall(machine.types("make verify")) == []
         assert "Overview" in machine.types(".venv/bin/quicksand watch --once")

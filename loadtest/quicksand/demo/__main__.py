@@ -49,7 +49,8 @@ async def _demonstrate(name: str | None) -> int:
         report = await checks.run(addresses, client_record.read(record))
     print("\n".join(report.lines))
     if addresses.edge.startswith(f"http://{HOST}:"):  # a container knows the edge by a name that no browser does
-        print(f"\nThe shop keeps running until: make down\nOpen {addresses.edge}")
+        down = f"make down STACK={name}" if name else "make down"
+        print(f"\nThe shop keeps running; stop it with: {down}\nOpen {addresses.edge}")
     return 0 if report.ok else 1
 
 
