@@ -102,10 +102,10 @@ test-faults: dev  ## the long part of the fault suite: crash points, kills, free
 	@tests/run faults
 test-faults-all: dev  ## the same tests at full length: about an hour and a half
 	@FAULTS_LENGTH=full tests/run faults
-test-compose: dev  ## the Compose stack from its images to its end, on today's servers
-	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest -m "not long" tests/containers
-test-compose-all: dev  ## and changes of code, and new secrets, while orders flow
-	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest tests/containers
+test-compose: dev  ## one Compose stack, with today's servers and Compose: the README, a drill, the control room, an incident
+	@infra/native/bootstrap browser && infra/offline/engine start && infra/offline/compose $(PY) -m pytest -m "not long" tests/containers
+test-compose-all: dev  ## and faults, scaling, changes of code, new secrets and a restore, while orders flow
+	@infra/native/bootstrap browser && infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/containers
 test-compose-oldest: dev  ## the same on the oldest servers that it promises to run on, those of Debian 13
 	@infra/native/bootstrap browser && infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
 test-installed: dev  ## the command as pip and uvx install it, from an empty directory: in containers, and as plain processes
@@ -165,7 +165,7 @@ lint: dev  ## ruff: rules and formatting
 	@$(PY) -m ruff format --check . || { echo "to format them: $(PY) -m ruff format ." >&2; exit 1; }
 types: dev  ## mypy, strict, on the source
 	@$(PY) -m mypy --exclude /tests/ services infra grafana loadtest
-compatibility: dev  ## what would break a program written against the last release (RELEASE=)
+compatibility: dev  ## what would break a program written against any release (RELEASE= for one)
 	@$(PY) -m quicksand.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
 generate: dev  ## write every generated file: from the services' declarations and events, the metrics, the dashboards
 	@$(Q) generate

@@ -20,6 +20,8 @@ from quicksand.topology.files import read_definitions
 from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Placed
 
+pytestmark = pytest.mark.slow
+
 ID = uuid4()
 SUBJECT = f"Your order {ID} is confirmed"
 GOOD = Books({ID: "confirmed"}, {ID: 1}, {(ID, SUBJECT): 1})

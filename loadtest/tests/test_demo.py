@@ -13,6 +13,8 @@ from quicksand.demo.stories import PRODUCTS
 from quicksand.native import Stack
 from quicksand.native.processes import is_frozen
 
+pytestmark = pytest.mark.slow
+
 pytest_plugins = ("verify_fixtures",)
 
 COLUMNS = 100

@@ -24,6 +24,8 @@ from quicksand.stack import keys
 from quicksand.verify import client_record
 from quicksand.verify.lines import Placed
 
+pytestmark = pytest.mark.slow
+
 NAME = "test-smoke"
 WORDS = ("run", "smoke", "--id", NAME, "--rate", "8", "--duration", "3")
 TAKEN_OFF = "sold = sold + 1, available = available - 1"

@@ -13,6 +13,8 @@ from quicksand.experiments.twophase.ways import TwoPhaseCommit
 from quicksand.experiments.twophase.workspace import PRODUCTS, addresses, prepared
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 PREPARED = "SELECT count(*) FROM pg_prepared_xacts"
 SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname = 'two_phase'"
 PATIENCE_SECONDS = 30.0

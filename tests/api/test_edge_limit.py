@@ -8,8 +8,12 @@ import time
 from collections.abc import Iterator
 from contextlib import suppress
 
+import pytest
+
 from outside.shop import Shop
 from quicksand.native import Stack
+
+pytestmark = pytest.mark.slow
 
 FLOODER = "127.0.0.77"
 PER_TEN_SECONDS = 20_000  # as in haproxy.cfg

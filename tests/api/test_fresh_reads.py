@@ -20,6 +20,8 @@ from outside.waiting import eventually, lasted
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, StackError
 
+pytestmark = pytest.mark.slow
+
 PAIRS = 200
 WRITERS = 8
 EDGE_SECONDS = 5

@@ -2,10 +2,14 @@
 
 from pathlib import Path
 
+import pytest
+
 from outside.described import hold_to_documentation
 from outside.shop import Shop, fresh
 from quicksand.bearer import ADMIN, Tokens
 from quicksand.native import Stack
+
+pytestmark = pytest.mark.slow
 
 SEED = 1  # the same requests every time
 

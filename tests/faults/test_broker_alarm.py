@@ -12,6 +12,8 @@ from faults.system import System
 from outside.waiting import eventually
 from quicksand.native import rabbitmq
 
+pytestmark = pytest.mark.slow
+
 AGAIN_SECONDS = 30.0  # after the broker is back
 BEFORE, DURING, AFTERWARDS = 12, 3, 24  # orders
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NULL"

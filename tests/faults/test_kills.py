@@ -8,6 +8,8 @@ import pytest
 from faults.length import length
 from faults.system import System
 
+pytestmark = pytest.mark.slow
+
 MANY = length(1000, 300)
 
 

@@ -10,6 +10,8 @@ from faults.system import System
 from faults.verdict import Verdict
 from outside.waiting import eventually
 
+pytestmark = pytest.mark.slow
+
 ORDERS = 40
 QUEUE = "p01"
 SHARD = 1

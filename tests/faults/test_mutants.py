@@ -16,6 +16,8 @@ from faults.mutants.victims import customer_of, name_of
 from faults.reset import reset
 from faults.system import System
 
+pytestmark = pytest.mark.slow
+
 LEAST = 25
 
 

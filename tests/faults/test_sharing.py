@@ -14,6 +14,8 @@ from outside.waiting import eventually
 from quicksand.partitions import change
 from quicksand.services import SERVICES
 
+pytestmark = pytest.mark.slow
+
 AFTERWARDS = 60  # orders
 
 SHARES = """

@@ -15,6 +15,8 @@ from quicksand.services import SERVICES
 from quicksand.verify.client_record import read
 from quicksand.verify.lines import Cancelled, OrderSeen, Placed, unknown
 
+pytestmark = pytest.mark.slow
+
 ORDERS = 50  # that are accepted while the instances are as they are
 ASKED = Placed | Cancelled | OrderSeen
 ITS_OWN_CHASSIS, TODAYS_CHASSIS = ("chassis",), ()  # the packages that come from the release, too

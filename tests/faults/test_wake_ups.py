@@ -1,7 +1,11 @@
 """A commit wakes its relay: an order does not wait for the poll, which is only there for events of dead processes."""
 
+import pytest
+
 from faults.system import SKUS
 from outside.shop import fresh
+
+pytestmark = pytest.mark.slow
 
 ORDERS = 3  # the first one may still be found by the pass with which a relay starts
 

@@ -10,6 +10,8 @@ from outside.waiting import eventually
 from quicksand.bearer import ADMIN, Tokens
 from quicksand.native import Stack, free_base
 
+pytestmark = pytest.mark.slow
+
 VICTIM = "notification-2"
 BRIEF = aiohttp.ClientTimeout(total=0.5)
 

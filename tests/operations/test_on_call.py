@@ -24,6 +24,8 @@ from quicksand.observe.runbooks import DIRECTORY
 from quicksand.story import logs
 from quicksand.topology.management import Management
 
+pytestmark = pytest.mark.slow
+
 
 async def typed(stack: Stack, module: str, *words: str, **variables: str) -> tuple[int | None, str]:
     """Its exit status, and what it printed."""

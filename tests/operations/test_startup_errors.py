@@ -13,6 +13,8 @@ from quicksand.checkout import PYTHON
 from quicksand.native import Stack
 from quicksand.stack.ports import HOST, free_base
 
+pytestmark = pytest.mark.slow
+
 LIMIT_SECONDS = 60  # most of it for a machine that is busy with other things
 EMPTY = "alone_empty"
 ADDRESSES = ("QS_DATABASE_HOSTS", "QS_SECRETS_DIR")  # all that a migration is told

@@ -18,6 +18,8 @@ from quicksand.native import Stack, StackError, free_base, services
 from released.dump import DATABASES
 from released.restore import restore, send
 
+pytestmark = pytest.mark.slow
+
 RELEASED = sorted(path for path in Path(__file__).parent.iterdir() if path.name.isdigit())
 WAIT_SECONDS = 60
 # Everything but the days' partitions, and the sequence of columns, which no statement relies on.

@@ -12,6 +12,8 @@ from outside.provider import Provider
 from outside.shop import Shop, fresh
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 
 @dataclass(frozen=True)
 class Unpaid:

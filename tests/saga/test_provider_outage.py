@@ -11,6 +11,8 @@ from outside.provider import Provider
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
 
+pytestmark = pytest.mark.slow
+
 FAILED_CALLS = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = 'charge' AND outcome LIKE '%503%'"
 
 

@@ -14,6 +14,8 @@ from quicksand.native.layout import Layout
 from quicksand.stack import READY_SECONDS
 from quicksand.stack.waiting import until
 
+pytestmark = pytest.mark.slow
+
 NO_DISK, DISK = ("set_disk_free_limit", "1000000GB"), ("set_disk_free_limit", "512MiB")
 
 

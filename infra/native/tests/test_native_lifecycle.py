@@ -2,7 +2,11 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from quicksand.native import Stack
+
+pytestmark = pytest.mark.slow
 
 
 def test_of_two_ups_at_once_one_starts_what_is_missing_and_the_other_says_that_it_waits(stack: Stack) -> None:

@@ -21,6 +21,8 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, ServedBy
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 T = TypeVar("T")
 ROUNDS = 10_000
 AT_ONCE = 32

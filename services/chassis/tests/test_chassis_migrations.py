@@ -18,6 +18,8 @@ from chassis.schema.migrations import APPLIED_TABLE, NoDatabaseError, NotMigrate
 from outside.privileges import require_root
 from quicksand.native import Stack, postgres
 
+pytestmark = pytest.mark.slow
+
 NAME = f"alone_chassis_{os.getpid()}_empty"
 JOB = """
 import sys

@@ -17,6 +17,8 @@ from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.events import Envelope
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 async def to_broker(stack: Stack) -> AsyncIterator[Wire]:

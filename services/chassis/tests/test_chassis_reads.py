@@ -72,6 +72,7 @@ def counted(role: str, reason: str) -> float:
     return REGISTRY.get_sample_value("database_queries_total", labels) or 0
 
 
+@pytest.mark.slow
 async def test_a_thousand_writers_read_what_they_wrote_while_the_replica_stands_still(
     pair: Database, reads: Reads, replica: Sql
 ) -> None:

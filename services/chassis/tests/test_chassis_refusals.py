@@ -22,6 +22,8 @@ from chassis.messaging.publishing.relay import Relay
 from outside.outages import no_memory, without_leader
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 LOST_KEY = "p00.thing.lost.v1"
 
 

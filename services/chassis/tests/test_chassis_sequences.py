@@ -18,6 +18,8 @@ from chassis.data.database import Database
 from outside.outages import no_memory
 from quicksand.native import Stack
 
+pytestmark = pytest.mark.slow
+
 BLOCKED = "blocked"
 ORDERS = list(permutations((BLOCKED, "closed", "frozen", "restarted")))
 

@@ -27,6 +27,8 @@ from chassis.service.service import report_error
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, free_base
 
+pytestmark = pytest.mark.slow
+
 AT_HEAD = "INSERT INTO applied_migrations (revision, compatible_from) VALUES ('0002', '0002')"
 STOPS_SECONDS = 150.0  # a consumer and the relay may each be in a commit, too, and get a minute to end
 ENDS_SECONDS = 2.0  # more than a process takes that has nothing left to do

@@ -15,6 +15,8 @@ from chassis.data.database import Database
 from chassis.messaging.partitions.ownership import Held, LostPartitionError
 from chassis.schema.tables import PARTITIONS
 
+pytestmark = pytest.mark.slow
+
 NUMBERS = count()
 
 

@@ -12,6 +12,8 @@ from chassis.messaging.consuming.delivery import SUSPICIOUS_REDELIVERIES
 from chassis.messaging.consuming.processing import BATCH, Processor
 from chassis.messaging.consuming.suspects import GROUP_SIZES, try_first
 
+pytestmark = pytest.mark.slow
+
 TRANSACTIONS = "SELECT count(DISTINCT xmin::text) FROM notes"
 MOST_TRIES = "SELECT coalesce(max(tries), 0) FROM suspects WHERE id <> ALL($1)"
 
