@@ -12,6 +12,7 @@ from packaging.utils import canonicalize_name
 from bare.machine import PREREQUISITES, Machine, bare_machine
 from front.chromium import chromium
 from front.room import Room
+from quicksand.stack.ports import Ports
 
 RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
@@ -44,6 +45,8 @@ def assert_clean(machine: Machine, demo: str) -> None:
     assert "every invariant holds" in demo, demo
     assert WARNING.findall(demo) == [], demo
     assert f"http://127.0.0.1:{machine.port}" in demo.splitlines()[-1], demo
+    exported = machine.types(f"curl -s 127.0.0.1:{Ports(machine.port)['redis-exporter']}/metrics")
+    assert "redis_up 1" in exported.splitlines(), "the alert RedisAway would fire"
 
 
 @pytest.mark.timeout(1500)

@@ -97,7 +97,9 @@ def configure(layout: Layout, plan: Plan) -> None:
     text = (INFRA / "alertmanager" / "alertmanager.yml").read_text()
     mail = f"smtp_smarthost: {HOST}:{plan.ports['mailsink-smtp']}"
     layout.configure("alertmanager/alertmanager.yml", re.sub(r"smtp_smarthost: .*", mail, text))
-    secret = json.dumps({_redis(plan): passwords.password(layout, "redis_exporter")})
+    # Debian 12's exporter looks its password up by the address alone, Debian 13's by the address with the user.
+    keys = (_redis(plan), _redis(plan).replace("://", "://exporter@"))
+    secret = json.dumps(dict.fromkeys(keys, passwords.password(layout, "redis_exporter")))
     layout.configure("redis-exporter/password.json", secret)
 
 
