@@ -4,7 +4,7 @@ Events that take the same way share a message, in CloudEvents' *JSON batch forma
 acknowledge a message costs more than the events in it.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from pamqp.commands import Basic
@@ -14,6 +14,8 @@ from sqlalchemy import Row
 PERSISTENT = 2  # the broker writes the message to disk
 ONE = "application/cloudevents+json"
 SEVERAL = "application/cloudevents-batch+json"
+MESSAGE_BYTES = 2**20  # of a message with several events; far below RabbitMQ's `max_message_size` (16 MiB since 4.0)
+ATTRIBUTES_BYTES = 1024  # more than an envelope adds to an event's data
 
 
 class Message:
@@ -38,6 +40,30 @@ class Message:
             user_id=source,
             timestamp=first.created_at,
         )
+
+
+def size_bytes(text: str) -> int:
+    """The length of a text in UTF-8."""
+    return len(text) if text.isascii() else len(text.encode())
+
+
+def is_large(row: Row[Any]) -> bool:
+    """Whether this event alone may exceed `MESSAGE_BYTES`."""
+    return size_bytes(row.data) + ATTRIBUTES_BYTES > MESSAGE_BYTES
+
+
+def split(rows: Iterable[Row[Any]]) -> list[list[Row[Any]]]:
+    """These events, divided into messages of at most `MESSAGE_BYTES`. A larger event is alone in its message."""
+    messages: list[list[Row[Any]]] = []
+    free_bytes = 0
+    for row in rows:
+        needed_bytes = size_bytes(row.data) + ATTRIBUTES_BYTES
+        if needed_bytes > free_bytes:
+            messages.append([])
+            free_bytes = MESSAGE_BYTES
+        messages[-1].append(row)
+        free_bytes -= needed_bytes
+    return messages
 
 
 def events_in(body: bytes, content_type: str | None) -> list[Any]:

@@ -15,7 +15,10 @@ from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
 from chassis.data.ids import uuid7
 from chassis.messaging.events import Event
+from chassis.messaging.publishing.message import size_bytes
 from chassis.telemetry import tracing
+
+MAX_EVENT_BYTES = 128 * 2**20  # the highest default of `max_message_size` among the supported RabbitMQ versions (3.x)
 
 INSERT = """
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
@@ -72,7 +75,15 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 
     The row is locked or new. If it was only read, and another transaction is faster, this one is repeated. A row that
     the transaction does not write raises `LookupError` before the commit.
+
+    Raises `ValueError`, and changes nothing, if the event's JSON has more than 128 MiB.
     """
+    data = event.model_dump_json()
+    if (size := size_bytes(data)) > MAX_EVENT_BYTES:
+        raise ValueError(
+            f"{event.type} of {event.subject} has {size} bytes, and an event may have at most {MAX_EVENT_BYTES}:"
+            " store the content elsewhere, and emit a reference to it"
+        )
     aggregate.version = (aggregate.version or 0) + 1
     emissions = session.state(Emissions)
     emissions.rows.append(aggregate)
@@ -83,7 +94,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             type=event.type,
             subject=event.subject,
             sequence=aggregate.version,
-            data=event.model_dump_json(),
+            data=data,
             correlation_id=session.cause.correlation_id,
             causation_id=session.cause.event_id,
             traceparent=tracing.current(),

@@ -7,6 +7,9 @@ Within a pass, events that take the same way share a message. The events of one 
 other. If the broker refuses a message, its subjects are skipped for a time that grows exponentially, so that they do
 not block their partition.
 
+RabbitMQ closes the channel when a message exceeds its `max_message_size`, which fails all messages in flight. So shared
+messages are small, and a large event is sent while nothing else is in flight.
+
 The relay does not use a cursor. Transactions commit out of order, so that `seq > last` would miss rows that commit
 late.
 """
@@ -20,7 +23,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
-from aio_pika.exceptions import AMQPError, DeliveryError, PublishError
+from aio_pika.exceptions import AMQPError, ChannelPreconditionFailed, DeliveryError, PublishError
 from sqlalchemy import Row, text
 
 from chassis.data import Changes, Database
@@ -28,7 +31,7 @@ from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Contract
-from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.message import Message, is_large, split
 from chassis.messaging.publishing.outbox import emitted
 from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger
@@ -60,11 +63,12 @@ FLAG = text("""
     WITH flagged AS (UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[])))
     DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
 """)
+# The exponent is bounded, because 2 ^ 1024 overflows: a subject that stays blocked gets there within a day.
 BLOCK = text("""
     INSERT INTO outbox_blocked (subject, attempts, next_attempt_at, reason)
     VALUES (:subject, 1, now() + make_interval(secs => :seconds), :reason)
     ON CONFLICT (subject) DO UPDATE SET attempts = outbox_blocked.attempts + 1, reason = excluded.reason,
-        next_attempt_at = now() + make_interval(secs => least(:cap, :seconds * 2 ^ outbox_blocked.attempts))
+        next_attempt_at = now() + make_interval(secs => least(:cap, :seconds * 2 ^ least(outbox_blocked.attempts, 30)))
 """)
 
 
@@ -72,7 +76,7 @@ BLOCK = text("""
 class Pass:
     """The result of a pass: confirmed rows, refused subjects with the reason, and the connection's error, if any.
 
-    It is `cut_short` if the time was over before all turns had begun.
+    It is `cut_short` if the time was over, or a large event had closed the channel, before all turns had begun.
     """
 
     confirmed: list[Row[Any]] = field(default_factory=list)
@@ -208,12 +212,14 @@ class Relay:
                 for events in turn:
                     if sound := [row for row in events if row.subject not in done.refused]:
                         group.create_task(self._send_together(sound, done))
-            if done.broken:
+            if done.broken or done.cut_short:
                 return
 
     async def _send_together(self, events: Sequence[Row[Any]], done: Pass) -> None:
         """Publish events of one partition and type in one message."""
         first = events[0]
+        if large := is_large(first):  # blocked unless confirmed, because it may time out in every pass
+            done.refused[first.subject] = f"{first.type} is a large event, and was not confirmed"
         try:
             message = Message(self._contract.service, events)
             with spans.publishing(events):
@@ -222,14 +228,20 @@ class Relay:
             for row in events:
                 self._refuse(row, "returned" if isinstance(error, PublishError) else "nacked", done)
         except (AMQPError, OSError, RuntimeError) as error:
-            done.broken = error
+            if large and isinstance(error, ChannelPreconditionFailed):
+                self._refuse(first, "nacked", done, f": {error}")
+                done.cut_short = True
+            else:
+                done.broken = error
         else:
+            if large:
+                del done.refused[first.subject]
             done.confirmed += events
             for row in events:
                 metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
 
-    def _refuse(self, row: Row[Any], how: str, done: Pass) -> None:
-        done.refused[row.subject] = f"{row.type} was {how} by the broker"
+    def _refuse(self, row: Row[Any], how: str, done: Pass, detail: str = "") -> None:
+        done.refused[row.subject] = f"{row.type} was {how} by the broker{detail}"
         metrics.published(self._contract.vhost, row.type, row.partition, how)
         fields = {"subject": row.subject, "event_id": row.id, "correlation_id": row.correlation_id}
         get_logger().warning("the broker refused an event", reason=done.refused[row.subject], **fields)
@@ -242,14 +254,21 @@ class Relay:
 def turns(rows: Iterable[Row[Any]]) -> list[list[list[Row[Any]]]]:
     """The messages of each turn, as lists of events with the same partition and type.
 
-    The first turn has each subject's first event, the second turn its second, and so on.
+    The first turn has each subject's first event, the second turn its second, and so on. A large event gets a turn of
+    its own, right after the one that it belongs to.
     """
     found: defaultdict[int, defaultdict[tuple[int, str], list[Row[Any]]]] = defaultdict(lambda: defaultdict(list))
     earlier: Counter[UUID] = Counter()
     for row in rows:
         found[earlier[row.subject]][row.partition, row.type].append(row)
         earlier[row.subject] += 1
-    return [list(messages.values()) for messages in found.values()]
+    batch: list[list[list[Row[Any]]]] = []
+    for groups in found.values():
+        messages = [message for events in groups.values() for message in split(events)]
+        if small := [message for message in messages if not is_large(message[0])]:
+            batch.append(small)
+        batch += [[message] for message in messages if is_large(message[0])]
+    return batch
 
 
 def one_by_one(batch: list[list[list[Row[Any]]]], first: int) -> list[list[list[Row[Any]]]]:
