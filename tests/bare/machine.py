@@ -70,7 +70,8 @@ class Machine:
 def bare_machine(release: str) -> Iterator[Machine]:
     """With this release of Debian, by its code name."""
     assert os.geteuid() == 0, "namespaces and chroot need root: run these tests with sudo"
-    assert shutil.which("mmdebstrap"), "a root file system is made by mmdebstrap: apt-get install mmdebstrap"
+    if not shutil.which("mmdebstrap"):
+        _run(INFRA / "native" / "install-packages", "mmdebstrap")
     keep = os.environ.get(KEEP)
     root = Path(tempfile.mkdtemp(prefix=f"quicksand-{release}-", dir=keep)).resolve()
     root.chmod(0o755)
