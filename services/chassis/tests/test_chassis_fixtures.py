@@ -10,7 +10,7 @@ import pytest
 from chassis.testing.databases import create
 
 TESTS = Path(__file__).parents[2] / "notification/tests/test_notification_transitions.py"
-PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "chassis.fixtures")
+PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "chassis.fixtures")
 
 
 def run(**given: str) -> "subprocess.CompletedProcess[str]":
