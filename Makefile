@@ -25,7 +25,7 @@ endif
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev grafana-components
 .PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed
-.PHONY: test-slow test-all test-scaffold test-bare test-bare-all test-conda coverage
+.PHONY: test-slow test-long test-all test-scaffold test-bare test-bare-all test-conda coverage
 
 help:  ## this map
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -88,6 +88,8 @@ test: dev  ## the core tests, on real servers in stacks of their own
 	@tests/run
 test-slow: dev  ## the tests that stop servers or wait for timeouts; CI runs them, too
 	@tests/run slow
+test-long: dev  ## the tests that are too slow for CI, and in no other suite
+	@tests/run long
 test-all:  ## every suite: takes hours, resumes after an interruption, and ends with one table
 	@.ci/run --all
 test-scaffold: dev  ## new-service, export-service and the tutorial, in copies of the checkout
@@ -127,7 +129,7 @@ export-service: tools  ## a service as a repository of its own: make export-serv
 secrets: tools  ## passwords and a key of your own, for ENVIRONMENT=production under Compose: make secrets DIR=~/quicksand-secrets
 	@$(Q) secrets $(call needed,DIR,where? make secrets DIR=~/quicksand-secrets)
 test-front:  ## the pages for people in a headless browser, which this installs, and 10,000 requests made from openapi.json (SEED=)
-	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/front -s
+	@infra/native/bootstrap browser && infra/native/bootstrap node && $(PY) -m pytest -m "not long" tests/front -s
 test-room:  ## the control room in a browser: payment, the broker and the leading Postgres are broken (PICTURES=docs/control-room)
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
 test-room-drills:  ## every drill that the control room offers, once
@@ -138,7 +140,7 @@ test-room-soak:  ## the control room stays open while orders flow: it does not g
 	@infra/native/bootstrap browser && ROOM_REPLICAS=1 $(PY) -m pytest tests/front/test_control_room_soak.py -s
 test-surge: dev  ## ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s
-test-upgrade: dev  ## the last release's services: their tests with today's chassis, and beside today's while orders flow
+test-upgrade: dev  ## the releases' services: their tests with today's chassis, and beside today's while orders flow
 	@$(PY) -m pytest tests/released/test_released_services.py tests/faults/test_upgrades.py
 dashboards: dev $(if $(filter 1,$(GRAFANA)),grafana-components)  ## the dashboards without Grafana, as a page and PNGs of the last MINUTES=15; GRAFANA=1 has them drawn by its own components
 	@$(Q) dashboards $(if $(filter 1,$(GRAFANA)),grafana) $(call option,--minutes,MINUTES)
@@ -158,7 +160,7 @@ partitions:  ## who consumes which partition, and what waits there; COUNT=5 chan
 	@$(Q) partitions $(call option,--count,COUNT)
 doctor:  ## what is wrong, worst first, each with its runbook; and overdue orders
 	@$(Q) doctor
-coverage: dev  ## branch coverage of the chassis and the services, by test and test-slow; the lines are in .reports/coverage.txt
+coverage: dev  ## branch coverage of the chassis and the services, by test, test-slow and test-long; the lines are in .reports/coverage.txt
 	@tests/coverage
 lint: dev  ## ruff: rules and formatting
 	@$(PY) -m ruff check .

@@ -15,6 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         part:
+          - test-long
           - coverage
           - test-scaffold
           - test-faults

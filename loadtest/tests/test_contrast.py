@@ -20,8 +20,6 @@ from quicksand.topology.files import read_definitions
 from quicksand.verify.client_record import Record
 from quicksand.verify.lines import Placed
 
-pytestmark = pytest.mark.slow
-
 ID = uuid4()
 SUBJECT = f"Your order {ID} is confirmed"
 GOOD = Books({ID: "confirmed"}, {ID: 1}, {(ID, SUBJECT): 1})
@@ -77,6 +75,7 @@ def test_pieces_beyond_the_shelf_are_oversold() -> None:
     assert counted(GOOD, pieces=1).oversold == 1
 
 
+@pytest.mark.long
 async def test_the_usual_way_serves_every_order_while_nothing_breaks_and_leaves_nothing(stack: Stack) -> None:
     orders = draw(seed=1, count=40)
     with usual_way(stack) as usual:

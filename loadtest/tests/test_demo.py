@@ -13,7 +13,7 @@ from quicksand.demo.stories import PRODUCTS
 from quicksand.native import Stack
 from quicksand.native.processes import is_frozen
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 pytest_plugins = ("verify_fixtures",)
 

@@ -157,6 +157,7 @@ def test_one_drill_at_a_time_and_none_on_what_is_not_there(
     assert (status, f"'{stack.name}' has no component 'shipping'" in said) == (2, True), said
 
 
+@pytest.mark.long
 def test_a_drill_on_a_stack_names_what_was_not_seen(
     stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -194,6 +195,7 @@ async def test_a_drill_that_writes_rows_can_be_repeated(stack: Stack, name: str)
             pass
 
 
+@pytest.mark.long
 def test_a_pattern_is_off_for_a_while_by_a_setting_of_its_service(stack: Stack) -> None:
     with stack.configured("notification", {"QS_EFFECT_CONCURRENCY": "77"}):
         assert mails_at_once(stack) == 77
@@ -233,6 +235,7 @@ def test_a_fault_without_a_drill_ends_by_itself(
     assert faults(stack) == {}
 
 
+@pytest.mark.long
 def test_an_interrupted_drill_undoes_its_fault(
     stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -23,7 +23,7 @@ from quicksand.stack import keys
 from quicksand.stack.ports import ASIDE, free_base
 from quicksand.verify import client_record
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SECONDS, FROZEN_FROM, FROZEN_UNTIL = 10.0, 3.0, 6.0
 PER_SECOND = 20.0

@@ -24,7 +24,7 @@ from quicksand.stack import keys
 from quicksand.verify import client_record
 from quicksand.verify.lines import Placed
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 NAME = "test-smoke"
 WORDS = ("run", "smoke", "--id", NAME, "--rate", "8", "--duration", "3")

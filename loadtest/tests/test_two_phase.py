@@ -13,7 +13,7 @@ from quicksand.experiments.twophase.ways import TwoPhaseCommit
 from quicksand.experiments.twophase.workspace import PRODUCTS, addresses, prepared
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 PREPARED = "SELECT count(*) FROM pg_prepared_xacts"
 SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname = 'two_phase'"

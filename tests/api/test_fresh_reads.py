@@ -20,7 +20,7 @@ from outside.waiting import eventually, lasted
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, StackError
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 PAIRS = 200
 WRITERS = 8

@@ -9,7 +9,7 @@ from outside.shop import Shop, fresh
 from quicksand.bearer import ADMIN, Tokens
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SEED = 1  # the same requests every time
 

@@ -12,7 +12,7 @@ from faults.system import System
 from outside.waiting import eventually
 from quicksand.native import rabbitmq
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 AGAIN_SECONDS = 30.0  # after the broker is back
 BEFORE, DURING, AFTERWARDS = 12, 3, 24  # orders
@@ -27,7 +27,7 @@ async def alarmed(system: System) -> None:
     await eventually(lambda: system.books.value("orders", UNPUBLISHED), lambda events: events >= DURING)
 
 
-@pytest.mark.parametrize("way", ["kill", pytest.param("restart", marks=pytest.mark.long)])
+@pytest.mark.parametrize("way", ["kill", "restart"])
 async def test_after_an_alarm_and_the_brokers_end_orders_are_accepted_and_confirmed_again(
     way: str, system: System
 ) -> None:

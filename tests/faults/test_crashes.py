@@ -17,6 +17,8 @@ from outside.waiting import eventually
 from quicksand.checkout import PYTHON
 from quicksand.native import jobs, passwords
 
+pytestmark = pytest.mark.slow
+
 FEW, MANY = 60, length(300, 80)
 EARLY, SOMETIME = (
     range(3, 11),

@@ -8,7 +8,7 @@ import pytest
 from faults.length import length
 from faults.system import System
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 MANY = length(1000, 300)
 
@@ -40,6 +40,5 @@ async def test_the_broker_and_the_database_replica_may_be_killed(system: System)
     await killed_one_after_the_other(system, [("rabbitmq",), ("postgres-replica",)], 120)
 
 
-@pytest.mark.long
 async def test_everything_but_the_primary_may_be_killed_while_orders_flow(system: System) -> None:
     await killed_one_after_the_other(system, [*services(system), ("rabbitmq",), ("postgres-replica",)], MANY)

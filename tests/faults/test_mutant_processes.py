@@ -10,7 +10,7 @@ from faults.system import System
 from faults.verdict import Verdict
 from outside.waiting import eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 ORDERS = 40
 QUEUE = "p01"
@@ -50,7 +50,6 @@ async def test_an_unbound_queue_is_named_with_every_event_that_did_not_reach_it(
     assert len(verdict.findings[5]["it was never asked for"]) == len(lost)
 
 
-@pytest.mark.long
 async def test_a_purged_queue_is_named_with_every_event_that_was_in_it(system: System) -> None:
     await system.gone(*system.replicas("payment"))
     await system.placed(ORDERS, tokens=PAID)
@@ -77,14 +76,12 @@ async def mutated(
         return await system.verdict(), set(load.accepted)
 
 
-@pytest.mark.long
 async def test_acknowledging_before_the_commit_loses_what_a_crash_rolls_back(system: System) -> None:
     verdict, orders = await mutated(system, "ack_before_commit", "payment", fault="crash:consumer.before_commit:5")
 
     assert names_orders(lost_to(verdict, "payment"), orders)
 
 
-@pytest.mark.long
 async def test_flagging_before_the_confirm_loses_what_a_crash_did_not_send(system: System) -> None:
     verdict, orders = await mutated(system, "flag_before_confirm", "payment", fault="crash:relay.after_fetch:10")
 
@@ -95,8 +92,8 @@ async def test_flagging_before_the_confirm_loses_what_a_crash_did_not_send(syste
     "service",
     [
         "notification",
-        pytest.param("payment", marks=pytest.mark.long),
-        pytest.param("order", marks=pytest.mark.long),
+        "payment",
+        "order",
     ],
 )
 async def test_remembering_events_past_a_failure_is_found_by_what_they_did_not_do(service: str, system: System) -> None:
@@ -116,7 +113,6 @@ async def test_a_skipped_void_leaves_money_at_the_provider(system: System) -> No
     assert {UUID(name.partition(":")[0]) for name in kept} == charged != set()
 
 
-@pytest.mark.long
 async def test_an_inbox_that_is_off_cannot_show_that_anything_arrived(system: System) -> None:
     verdict, orders = await mutated(system, "inbox_off", "notification")
 

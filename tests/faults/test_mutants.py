@@ -16,7 +16,7 @@ from faults.mutants.victims import customer_of, name_of
 from faults.reset import reset
 from faults.system import System
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 LEAST = 25
 

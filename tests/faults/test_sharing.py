@@ -14,7 +14,7 @@ from outside.waiting import eventually
 from quicksand.partitions import change
 from quicksand.services import SERVICES
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 AFTERWARDS = 60  # orders
 
@@ -51,7 +51,6 @@ async def test_partitions_of_a_lost_replica_are_taken_over_and_shared_again_when
     await system.verified()
 
 
-@pytest.mark.long
 async def test_a_partition_is_added_and_retired_while_orders_flow(system: System) -> None:
     async def confirmed_there() -> int:
         query = "SELECT count(*) FROM orders WHERE partition = $1 AND status = 'confirmed'"

@@ -15,7 +15,7 @@ from quicksand.services import SERVICES
 from quicksand.verify.client_record import read
 from quicksand.verify.lines import Cancelled, OrderSeen, Placed, unknown
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 ORDERS = 50  # that are accepted while the instances are as they are
 ASKED = Placed | Cancelled | OrderSeen

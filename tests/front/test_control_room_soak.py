@@ -16,9 +16,10 @@ from quicksand.checkout import PYTHON
 from quicksand.native import Stack
 from quicksand.observe.prometheus import Prometheus
 
-pytestmark = pytest.mark.long
-
 SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "60"))
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(SECONDS + 1800)]
+
 RATE = int(os.environ.get("SOAK_RATE", "20"))
 LOOKS = 12
 MB = 1e6

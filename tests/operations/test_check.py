@@ -20,8 +20,6 @@ from quicksand.stack.ports import HOST
 from quicksand.topology import export
 from quicksand.topology.files import read_definitions, vhosts_of
 
-pytestmark = pytest.mark.slow
-
 APP, OWNER, NAME = "Bob's app", 'the "owner"', "shop orders"
 PASSWORDS = {"order_app": "it's \\ $right", "order_owner": "the owner's"}
 

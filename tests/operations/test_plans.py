@@ -21,8 +21,6 @@ from sqlalchemy.sql import Executable
 from chassis.data import Database
 from chassis.messaging.publishing import relay
 
-pytestmark = pytest.mark.slow
-
 FEW, SMALL, LARGE = 100, 500, 4_000  # rows, half of them finished
 BATCH = 50  # values of each parameter that is an array
 MORE = 2  # times as much may be touched: indexes are deeper

@@ -13,7 +13,7 @@ from outside.shop import Shop
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.native import Stack, jobs, passwords, postgres
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 OLD = "order-2"  # the instance that is started again
 LIMIT_SECONDS = 60  # most of it for a machine that is busy with other things

@@ -24,8 +24,6 @@ from quicksand.room.seen import Alert, Fault, Flow, Instance, Lane, Node, Outsid
 from quicksand.room.sentence import sentence
 from quicksand.verify import checks
 
-pytestmark = pytest.mark.slow
-
 READY = Outside("ready")
 HEADER = "pxname,svname,status,lastchg,check_status\n"
 

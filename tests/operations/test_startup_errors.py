@@ -13,7 +13,7 @@ from quicksand.checkout import PYTHON
 from quicksand.native import Stack
 from quicksand.stack.ports import HOST, free_base
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 LIMIT_SECONDS = 60  # most of it for a machine that is busy with other things
 EMPTY = "alone_empty"

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 CORE = "not slow and not long and not upgrade"
-MARKER_BY_FIXTURE = {"stack": "servers", "database_address": "servers", "faults_stack": "faults"}
+MARKERS = (("stack", "stack"), ("stack", "servers"), ("database_address", "servers"), ("faults_stack", "faults"))
 # Against a hang, not a measure of speed: several times what the slowest test takes on a slow machine. Fixtures count.
 LONG_TIMEOUT_SECONDS = 3600
 OWN_SUITE_TIMEOUT_SECONDS = 1200  # the first test of such a folder installs packages, or builds images
@@ -28,7 +28,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     """Mark each test with the servers that it needs, and raise the timeout of those that are known to take long."""
     own_suites = [config.rootpath / folder for folder in config.getini("norecursedirs") if "/" in folder]
     for item in items:
-        for fixture, marker in MARKER_BY_FIXTURE.items():
+        for fixture, marker in MARKERS:
             if fixture in getattr(item, "fixturenames", ()):
                 item.add_marker(marker)
         markers = {marker.name for marker in item.iter_markers()}

@@ -9,7 +9,7 @@ from outside.release import Release
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.services import SERVICES
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 # What is deprecated goes on working. Locust brings a fixture of the name of one of the chassis'.
 PLUGINS = ("-p", "chassis.fixtures", "-p", "no:locust", "-W", "default::DeprecationWarning")

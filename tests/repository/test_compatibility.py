@@ -11,8 +11,6 @@ from quicksand.compatibility.__main__ import breaks, compare, judge
 from quicksand.compatibility.schemas import Schema, accepts_less, says_less
 from quicksand.errors import StackError
 
-pytestmark = pytest.mark.slow
-
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.
 CHANGES = (

@@ -4,16 +4,12 @@ import asyncio
 from collections.abc import Awaitable
 from uuid import UUID
 
-import pytest
-
 from chassis.effects import EffectSettings, effect_guard
 from outside.meters import Meters
 from outside.provider import Provider
 from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.native import Stack
-
-pytestmark = pytest.mark.slow
 
 POLICY = effect_guard("unused", EffectSettings(timeout_seconds=0.5)).policy
 ORDERS = 60

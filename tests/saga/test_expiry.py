@@ -12,7 +12,7 @@ from outside.provider import Provider
 from outside.shop import Shop, fresh
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 @dataclass(frozen=True)

@@ -1,14 +1,10 @@
 """The mail server is away, or refuses: orders go on, and each mail arrives once or is failed for good."""
 
-import pytest
-
 from outside.mailbox import Mailbox, message_id
 from outside.outages import away
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
 from quicksand.native import Stack
-
-pytestmark = pytest.mark.slow
 
 CONFIRMED = "order_confirmed"
 

@@ -14,8 +14,6 @@ from quicksand.native.layout import Layout
 from quicksand.stack import READY_SECONDS
 from quicksand.stack.waiting import until
 
-pytestmark = pytest.mark.slow
-
 NO_DISK, DISK = ("set_disk_free_limit", "1000000GB"), ("set_disk_free_limit", "512MiB")
 
 
@@ -29,6 +27,7 @@ def broker(stack: Stack) -> Iterator[Stack]:
     lifecycle.up(stack.layout, stack.plan, print)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("words", "sentence"),
     [

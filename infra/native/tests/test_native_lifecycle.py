@@ -6,7 +6,7 @@ import pytest
 
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 def test_of_two_ups_at_once_one_starts_what_is_missing_and_the_other_says_that_it_waits(stack: Stack) -> None:

@@ -21,8 +21,6 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, ServedBy
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
-
 T = TypeVar("T")
 ROUNDS = 10_000
 AT_ONCE = 32
@@ -131,6 +129,7 @@ async def rounds(cache: PlayedCache, count: int, dice: random.Random) -> list[st
     return [each for found in await asyncio.gather(*(player() for _ in range(AT_ONCE))) for each in found]
 
 
+@pytest.mark.long
 async def test_a_load_that_races_a_change_never_brings_the_old_row_back(cache: PlayedCache) -> None:
     seed = random.randrange(2**32)  # noqa: S311  dice, not cryptography
     assert await rounds(cache, ROUNDS, random.Random(seed)) == [], f"seed {seed}"  # noqa: S311  likewise

@@ -18,8 +18,6 @@ from chassis.data.database import Database
 from outside.outages import no_memory
 from quicksand.native import Stack
 
-pytestmark = pytest.mark.slow
-
 BLOCKED = "blocked"
 ORDERS = list(permutations((BLOCKED, "closed", "frozen", "restarted")))
 
@@ -65,6 +63,7 @@ async def suffer(pair: Pair, outages: tuple[str, ...]) -> None:
         await pair.suffer(outage)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("order", ORDERS, ids="-".join)
 def test_events_flow_again_whatever_the_broker_did_and_in_which_order(
     order: tuple[str, ...], lost: dict[tuple[str, ...], set[UUID]]
