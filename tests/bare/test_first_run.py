@@ -79,6 +79,9 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
                 assert not re.search("Grafana|Locust", await room.text("#links"))
                 assert page.complaints == []
 
+        machine.types("make stop C=edge")  # as if the start had been interrupted
+        assert "every invariant holds" in machine.types(demo)
+
         installed = distributions(machine.types(".venv/bin/python -m pip freeze --all"))
         assert installed - distributions(machine.types("cat requirements.txt")) - OF_VENV == set()
         assert machine.types("git status --short") == ""

@@ -4,9 +4,10 @@ import os
 from functools import partial
 
 from quicksand.runtime import faults
-from quicksand.runtime.choice import ForeignError, for_up, implementation, running
-from quicksand.stack import Settings, StackError, addresses, remembered
-from quicksand.stack.ports import parse_base
+from quicksand.runtime.choice import PLACES, ForeignError, for_up, implementation, running
+from quicksand.services import SERVICES
+from quicksand.stack import Settings, Stack, StackError, addresses, remembered
+from quicksand.stack.ports import parse_base, split_instance
 
 INTERRUPTED = "interrupted: what was started keeps running; end it with: make down"
 
@@ -35,17 +36,25 @@ def up(
 
 
 def unless_running(name: str | None) -> None:
-    """As `up` without options. A stack that runs keeps its replicas, settings and faults. Raises `StackError`."""
+    """As `up` without options, also after a start that was interrupted. Raises `StackError`.
+
+    A stack whose edge and services run keeps its replicas, settings and faults.
+    """
     try:
-        running(name)
+        if _was_started(running(name)):
+            return
     except ForeignError:
         raise
     except StackError:
         pass
-    else:
-        return
     try:
         up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None))
     except KeyboardInterrupt:
         raise StackError(INTERRUPTED) from None
     _say()
+
+
+def _was_started(stack: Stack) -> bool:
+    if stack.runtime not in PLACES:  # `up` does not start these unless it is told to
+        return True
+    return {"edge", *SERVICES} <= {split_instance(each.name)[0] for each in stack.components() if each.pid}
