@@ -23,3 +23,8 @@ def test_uv_and_the_hashed_lock_agree_on_one_environment(user, tmp_path):
     make = (clone / ".venv/bin/python", "-m", "quicksand.cli.environment", "dev")
     assert developer.having(*make, PIP_NO_INDEX="1", PIP_FIND_LINKS="").types() == ""
     developer.types(*UV, "sync", "--check")
+
+    # uv's editable install names the clone by its absolute path, which must not win in the command's trial copy.
+    assert "infra/compose/generated.yml" in developer.types(
+        ".venv/bin/quicksand", "new-service", "shipping", "--dry-run"
+    )

@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 from quicksand.checkout import CHECKOUT
 from quicksand.errors import StackError
 
-LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", "runs", ".stacks.json")
+LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", "runs", ".stacks.json", ".reports")
 
 Changes = Mapping[Path, bytes | None]  # the new content by the path in the checkout; `None` where the file goes
 
@@ -35,8 +35,9 @@ class Trial:
 
     def python(self, *words: str) -> None:
         """Run the copy's Python there. Raises `StackError` with the last line that it said."""
-        packages = (str(file.parent) for file in self.root.glob("services/*/pyproject.toml"))
-        # A new one is not on the environment's own path yet.
+        # A new service is not on the environment's own path yet, and `uv sync` puts the checkout's tools there.
+        services = (file.parent for file in self.root.glob("services/*/pyproject.toml"))
+        packages = map(str, (self.root / "infra", *services))
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(packages), "PYTHONDONTWRITEBYTECODE": "1"}
         command = [str(self.root / ".venv" / "bin" / "python"), *words]
         done = subprocess.run(  # noqa: S603  our own programs
