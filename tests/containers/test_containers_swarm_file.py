@@ -2,13 +2,11 @@
 
 import subprocess
 
-from containers.conftest import need_compose
 from quicksand.checkout import CHECKOUT
 from quicksand.swarm.generated import STACK
 
 
 def test_docker_takes_the_file() -> None:
-    need_compose()
     lines = [*(CHECKOUT / ".env").read_text().splitlines(), "SECRETS=/secrets", "RENDERED=/rendered"]
     variables = dict(line.split("=", 1) for line in lines if "=" in line and not line.startswith("#"))
     done = subprocess.run(
