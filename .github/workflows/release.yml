@@ -1,5 +1,5 @@
-# A tag such as v1.0.0 is a release: CONTRIBUTING.md says what to do before. `make test-compose` runs the same commands
-# with a registry on its own machine.
+# A tag such as v1.0.0 is a release: CONTRIBUTING.md says what to do before. `make test-compose-all` runs the same
+# commands with a registry on its own machine.
 name: release
 
 on:
@@ -16,8 +16,21 @@ jobs:
   checks:
     uses: ./.github/workflows/checks.yml
 
+  packages:  # the wheel and the bundle, which the checks of every change leave out
+    strategy:
+      matrix:
+        part: [test-installed, test-compose-all]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with: {fetch-depth: 0}
+      - uses: ./.github/actions/parts
+        with:
+          parts: ${{ matrix.part }}
+
   images:
-    needs: checks
+    needs: [checks, packages]
     strategy:
       matrix:
         machine: [ubuntu-24.04, ubuntu-24.04-arm]
