@@ -14,6 +14,8 @@ from quicksand.observe.preview.sheet import Sheet, save
 from quicksand.observe.prometheus import Prometheus, Series, Window
 from quicksand.stack import StackError
 
+pytestmark = pytest.mark.slow
+
 WINDOW = Window(1_800_000_000.0, 1_800_000_060.0)
 
 

@@ -77,6 +77,7 @@ def test_the_rules_are_valid(written: Path) -> None:
     assert "SUCCESS" in promtool(written, "check", "rules", *files)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("trial", sorted(FILES))
 def test_every_alert_fires_and_stays_silent(written: Path, trial: str) -> None:
     assert "SUCCESS" in promtool(written, "test", "rules", f"{trial}.yml")

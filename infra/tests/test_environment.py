@@ -13,6 +13,8 @@ from packaging.requirements import Requirement
 
 from quicksand.checkout import CHECKOUT
 
+pytestmark = pytest.mark.slow
+
 # `status` in this checkout needs one library.
 STATUS = "import small; print('status works')"
 

@@ -2,8 +2,12 @@
 
 import subprocess
 
+import pytest
+
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.cli.commands import COMMANDS
+
+pytestmark = pytest.mark.slow
 
 CONNECT = """
 import asyncio, socket, sys

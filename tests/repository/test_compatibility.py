@@ -112,6 +112,7 @@ def copy(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.slow
 def test_each_kind_of_break_is_named_and_nothing_else(copy: Path) -> None:
     for name, before, after, _ in CHANGES:
         text = (copy / name).read_text()

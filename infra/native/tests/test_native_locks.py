@@ -14,6 +14,8 @@ from packaging.utils import canonicalize_name
 
 from quicksand.checkout import CHECKOUT
 
+pytestmark = pytest.mark.slow
+
 INSTALL = re.compile(r"(?:[^\n]*\\\n)*[^\n]*--require-hashes[^\n]*")
 LOCKED = re.compile(r"^([\w.-]+)==", re.MULTILINE)
 OWN = "quicksand-"

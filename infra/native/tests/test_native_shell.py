@@ -108,6 +108,7 @@ def wheel(directory: Path) -> str:
     return f"small==1 --hash=sha256:{sha256(file.read_bytes()).hexdigest()}\n"
 
 
+@pytest.mark.slow
 def test_packages_are_installed_here_whatever_pip_is_told_elsewhere(tmp_path: Path) -> None:
     """A checkout with a lock of one package."""
     lock = wheel(tmp_path)

@@ -9,6 +9,8 @@ import pytest
 
 from chassis.testing.databases import create
 
+pytestmark = pytest.mark.slow
+
 TESTS = Path(__file__).parents[2] / "notification/tests/test_notification_transitions.py"
 PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "chassis.fixtures")
 
