@@ -115,9 +115,12 @@ async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
             return await found.text()
 
     await eventually(mails, lambda found: any(alert in found for alert in drill.alerts), seconds=PATIENCE_SECONDS)
-    window = Window(began, time.time())
-    empty = {f"{board['title']}: {title}" for board in boards() for title in Sheet(board, prometheus, window).empty}
-    assert empty <= ELSEWHERE
+
+    async def empty() -> set[str]:
+        window = Window(began, time.time())
+        return {f"{board['title']}: {title}" for board in boards() for title in Sheet(board, prometheus, window).empty}
+
+    await eventually(empty, ELSEWHERE.issuperset, poll_seconds=2)  # the drill's verdict comes with the next scrape
 
 
 @pytest.fixture
