@@ -22,6 +22,9 @@ LoadShed:
 TargetDown:
   fires: {'up{job="services",instance="order"}': 0}
   silent: {'up{job="services",instance="order"}': 1, 'up{job="load",instance="load"}': 0}
+  fires while an instance waits to start:
+    'up{job="services",instance="order"}': 1
+    'startup_waiting{job="services",instance="order",dependency="schema"}': 1
   silent while autoscale starts or stops one:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': 1
     'up{job="services",service="order",instance="10.0.0.3:8081"}': 0

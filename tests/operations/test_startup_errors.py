@@ -1,5 +1,9 @@
-"""A service that cannot start says in one sentence what is wrong and what to do about it, and ends."""
+"""A service that cannot start says in one sentence what is wrong and what to do about it.
 
+It exits, unless a change on a server could help: then it waits.
+"""
+
+import json
 import os
 import subprocess
 from collections.abc import Iterator
@@ -11,7 +15,9 @@ import pytest
 
 from quicksand.checkout import PYTHON
 from quicksand.native import Stack
+from quicksand.stack import probes
 from quicksand.stack.ports import HOST, free_base
+from quicksand.stack.waiting import until
 
 pytestmark = pytest.mark.long
 
@@ -28,6 +34,7 @@ class Mistake:
     says: tuple[str, ...]
     service: str = "order"
     command: str = "serve"
+    waits: bool = False
 
 
 MISTAKES = {
@@ -58,9 +65,12 @@ MISTAKES = {
             "QS_DATABASE_HOSTS": "{socket}:{postgres}",
         },
         ("is not migrated", "run python -m chassis migrate order"),
+        waits=True,
     ),
-    "the database's password is wrong": Mistake({"QS_DATABASE_PASSWORD": "wrong"}, ("orders", "password")),
-    "the broker's password is wrong": Mistake({"QS_BROKER_PASSWORD": "wrong"}, (f"{HOST}:{{rabbitmq}}", "password")),
+    "the database's password is wrong": Mistake({"QS_DATABASE_PASSWORD": "wrong"}, ("orders", "password"), waits=True),
+    "the broker's password is wrong": Mistake(
+        {"QS_BROKER_PASSWORD": "wrong"}, (f"{HOST}:{{rabbitmq}}", "password"), waits=True
+    ),
     "a migration's secret is missing": Mistake(
         {"QS_SECRETS_DIR": "/nowhere"}, ("QS_OWNER_PASSWORD", "is not set"), command="migrate"
     ),
@@ -116,26 +126,30 @@ def settings(stack: Stack, mistake: Mistake, port: int, places: dict[str, object
 
 
 def start(mistake: Mistake, variables: dict[str, str]) -> Ended:
-    """Run it to its end."""
-    return subprocess.run(
-        [PYTHON, "-m", "chassis", mistake.command, mistake.service],
-        env={"PATH": os.environ["PATH"], **variables},
-        cwd=Path("/"),
-        capture_output=True,
-        text=True,
-        timeout=LIMIT_SECONDS,
-        check=False,
-    )
+    """Run it to its end, or stop it when it waits."""
+    command = [PYTHON, "-m", "chassis", mistake.command, mistake.service]
+    environment, pipe = {"PATH": os.environ["PATH"], **variables}, subprocess.PIPE
+    with subprocess.Popen(command, env=environment, cwd=Path("/"), stdout=pipe, stderr=pipe, text=True) as process:
+        try:
+            if mistake.waits:
+                until(lambda: probes.waiting_at(int(variables["QS_INTERNAL_PORT"])).seconds >= 1, LIMIT_SECONDS)
+                process.terminate()
+            out, err = process.communicate(timeout=LIMIT_SECONDS)
+        finally:
+            process.kill()
+    return Ended(command, process.returncode, out, err)
 
 
 @pytest.mark.parametrize("name", MISTAKES)
-def test_a_mistake_ends_the_start_with_one_sentence_that_names_it(
+def test_a_mistake_gets_one_sentence_that_names_it(
     name: str, started: dict[str, "Future[Ended]"], places: dict[str, object]
 ) -> None:
     ended = started[name].result()
 
-    said = [line for line in (ended.stdout + ended.stderr).splitlines() if not line.startswith("{")]
-    assert ended.returncode == 1, said
+    lines = (ended.stdout + ended.stderr).splitlines()
+    said = [line for line in lines if not line.startswith("{")]
+    said += [json.loads(line)["reason"] for line in lines if '"waiting for the ' in line]
+    assert ended.returncode == (0 if MISTAKES[name].waits else 1), said
     assert len(said) == 1, "\n".join(said)
     for part in MISTAKES[name].says:
         assert part.format(**places) in said[0]

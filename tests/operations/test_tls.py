@@ -220,11 +220,10 @@ async def test_each_flaw_has_its_sentence(attempt: Attempt, flaw: str, authority
 
 
 @pytest.mark.parametrize("flaw", ["expired", "other name", "unknown issuer"])
-async def test_a_broker_that_is_not_trusted_stops_the_start_and_hears_no_password(
-    flaw: str, authority: Authority, place: Path, monkeypatch: pytest.MonkeyPatch
+async def test_a_broker_that_is_not_trusted_is_named_and_hears_no_password(
+    flaw: str, authority: Authority, place: Path
 ) -> None:
     """The handshake fails before any AMQP, so this needs no RabbitMQ; tests/managed has one."""
-    monkeypatch.setattr(broker, "START_SECONDS", 0)
     case, heard = flawed(flaw, authority, place), []
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

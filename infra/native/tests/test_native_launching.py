@@ -12,7 +12,7 @@ from quicksand.native import Stack, StackError, launching
 from quicksand.native.layout import Layout
 from quicksand.native.program import Program
 from quicksand.native.supervisor import Supervisor, render
-from quicksand.stack import probes
+from quicksand.stack import WAITING_SECONDS, probes
 from quicksand.stack.ports import free_base
 
 GOES_ON = threading.Event()  # nothing else has failed
@@ -79,6 +79,17 @@ def test_it_goes_on_where_its_next_version_does_not_start(layout: Layout, progra
     with pytest.raises(StackError, match="other ended while starting and was stopped"):
         launching.replace(layout, one, other, GOES_ON)
     assert supervisor.pids() == {"one": before, "other": 0}
+
+
+def test_it_goes_on_where_its_next_version_waits_for_a_dependency(
+    layout: Layout, programs: list[Program], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(launching, "TROUBLE_SECONDS", 0)
+    before, waited = Supervisor(layout).pids()["one"], iter((0, WAITING_SECONDS - 1, WAITING_SECONDS))
+    other = replace(programs[1], ready=bool, waiting=lambda: probes.Waiting("no such queue", next(waited)))
+    with pytest.raises(StackError, match="other cannot start: no such queue"):
+        launching.replace(layout, programs[0], other, GOES_ON)
+    assert (Supervisor(layout).pids(), list(waited)) == ({"one": before, "other": 0}, [])
 
 
 def test_it_goes_on_where_something_else_fails_meanwhile(layout: Layout, programs: list[Program]) -> None:

@@ -56,15 +56,19 @@ groups:
           runbook_url: "{{ $externalURL }}/user/runbooks.html#LoadShed"
           dashboard_url: http://127.0.0.1:8094/d/services
       # An instance that `autoscale` starts or stops is asked for a while, too. The others must all answer.
+      # An instance that waits to start answers, and is as useless as one that is down.
       - alert: TargetDown
         expr: >-
           up{job!="load"} == 0
           unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
           and on (service) time() - autoscale_step_timestamp_seconds < 240)
+          or startup_waiting > 0
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} ({{ $labels.job }}) does not answer Prometheus"
+          summary: >-
+            {{ $labels.instance }} ({{ $labels.job }})
+            {{ with $labels.dependency }}waits to start, for the {{ . }}{{ else }}does not answer Prometheus{{ end }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#TargetDown"
           dashboard_url: http://127.0.0.1:8094/d/services
       # A target that Docker's DNS no longer names has no `up` that could be 0: there are fewer than there were. "Were" is

@@ -56,6 +56,9 @@ class Stack(stack.Stack):
     def check(self, component: str) -> Callable[[], bool]:
         return lambda: self.find(component).ready
 
+    def waiting(self, component: str) -> str:
+        return self.find(component).waiting.reason
+
     def components(self) -> list[Component]:
         return [one.shown_as(name) for name, one in self.containers.items()]
 

@@ -14,6 +14,7 @@ from quicksand.compose import docker
 from quicksand.services import SERVICES
 from quicksand.stack import Component, StackError
 from quicksand.stack.ports import HOST, instance
+from quicksand.stack.probes import Waiting, waiting_in
 
 Row = dict[str, Any]
 
@@ -40,6 +41,7 @@ class Container:
     restarts: int = 0  # by the engine, after it has ended by itself
     version: tuple[str, str] = ("", "")  # its image's id, and Compose's hash of its settings
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
+    waiting: Waiting = field(default_factory=Waiting)  # what its last health check has found
     engine: Sequence[str] = ()  # tells the `docker` command where it runs
 
     @classmethod
@@ -54,6 +56,7 @@ class Container:
             ports={int(inside.split("/")[0]): int(to[0]["HostPort"]) for inside, to in (bindings or {}).items() if to},
             pid=state.get("Pid", 0),
             started=datetime.fromisoformat(state["StartedAt"]).timestamp() if state.get("Pid") else 0.0,
+            waiting=waiting_in("".join(_last_check(state)) if state["Status"] == "running" else ""),
             **own,
         )
 
@@ -169,8 +172,7 @@ def culprit(project: str) -> str:
         failed = state["Status"] == "exited" and state["ExitCode"] != 0
         if failed or _health(state) not in {"healthy", ""}:
             how = f"exit status {state['ExitCode']}" if failed else _health(state)
-            checked = [check["Output"].strip() for check in ((state.get("Health") or {}).get("Log") or [])[-1:]]
-            said = last_words(row["Id"], *checked)
+            said = last_words(row["Id"], *_last_check(state))
             service = row["Config"]["Labels"][f"{LABEL}.service"]
             return f"{service}, {how}; correct what it says, then: make up\n{said}"
     return "see docker compose ps -a"
@@ -225,6 +227,11 @@ def _container(row: Row) -> Container:
         version=(row.get("Image", ""), labels.get(f"{LABEL}.config-hash", "")),
         environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
     )
+
+
+def _last_check(state: Row) -> list[str]:
+    """The output of the last health check, if there was one."""
+    return [check["Output"].strip() for check in ((state.get("Health") or {}).get("Log") or [])[-1:]]
 
 
 def _health(state: Row) -> str:

@@ -7,7 +7,7 @@ from quicksand.native.jobs import tail
 from quicksand.native.layout import Layout
 from quicksand.native.program import Program
 from quicksand.native.supervisor import Supervisor
-from quicksand.stack import READY_SECONDS, StackError
+from quicksand.stack import READY_SECONDS, WAITING_SECONDS, StackError
 
 POLL_SECONDS = 0.1
 TROUBLE_SECONDS = 10.0  # so long may a component be in trouble before it is given up
@@ -16,7 +16,8 @@ TROUBLE_SECONDS = 10.0  # so long may a component be in trouble before it is giv
 def start(layout: Layout, program: Program, failed: threading.Event) -> None:
     """Start it and wait until it serves, or until something else has `failed`.
 
-    Raises `StackError` if it ends meanwhile: it will not be better the next time.
+    Raises `StackError` if it ends meanwhile: it will not be better the next time. Also if a service has waited for
+    the same dependency for `WAITING_SECONDS`; that one keeps running.
     """
     supervisor, log = Supervisor(layout), layout.log(program.name)
     written_bytes = log.stat().st_size if log.exists() else 0
@@ -25,7 +26,7 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
     started = time.monotonic()
     deadline = started + READY_SECONDS
     while not program.ready():
-        if time.monotonic() > started + TROUBLE_SECONDS and (trouble := program.trouble()):
+        if time.monotonic() > started + TROUBLE_SECONDS and (trouble := program.trouble() or _stuck(program)):
             raise StackError(trouble)  # it goes on: who empties its queues gets on with that
         how = ""
         if supervisor.process(program.name)["pid"] != pid:
@@ -44,6 +45,11 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
         if ran and not has_read(layout, program):
             program.reload(pid)
         layout.configure(_read(program), program.fingerprint())
+
+
+def _stuck(program: Program) -> str:
+    reason, seconds = program.waiting()
+    return f"{program.name} cannot start: {reason}\ncorrect that, then: make up" if seconds >= WAITING_SECONDS else ""
 
 
 def has_read(layout: Layout, program: Program) -> bool:
@@ -65,7 +71,11 @@ def replace(layout: Layout, program: Program, stand_in: Program | None, failed: 
     supervisor = Supervisor(layout)
     if stand_in:
         supervisor.renew([stand_in.name])
-        start(layout, stand_in, failed)
+        try:
+            start(layout, stand_in, failed)
+        except StackError:
+            supervisor.stop([stand_in.name])  # if it waited on, it could begin to serve beside the old instance
+            raise
     if not failed.is_set():
         supervisor.renew([program.name])
         start(layout, program, failed)

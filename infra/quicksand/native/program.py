@@ -7,6 +7,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from quicksand.stack import StackError
+from quicksand.stack.probes import Waiting
 
 Check = Callable[[], bool]
 PLACES = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # whatever the caller's PATH has
@@ -24,7 +25,7 @@ def installed(binary: str) -> str:
 class Program:
     """One supervised process. `ready` tells, without waiting, whether it serves; `waits_for` says that in words.
 
-    `trouble` is a sentence where waiting does not help.
+    `trouble` is a sentence where waiting does not help. `waiting` is what a service says that it lacks for its start.
     """
 
     name: str
@@ -37,6 +38,7 @@ class Program:
     stop_signal: str = "TERM"
     stop_seconds: int = 30
     trouble: Callable[[], str] = str
+    waiting: Callable[[], Waiting] = Waiting
     files: tuple[Path, ...] = ()  # configuration and code; a change of them restarts the component at the next `up`
     reload: Callable[[int], None] | None = None  # has the process with this id read changed `files`, without a restart
 

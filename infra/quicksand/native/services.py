@@ -73,6 +73,7 @@ def _service(layout: Layout, plan: Plan, component: str) -> Program:
         command=(*firewall.member(plan.ports[component]), str(PYTHON), "-m", "chassis", "serve", service),
         waits_for="answers /readyz",
         ready=lambda: probes.http_ok(internal, "/readyz"),
+        waiting=lambda: probes.waiting_at(internal),
         ports={component: plan.ports[component], f"{component} (internal)": internal},
         environment=environment(layout, plan, component),
         files=_code(service),

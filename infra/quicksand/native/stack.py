@@ -143,6 +143,9 @@ class Stack(stack.Stack):
     def check(self, component: str) -> Callable[[], bool]:
         return self._program(component).ready
 
+    def waiting(self, component: str) -> str:
+        return self._program(component).waiting().reason
+
     def pid(self, component: str) -> int:
         """Its main process. Raises `StackError` where it does not run."""
         if pid := self._pid(component):

@@ -1,6 +1,25 @@
 """What every runtime of the stack shares, whichever way it runs: natively, in containers."""
 
 from quicksand.errors import StackError
-from quicksand.stack.stack import DEFAULT_STACK, READY_SECONDS, Component, Extra, Report, Settings, Stack
+from quicksand.stack.stack import (
+    DEFAULT_STACK,
+    READY_SECONDS,
+    WAITING_SECONDS,
+    Component,
+    Extra,
+    Report,
+    Settings,
+    Stack,
+)
 
-__all__ = ["DEFAULT_STACK", "READY_SECONDS", "Component", "Extra", "Report", "Settings", "Stack", "StackError"]
+__all__ = [
+    "DEFAULT_STACK",
+    "READY_SECONDS",
+    "WAITING_SECONDS",
+    "Component",
+    "Extra",
+    "Report",
+    "Settings",
+    "Stack",
+    "StackError",
+]

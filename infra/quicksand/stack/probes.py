@@ -2,7 +2,9 @@
 
 import base64
 import http.client
+import json
 import socket
+from typing import NamedTuple
 
 from quicksand.stack.ports import HOST
 
@@ -32,6 +34,28 @@ def http_answer(port: int, path: str, *, user: str = "", password: str = "") -> 
         return None
     finally:
         connection.close()
+
+
+class Waiting(NamedTuple):
+    """Why an instance of a service cannot start yet, and for how long it has waited for that."""
+
+    reason: str = ""
+    seconds: float = 0.0
+
+
+def waiting_in(text: str) -> Waiting:
+    """What a response of `/readyz` says, also at the end of a health check's output. Empty for any other text."""
+    try:
+        found = json.loads(text[text.index("{") :])["waiting"]
+        return Waiting(found["reason"], found["seconds"])
+    except (ValueError, KeyError):
+        return Waiting()
+
+
+def waiting_at(port: int) -> Waiting:
+    """The same, from an instance's internal port."""
+    answer = http_answer(port, "/readyz")
+    return waiting_in(answer[1].decode(errors="replace") if answer else "")
 
 
 def says(port: int, question: bytes, answer: bytes) -> bool:

@@ -21,7 +21,8 @@ from quicksand.stack.waiting import until
 DEFAULT_STACK = "quicksand"
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
 READY_SECONDS = 180.0  # what a component may take to start, on a slow machine that does much else
-COPY_SECONDS = 3600.0  # and a Postgres node, to copy the databases of another
+WAITING_SECONDS = 30.0  # `up` fails if a service has waited this long for a dependency: longer than a failover
+COPY_SECONDS = 3600.0  # what a Postgres node may take to copy the databases of another
 
 Report = Callable[[str], None]
 Settings = Mapping[str, Mapping[str, str]]  # by service: QS_ variables that all its instances get
@@ -158,7 +159,12 @@ class Stack(Protocol):
     def wait_ready(self, component: str) -> None:
         """Wait until it serves, however often it has to be restarted for that."""
         if not until(self.check(component), READY_SECONDS):
-            raise StackError(f"{component} is not ready after {READY_SECONDS:.0f} s: make logs C={component}")
+            advice = self.waiting(component) or f"make logs C={component}"
+            raise StackError(f"{component} is not ready after {READY_SECONDS:.0f} s: {advice}")
+
+    def waiting(self, component: str) -> str:
+        """Why an instance of a service runs and cannot start yet, in its own words. Empty if it does not wait."""
+        return ""
 
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
         """Inside, no packet passes between a service's instance and these components, and neither side is told.

@@ -11,7 +11,7 @@ from quicksand.compose import docker, engine, preflight
 from quicksand.compose import images as sets
 from quicksand.compose.containers import Container
 from quicksand.services import SERVICES
-from quicksand.stack import Component, Settings, StackError
+from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.stack.waiting import until
 from quicksand.swarm import deployed, images, lab, nodes, ports, services, tasks
 from quicksand.swarm.clusters import MEMBERS
@@ -106,12 +106,22 @@ class Stack(deployed.Stack):
         return f"{', '.join(old)} is to be replaced" if old else ""
 
     def _wait(self, look: Callable[[], str]) -> None:
-        """Until nothing is lacking."""
+        """Until nothing is lacking. Reports once what an instance has been waiting for."""
         deadline = time.monotonic() + START_SECONDS
+        next_look, reported = time.monotonic() + WAITING_SECONDS, set[str]()
         while lacking := look():
             if time.monotonic() > deadline:
                 raise StackError(f"'{self.name}' did not come up within {START_SECONDS:.0f} s: {lacking}")
+            if time.monotonic() > next_look:  # asking every machine for its containers is expensive
+                next_look = time.monotonic() + WAITING_SECONDS
+                for line in sorted(self._waiting_lines() - reported):
+                    reported.add(line)
+                    self._report(line)
             time.sleep(POLL_SECONDS)
+
+    def _waiting_lines(self) -> set[str]:
+        long = (one for one in self.containers.values() if one.waiting.seconds >= WAITING_SECONDS)
+        return {f"{one.service} cannot start yet: {one.waiting.reason}" for one in long}
 
     def lacking(self) -> str:
         """What is not as it should be, in a few words; nothing, where all is.

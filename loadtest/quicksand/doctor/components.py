@@ -24,6 +24,8 @@ def absent(stack: Stack) -> tuple[list[Finding], list[Finding]]:
             continue
         if one.state not in ALIVE:
             gone.append(_finding(one.name, f"is {one.state}", RUNBOOKS.get(kind, "TargetDown")))
+        elif kind in SERVICES and (reason := stack.waiting(one.name)):
+            unready.append(broken(one.name, f"waits to start: {reason}", "TargetDown"))
         elif stack.runtime != "native" or not stack.is_ready(one.name):  # natively one late answer is all it takes
             runbook = "BackendWithoutServer" if kind in SERVICES else RUNBOOKS.get(kind, "TargetDown")
             unready.append(_finding(one.name, "runs, but does not serve", runbook))

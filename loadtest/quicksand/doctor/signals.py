@@ -30,6 +30,13 @@ def _silent(jobs: str) -> Sign:
     return Sign(broken, query, "{instance}", "does not answer Prometheus", "TargetDown")
 
 
+WAITING = Sign(
+    broken,
+    "max by (instance, dependency) (startup_waiting) > 0",
+    "{instance}",
+    "waits to start, for the {dependency}: its log has the reason",
+    "TargetDown",
+)
 NO_INSTANCE = Sign(
     broken,
     'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})',
@@ -48,11 +55,12 @@ UNSEEN = (
     ),
     _silent("services|rabbitmq|edge|patroni|provider"),
     Sign(broken, "min(redis_up) == 0", "redis", "does not answer", "RedisAway"),
+    WAITING,
     NO_INSTANCE,
 )
 # On servers of the user's own, Prometheus still asks for ours, which are not there.
 OUR_SERVERS_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
-UNSEEN_OF_THE_SHOP = (_silent("services|edge|provider"), NO_INSTANCE)
+UNSEEN_OF_THE_SHOP = (_silent("services|edge|provider"), WAITING, NO_INSTANCE)
 # Causes before their consequences.
 SIGNS = (
     Sign(

@@ -4,7 +4,6 @@ import pytest
 from chassis_broker import SERVICE, Broker
 from chassis_kit import Lost, Noted, SettingsOf, contract_of
 
-import chassis.messaging.broker
 from chassis.messaging.broker import EXCHANGE, NoBrokerError, Publisher, TopologyError, connect
 from chassis.messaging.publishing import rights
 
@@ -20,10 +19,7 @@ async def test_a_vhost_that_is_not_there_or_not_ours_is_named(settings: Settings
             await connect(settings().broker, vhost, "consume")
 
 
-async def test_a_broker_that_is_not_there_is_waited_for_a_while_and_then_named(
-    settings: SettingsOf, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(chassis.messaging.broker, "START_SECONDS", 0.2)
+async def test_a_broker_that_is_not_there_is_named(settings: SettingsOf) -> None:
     with pytest.raises(NoBrokerError, match=r"broker 127\.0\.0\.1:9 "):
         await connect(settings(broker_port=9).broker, "somewhere", "consume")
 

@@ -238,7 +238,6 @@ async def _waits_for(sql: Sql, table: str) -> bool:
 
 async def test_a_database_that_does_not_come_is_named_with_what_to_check(settings: SettingsOf) -> None:
     database = Database(settings(database_hosts="/nowhere:1").database)
-    database.retry_seconds = 0.1
     with pytest.raises(NoDatabaseError, match=r"/nowhere:1 .*Check QS_DATABASE_HOSTS and the password"):
         await check_migrated(database, "maker")
     await database.close()

@@ -1,6 +1,7 @@
 """A whole service as a process: it does everything at once, ends in good order, and tells why it cannot start."""
 
 import asyncio
+import json
 import os
 import signal
 import socket
@@ -8,7 +9,7 @@ import sys
 import zlib
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import ExitStack, asynccontextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -16,7 +17,7 @@ import aiohttp
 import asyncpg
 import pytest
 import uvloop
-from chassis_broker import Broker
+from chassis_broker import EVERYTHING, SECRET, SERVICE, Broker
 from chassis_kit import PATIENCE_SECONDS, AllSettings, SettingsOf, Sql, eventually
 from chassis_shop import CUSTOMER
 from pydantic import SecretStr
@@ -26,6 +27,7 @@ from chassis.schema.tables import PARTITIONS
 from chassis.service.service import report_error
 from quicksand.bearer import Tokens
 from quicksand.native import Stack, free_base
+from quicksand.stack.probes import waiting_in
 
 pytestmark = pytest.mark.slow
 
@@ -101,13 +103,15 @@ def environment_of(settings: AllSettings, secrets: Path) -> dict[str, str]:
     return {**given, "QS_SECRETS_DIR": str(secrets)}
 
 
-async def spawn(settings: AllSettings, vhost: str, secrets: Path, **changes: str) -> asyncio.subprocess.Process:
+async def spawn(
+    settings: AllSettings, vhost: str, secrets: Path, log: int = asyncio.subprocess.DEVNULL, **changes: str
+) -> asyncio.subprocess.Process:
     """Start the process with these settings."""
     own = {"MAKER_VHOST": vhost, "PATH": os.environ["PATH"]}
     return await asyncio.create_subprocess_exec(
         *(sys.executable, "-m", "chassis", "serve", "maker"),
         env={**environment_of(settings, secrets), **own, **changes},
-        stdout=asyncio.subprocess.DEVNULL,
+        stdout=log,
         stderr=asyncio.subprocess.PIPE,
     )
 
@@ -230,41 +234,118 @@ async def _gone(maker: Maker) -> bool:
     return await maker.readiness() == 0
 
 
-# Each once found while starting, once while running everything at the same time; the others are tested where they are
-# raised, because a process takes a second to start.
-FAULTS = {
-    "a missing vhost": ({"MAKER_VHOST": "nowhere"}, "has no vhost 'nowhere' for user"),
-    "a taken port": ({"QS_HTTP_PORT": "taken"}, "cannot listen on 127.0.0.1:"),
-}
-
-
-@pytest.fixture(scope="module")
-async def refusals(
-    settings_of_maker: AllSettings, broker: Broker, tmp_path_factory: pytest.TempPathFactory
-) -> dict[str, tuple[int | None, str]]:
-    """What a process with each fault ends with: its status and its last words. All start at once: that is shorter."""
-    with socket.create_server(("127.0.0.1", 0)) as other:
-        port = str(other.getsockname()[1])
-
-        async def start(changes: dict[str, str]) -> tuple[int | None, str]:
-            secrets = tmp_path_factory.mktemp("secrets")
-            given = {name: port if value == "taken" else value for name, value in changes.items()}
-            process = await spawn(settings_of_maker, broker.name, secrets, **given)
-            _, complaint = await process.communicate()
-            return process.returncode, complaint.decode()
-
-        ends = await asyncio.gather(*(start(changes) for changes, _ in FAULTS.values()))
-    return dict(zip(FAULTS, ends, strict=True))
-
-
-@pytest.mark.parametrize("fault", FAULTS)
-def test_a_service_that_cannot_start_says_why_in_one_sentence(
-    refusals: dict[str, tuple[int | None, str]], fault: str
+async def test_a_taken_port_ends_the_start_with_one_sentence(
+    settings_of_maker: AllSettings, broker: Broker, tmp_path: Path
 ) -> None:
-    status, complaint = refusals[fault]
-    assert status == 1
-    assert FAULTS[fault][1] in complaint
-    assert len(complaint.splitlines()) == 1
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        process = await spawn(settings_of_maker, broker.name, tmp_path, QS_HTTP_PORT=str(other.getsockname()[1]))
+        _, complaint = await process.communicate()
+    (line,) = complaint.decode().splitlines()
+    assert process.returncode == 1
+    assert line.startswith("cannot listen on 127.0.0.1:")
+
+
+@asynccontextmanager
+async def starting(settings: AllSettings, vhost: str, secrets: Path, **changes: str) -> AsyncIterator[Maker]:
+    """The service, ready or not, with its log on `stdout`."""
+    process = await spawn(settings, vhost, secrets, log=asyncio.subprocess.PIPE, **changes)
+    try:
+        async with aiohttp.ClientSession() as http:
+            yield Maker(process, settings, http, None)
+    finally:
+        if process.returncode is None:
+            process.kill()
+        await process.wait()
+
+
+async def waits(maker: Maker, dependency: str, reason: str, seconds: int = 0) -> None:
+    """Wait until `/readyz` has this reason. The process is alive then, and has no gauges of parts that do not run."""
+    internal = f"http://127.0.0.1:{maker.settings.internal_port}"
+
+    async def says_so() -> bool:
+        assert maker.process.returncode is None, await maker.process.stderr.read()
+        with suppress(aiohttp.ClientConnectionError):
+            async with maker.http.get(f"{internal}/readyz") as answer:
+                assert answer.status == 503
+                text = await answer.text()
+            found = waiting_in(f"the probe has got 503: {text}")
+            return json.loads(text)["missing"] == [dependency] and reason in found.reason and found.seconds >= seconds
+        return False
+
+    await eventually(says_so)
+    async with maker.http.get(f"{internal}/healthz") as alive, maker.http.get(f"{internal}/metrics") as metrics:
+        assert alive.status == 200
+        lines = (await metrics.text()).splitlines()
+    shown = [line for line in lines if line.startswith(("startup_waiting", "relay_pass_age", "broker_connected"))]
+    assert shown == [f'startup_waiting{{dependency="{dependency}"}} 1.0']
+
+
+async def stopped(maker: Maker) -> list[dict]:
+    """Its log, after a clean stop."""
+    maker.process.terminate()
+    log, complaint = await asyncio.wait_for(maker.process.communicate(), PATIENCE_SECONDS)
+    assert (maker.process.returncode, complaint) == (0, b"")
+    return [json.loads(line) for line in log.splitlines()]
+
+
+async def test_a_service_waits_for_each_thing_that_is_not_there_yet_and_starts_by_itself(
+    settings_of_maker: AllSettings, broker: Broker, new_database: Callable[[str], str], stack: Stack, tmp_path: Path
+) -> None:
+    name, permissions = settings_of_maker.database.name.replace("maker", "late"), f"permissions/{broker.name}/{SERVICE}"
+    await broker.channel.queue_delete("maker.p03")
+    await broker.call("PUT", permissions, EVERYTHING | {"write": "^$"})
+    try:
+        async with starting(settings_of_maker, broker.name, tmp_path, QS_DATABASE_NAME=name) as maker:
+            password = tmp_path / "broker_password"
+            password.write_text("not set yet")
+            await waits(maker, "database", f'database "{name}" does not exist', seconds=1)
+            await asyncio.to_thread(new_database, "late")
+            await waits(maker, "schema", "run python -m chassis migrate maker")
+            await asyncio.to_thread(stack.sql, f"{APPLIED_TABLE}; {AT_HEAD}", database=name)
+            await waits(maker, "broker", f"refuses user {SERVICE}")
+            password.write_text(SECRET)
+            await waits(maker, "topology", "may not publish")
+            await broker.call("PUT", permissions, EVERYTHING)
+            await waits(maker, "topology", "queue 'maker.p03' is missing")
+            await broker.listener("maker.p03", "p03.#", arguments={"x-queue-type": "quorum"})
+            await eventually(lambda: _ready(maker))
+            log = await stopped(maker)
+    finally:
+        await broker.call("PUT", permissions, EVERYTHING)
+    waited = [line["event"].split()[-1] for line in log if line["event"].startswith("waiting for")]
+    assert waited == ["database", "schema", "broker", "topology", "topology"]
+
+
+@pytest.mark.parametrize("silent", [False, True], ids=["between attempts", "in an attempt"])
+async def test_a_service_that_waits_for_the_broker_stops_cleanly(
+    settings_of_maker: AllSettings, broker: Broker, tmp_path: Path, *, silent: bool
+) -> None:
+    with socket.socket() as absent:
+        absent.bind(("127.0.0.1", 0))
+        absent.settimeout(0)
+        port = absent.getsockname()[1]
+        async with starting(settings_of_maker, broker.name, tmp_path, QS_BROKER_PORT=str(port)) as maker:
+            await waits(maker, "broker", f"127.0.0.1:{port}")
+            with ExitStack() as accepted:
+                if silent:
+                    absent.listen()
+                    accepted.enter_context((await asyncio.get_running_loop().sock_accept(absent))[0])
+                log = await stopped(maker)
+    assert [line["event"] for line in log if line["level"] != "info"] == ["waiting for the broker"]
+
+
+async def test_a_schema_that_is_too_new_ends_the_start_with_one_sentence(
+    settings_of_maker: AllSettings, broker: Broker, made: Sql, tmp_path: Path
+) -> None:
+    await made.execute(AT_HEAD.replace("0002", "0003"))
+    try:
+        process = await spawn(settings_of_maker, broker.name, tmp_path)
+        _, complaint = await process.communicate()
+    finally:
+        await made.execute("DELETE FROM applied_migrations WHERE revision = '0003'")
+    (line,) = complaint.decode().splitlines()
+    assert process.returncode == 1
+    assert line.endswith("start a newer version of the maker service")
 
 
 @pytest.mark.parametrize(("error", "lines"), [(socket.gaierror(-3, "try again"), 0), (OSError("cut"), 1)])

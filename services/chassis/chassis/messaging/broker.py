@@ -1,44 +1,41 @@
 """Connections to RabbitMQ. A service publishes into its own vhost, and consumes from its own queues in other vhosts.
 
 Services declare nothing: the topology job declares exchanges and queues. A service whose exchange or queue is missing
-at the start exits with a message. Publishing and consuming use separate connections, so that a blocked publisher does
+at the start waits for it. Publishing and consuming use separate connections, so that a blocked publisher does
 not stop deliveries.
 """
 
 import asyncio
 import time
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import aiormq
-from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity, ProbableAuthenticationError
-from aiormq.exceptions import InvalidFrameError
-from tenacity import (
-    AsyncRetrying,
-    retry_if_exception_type,
-    retry_if_not_exception_type,
-    stop_after_delay,
-    wait_random_exponential,
-)
+from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity
+from aiormq.exceptions import ChannelAccessRefused, InvalidFrameError
 
 from chassis.messaging import metrics
-from chassis.messaging.link import ANSWER_SECONDS, BrokerSettings, Link, bounded
+from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded
 from chassis.messaging.publishing.message import Message
-from chassis.runtime import TlsError, crash_points
+from chassis.runtime import NotYetError, TlsError, crash_points
 from chassis.runtime.loop import cancellation_is_ours
 
 EXCHANGE = "events"
-START_SECONDS = 20.0  # how long a service that starts waits for the broker
 BLOCKED = "the broker blocks publishers: it is short of memory or disk"
 APPLY = "apply the topology with python -m quicksand.topology apply"
 
 
-class TopologyError(SystemExit):
-    """An exchange or a queue is missing at the start. The process prints one line, and exits with status 1."""
+class TopologyError(NotYetError):
+    """An exchange, a queue or a permission is missing at the start."""
+
+    dependency = "topology"
 
 
-class NoBrokerError(SystemExit):
-    """The broker cannot be used at the start. The process prints one line, and exits with status 1."""
+class NoBrokerError(NotYetError):
+    """The broker cannot be used at the start: it is down, or lacks the user or the vhost."""
+
+    dependency = "broker"
 
 
 class MissingError(RuntimeError):
@@ -51,10 +48,10 @@ class BlockedError(OSError):
 
 
 async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
-    """The first connection of a service that starts. Raises `NoBrokerError` if there is none in `START_SECONDS`."""
+    """The first connection of a service that starts. Tries once, then raises `NoBrokerError`."""
     where = f"broker {settings.host}:{settings.port}"
     try:
-        return await _while_it_starts()(Link.opened, settings, vhost, purpose)
+        return await Link.opened(settings, vhost, purpose)
     except TlsError as error:
         raise NoBrokerError(str(error)) from None
     except InvalidFrameError:
@@ -65,13 +62,20 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
         raise NoBrokerError(f"{where} refuses user {settings.user} ({error}): {advice}") from None
 
 
-def _while_it_starts() -> AsyncRetrying:
-    return AsyncRetrying(
-        retry=retry_if_exception_type(OSError) & retry_if_not_exception_type(ProbableAuthenticationError),
-        wait=wait_random_exponential(multiplier=0.1, max=2),
-        stop=stop_after_delay(START_SECONDS),
-        reraise=True,
-    )
+@contextmanager
+def starting(settings: BrokerSettings) -> Iterator[None]:
+    """Inside, a broker that fails, or rejects an operation, raises `NoBrokerError` or `TopologyError`."""
+    where = f"broker {settings.host}:{settings.port}"
+    try:
+        yield
+    except ChannelAccessRefused as error:
+        raise TopologyError(f"{where} denies user {settings.user} access ({error}): {APPLY}") from None
+    except BROKER_AWAY as error:
+        raise NoBrokerError(f"{where} is unavailable ({str(error) or type(error).__name__})") from None
+    except asyncio.CancelledError:
+        if cancellation_is_ours():
+            raise
+        raise NoBrokerError(f"{where} is unavailable (the connection was stuck)") from None
 
 
 class Publisher:
@@ -95,6 +99,7 @@ class Publisher:
 
     async def open(self) -> None:
         """Connect for the first time. Raises `NoBrokerError`, or `TopologyError` if the exchange is missing."""
+        await self.close()  # the connection of an earlier attempt to start
         try:
             await self._use(await connect(self._settings, self._vhost, "publish"))
         except MissingError as error:

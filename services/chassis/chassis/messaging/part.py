@@ -4,9 +4,8 @@ import asyncio
 import socket
 
 from chassis.data import Database
-from chassis.data.database import retrying
 from chassis.messaging import metrics, saga
-from chassis.messaging.broker import Publisher
+from chassis.messaging.broker import Publisher, starting
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.worker import Worker
@@ -43,8 +42,9 @@ class Publishing(Part):
 
     async def open(self) -> None:
         """Connect. Raises `NoBrokerError`, or `TopologyError` that names what is missing or not permitted."""
-        await self._publisher.open()
-        await rights.check(self._settings, self._contract)
+        with starting(self._settings):
+            await self._publisher.open()
+            await rights.check(self._settings, self._contract)
 
     async def run(self) -> None:
         await self._relay.loop.run()
@@ -78,13 +78,14 @@ class Consumers(Part):
         """Raises `ValueError` that names the consumed events without a handler."""
         consumer.check()
         self._consumer = consumer
+        self._opened = 0  # receivers
 
     def join(self, shared: Shared) -> None:
         shared.put(self._consumer)
-        self._database, settings = shared.get(Database), shared.get(BrokerSettings)
+        self._database, self._settings = shared.get(Database), shared.get(BrokerSettings)
         self._worker = Worker(self._consumer, self._database)
         shared.put(self._worker)
-        self._receivers = [self._receiver(settings, vhost) for vhost in self._consumer.contract.consumes]
+        self._receivers = [self._receiver(self._settings, vhost) for vhost in self._consumer.contract.consumes]
         for receiver in self._receivers:
             self._worker.add(receiver)
         name = f"{socket.gethostname()}:{shared.get(BaseProcessSettings).http_port}"
@@ -95,9 +96,11 @@ class Consumers(Part):
 
     async def open(self) -> None:
         """Connect. Raises `NoBrokerError`, or `TopologyError` if a queue is missing."""
-        view: ownership.View = await retrying()(ownership.read, self._database)
-        for receiver in self._receivers:
-            await receiver.open(*map(self._consumer.contract.queue, sorted(view.leases)))
+        view = await ownership.read(self._database)
+        for receiver in self._receivers[self._opened :]:
+            with starting(self._settings):
+                await receiver.open(*map(self._consumer.contract.queue, sorted(view.leases)))
+            self._opened += 1
 
     async def run(self) -> None:
         async with asyncio.TaskGroup() as group:

@@ -2,7 +2,7 @@
 
 from chassis.runtime import crash_points
 from chassis.runtime.loop import Loop
-from chassis.runtime.part import Looping, Part, Shared, Stage
+from chassis.runtime.part import Looping, NotYetError, Part, Shared, Stage
 from chassis.runtime.requests import Connection
 from chassis.runtime.server import Server, listen
 from chassis.runtime.settings import BaseProcessSettings, CheckedSettings, SettingsError, SettingsGroup
@@ -15,6 +15,7 @@ __all__ = [
     "Loop",
     "Looping",
     "NotOfferedError",
+    "NotYetError",
     "Part",
     "Server",
     "SettingsError",

@@ -4,22 +4,59 @@
 It fails while something is missing that every request needs. What a service can do without for a while is only listed
 under `degraded`. Otherwise all instances would be unready at once, and the edge would refuse requests that can wait.
 Systemic faults are listed under `faults`. With one that fails requests, the edge prefers other instances (`ejection`).
+While the service starts, `/readyz` fails, and says under `waiting` what it waits for.
 """
 
+import time
 from collections.abc import Awaitable, Callable, Mapping
 
-from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
+from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, generate_latest
 from starlette.applications import Starlette
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from chassis.runtime import ejection
-from chassis.runtime.metrics import CHECK_PASSING
+from chassis.runtime.metrics import CHECK_PASSING, STARTUP_WAITING
 from chassis.runtime.part import Part, Stage
 from chassis.runtime.server import Server
+from chassis.telemetry import get_logger
 
 Check = Callable[[], bool]
+# The gauges of parts that do not run yet are 0, which would raise alerts about the wrong causes.
+WHILE_STARTING = ("startup_waiting", "build_info", "log_problems_total")
+
+
+class Startup:
+    """Whether the service is still starting, and what it waits for."""
+
+    def __init__(self) -> None:
+        self.pending = False
+        self._dependency = self._reason = ""
+        self._since = 0.0
+
+    def waits(self, dependency: str, reason: str) -> None:
+        """Record a failed attempt to start. It is logged only if the reason is new."""
+        if dependency != self._dependency:
+            self._since = time.monotonic()
+            STARTUP_WAITING.clear()
+            STARTUP_WAITING.labels(dependency).set(1)
+        if reason != self._reason:
+            get_logger().warning(f"waiting for the {dependency}", reason=reason)
+        self._dependency, self._reason = dependency, reason
+
+    def end(self) -> None:
+        """Record that the service has started."""
+        self.pending = False
+        STARTUP_WAITING.clear()
+
+    def readiness(self) -> dict[str, object]:
+        """The body of `/readyz` while the start is pending."""
+        missing = self._dependency or "startup"
+        body: dict[str, object] = {"status": "unready", "missing": [missing], "degraded": [], "faults": {}}
+        if self._dependency:
+            body["waiting"] = {"reason": self._reason, "seconds": int(time.monotonic() - self._since)}
+        return body
 
 
 class Health(Part):
@@ -33,8 +70,9 @@ class Health(Part):
         self._faults: dict[str, Callable[[], str | None]] = {}
         self._ejecting: set[str] = set()
         self._ejection = ejection.Ejection()
+        self.startup = Startup()
         self.host = host
-        routes = [Route("/healthz", _alive), Route("/readyz", self._ready), Route("/metrics", _metrics)]
+        routes = [Route("/healthz", _alive), Route("/readyz", self._ready), Route("/metrics", self._metrics)]
         self._app = Starlette(routes=routes)
         self._server = Server(self._app, host, port)
 
@@ -65,6 +103,8 @@ class Health(Part):
         self._server.should_exit = True
 
     async def _ready(self, request: Request) -> Response:
+        if self.startup.pending:
+            return JSONResponse(self.startup.readiness(), 503)
         missing = _failing(self._needs)
         faults = {name: words for name, fault in self._faults.items() if (words := fault())}
         if self._ejection.ejects(request.headers.get(ejection.HEADER, ""), faulty=bool(self._ejecting & faults.keys())):
@@ -77,6 +117,10 @@ class Health(Part):
         }
         return JSONResponse(body, 503 if missing else 200)
 
+    async def _metrics(self, _: Request) -> Response:
+        registry = REGISTRY.restricted_registry(WHILE_STARTING) if self.startup.pending else REGISTRY
+        return Response(generate_latest(registry), media_type=CONTENT_TYPE_LATEST)
+
 
 def _failing(checks: Mapping[str, Check]) -> list[str]:
     return [name for name, holds in checks.items() if not holds()]
@@ -84,7 +128,3 @@ def _failing(checks: Mapping[str, Check]) -> list[str]:
 
 async def _alive(_: Request) -> Response:
     return JSONResponse({"status": "alive"})
-
-
-async def _metrics(_: Request) -> Response:
-    return Response(generate_latest(), media_type=CONTENT_TYPE_LATEST)

@@ -17,6 +17,11 @@ CHECK_PASSING = Gauge(
     "1 while a check of /readyz passes. Without a needed one the instance is unready, without another one degraded.",
     ("check", "needed"),
 )
+STARTUP_WAITING = Gauge(
+    "startup_waiting",
+    "1 while the instance cannot start, by what it waits for: database, schema, broker or topology.",
+    ("dependency",),
+)
 PRESSURE = Gauge(
     "machine_pressure_ratio",
     "Share of the last ten seconds in which a process of the machine waited for a processor (cpu), a disk (io) or"

@@ -25,6 +25,16 @@ class Stage(IntEnum):
     CONNECTIONS = 6  # used by all others
 
 
+class NotYetError(SystemExit):
+    """Something that the service needs is not there yet. The message says what, and how to provide it.
+
+    A service that starts waits for it. Any other command prints the message, and exits with status 1. `dependency` is
+    one word for what is missing, and a metric's label.
+    """
+
+    dependency: ClassVar[str] = "dependency"
+
+
 class Shared:
     """The objects that a service's parts and endpoints share: one of each type."""
 
@@ -57,7 +67,11 @@ class Part:
         """Take objects from `shared`, and register others there. Parts join in the order of their stages."""
 
     async def open(self) -> None:
-        """Open connections. Raises `SystemExit` with a one-line message if the service cannot start."""
+        """Open connections. Raises `SystemExit` with a one-line message if the service can never start.
+
+        After a `NotYetError`, or an error of an unavailable database, it is called again, without a `close` in between.
+        It is cancelled if the service stops meanwhile.
+        """
 
     async def run(self) -> None:
         """Work until `stop` is called. An exception ends the process."""

@@ -21,9 +21,11 @@ from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import MigrationSettings
+from chassis.runtime import NotYetError
 from chassis.schema import first_format
 
 LOCK_NOT_AVAILABLE = "55P03"
+CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
 LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; then it is repeated
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS applied_migrations (
@@ -58,12 +60,20 @@ class NotMigratedError(SystemExit):
     """The code does not work with this schema. The process prints one line, and exits with status 1."""
 
 
+class MigrationPendingError(NotMigratedError, NotYetError):
+    """The database lacks a migration that the code needs."""
+
+    dependency = "schema"
+
+
 class BusyError(SystemExit):
     """The server could not apply a migration now: a lock is held, or the disk is full. One line, and exit status 1."""
 
 
-class NoDatabaseError(SystemExit):
-    """The database cannot be used. The process prints one line, and exits with status 1."""
+class NoDatabaseError(NotYetError):
+    """The database cannot be used. A wrong password counts, too: Postgres reports a missing role in the same way."""
+
+    dependency = "database"
 
     def __init__(self, error: Exception, secret: str) -> None:
         super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'")
@@ -197,16 +207,20 @@ def _refuse_unless_compatible(service: str, wanted: str, applied: list[tuple[str
 async def check_migrated(database: Database, service: str) -> None:
     """Raise `NotMigratedError` unless the database has the code's schema, or a newer compatible one.
 
-    Waits for the database as long as a failover takes, then raises `NoDatabaseError`.
+    It is a `MigrationPendingError` if a migration would help. Tries once, then raises `NoDatabaseError`.
     """
     try:
-        applied: list[tuple[str, str]] = await database.retrying()(_applied, database)
+        async with asyncio.timeout(CHECK_SECONDS):
+            applied = await _applied(database)
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
+    except TimeoutError:
+        silent = TimeoutError(f"the database of '{service}' has not responded within {CHECK_SECONDS:.0f} s")
+        raise NoDatabaseError(silent, "database_password") from None
     if wanted := waits_for(service, applied):
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
-        raise NotMigratedError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
+        raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
 
 
 def waits_for(service: str, applied: list[tuple[str, str]]) -> str | None:

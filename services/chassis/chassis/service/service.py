@@ -2,6 +2,9 @@
 
 A service always has a database, an outbox relay, maintenance and an internal port. All other parts are optional. When
 the service stops, its parts stop stage by stage (`Stage`), each in bounded time.
+
+The internal port serves first. Then the parts open one after the other, and the service waits as long as one of them
+lacks a server, a migration or a queue. It exits only if no change outside of the process could help.
 """
 
 import asyncio
@@ -11,19 +14,22 @@ import signal
 import socket
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
-from itertools import groupby
+from itertools import count, groupby
 from typing import Any
 
 import uvloop
 from pydantic import BaseModel
 
 from chassis.data import Database
+from chassis.data.database import unavailable
 from chassis.data.reading import Reads
+from chassis.data.systemic import systemic
 from chassis.messaging import Contract, Partitions
 from chassis.messaging.part import Publishing
 from chassis.messaging.partitions.partitioning import PartitionCount, strategy_of
-from chassis.runtime import BaseProcessSettings, Looping, Part, SettingsError, Shared, Stage, crash_points
+from chassis.runtime import BaseProcessSettings, Looping, NotYetError, Part, SettingsError, Shared, Stage, crash_points
 from chassis.runtime.health import Health
+from chassis.runtime.loop import jittered
 from chassis.runtime.metrics import measure_lag
 from chassis.runtime.settings import PREFIX
 from chassis.schema.indexes import Indexes
@@ -39,6 +45,7 @@ from chassis.telemetry import configure, get_logger, log_export, tracing
 # a second. If this instance became unready before the edge knows the other one, there would be no instance.
 EDGE_FINDS_SECONDS = 1.0
 EDGE_NOTICES_SECONDS = 2.0  # the edge checks /readyz once a second
+MAX_BACKOFF_SECONDS = 4.0  # between two attempts to open a part
 
 
 class Storage(Looping):
@@ -56,7 +63,7 @@ class Storage(Looping):
             shared.get(Health).reports(activity, fault.describe, ejects=activity == "http")
 
     async def open(self) -> None:
-        """Wait for the database and check its schema. Raises `NoDatabaseError` or `NotMigratedError`."""
+        """Check the database's schema. Raises `NoDatabaseError` or `NotMigratedError`."""
         await check_migrated(self._database, self._service)
 
     async def close(self) -> None:
@@ -77,6 +84,7 @@ class Service:
         self._settings = settings
         self._name = contract.service
         self._stopping = asyncio.Event()
+        self._opening: asyncio.Timeout | None = None
         self._leaving = False
         self.shared = self._core(settings, contract)
         core = (
@@ -108,7 +116,7 @@ class Service:
         return shared
 
     def run(self) -> None:
-        """Run until SIGTERM or SIGINT. Raises `SystemExit` with a one-line message if the service cannot start."""
+        """Run until SIGTERM or SIGINT. Raises `SystemExit` with a one-line message if the service can never start."""
         crash_points.arm(self._settings.fault)
         if self._settings.fault:
             metrics.FAULTS_ACTIVE.labels(self._settings.fault, "this process").set(1)
@@ -122,21 +130,67 @@ class Service:
         loop = asyncio.get_running_loop()
         loop.set_exception_handler(report_error)
         for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, self._stopping.set)
-        async with AsyncExitStack() as stack:
+            loop.add_signal_handler(number, self._on_signal)
+        health = self.shared.get(Health)
+        health.startup.pending = True
+        async with AsyncExitStack() as stack, asyncio.TaskGroup() as group:
             stack.push_async_callback(log_export.stop)
             stack.push_async_callback(tracing.stop)
-            for part in reversed(self._parts):
-                stack.push_async_callback(part.close)
+            running: dict[Part, asyncio.Task[None]] = {health: group.create_task(health.run(), name="Health")}
+            if not await self._open_all(stack):
+                get_logger().info("stopping")
+                await _end(health, running[health])
+                return
+            measuring = group.create_task(measure_lag(), name="event loop lag")
+            for part in self._parts:
+                if part is not health:
+                    running[part] = group.create_task(part.run(), name=type(part).__name__)
+            health.startup.end()
+            _collect_less()
+            get_logger().info("started", http_port=self._settings.http_port)
+            await self._stopping.wait()
+            await self._stop(running)
+            measuring.cancel()
+
+    def _on_signal(self) -> None:
+        if self._opening is not None and not self._stopping.is_set():
+            self._opening.reschedule(0)
+        self._stopping.set()
+
+    async def _open_all(self, stack: AsyncExitStack) -> bool:
+        """Open the parts. Returns `False` if a signal has ended that.
+
+        A signal cancels it through a timeout. It has no task of its own, where a `SystemExit` would end the event loop.
+        """
+        try:
+            async with asyncio.timeout(None) as self._opening:
+                for part in reversed(self._parts):
+                    stack.push_async_callback(part.close)
+                    await self._open(part)
+        except TimeoutError:
+            if not self._stopping.is_set():
+                raise
+        finally:
+            self._opening = None
+        return not self._stopping.is_set()
+
+    async def _open(self, part: Part) -> None:
+        startup = self.shared.get(Health).startup
+        for attempt in count():
+            try:
                 await part.open()
-            async with asyncio.TaskGroup() as group:
-                measuring = group.create_task(measure_lag(), name="event loop lag")
-                running = {part: group.create_task(part.run(), name=type(part).__name__) for part in self._parts}
-                _collect_less()
-                get_logger().info("started", http_port=self._settings.http_port)
-                await self._stopping.wait()
-                await self._stop(running)
-                measuring.cancel()
+            except NotYetError as error:
+                startup.waits(error.dependency, str(error))
+            except Exception as error:
+                if not (unavailable(error) or systemic(error)):
+                    raise
+                startup.waits("database", f"{type(error).__name__}: {error}".partition("\n")[0])
+            else:
+                return
+            if self._stopping.is_set():
+                raise TimeoutError  # a library has swallowed the cancellation
+            gc.enable()  # `python -m chassis serve` has turned it off, and each attempt leaves garbage
+            await asyncio.sleep(jittered(attempt, 0.1, MAX_BACKOFF_SECONDS))
 
     async def _stop(self, running: "dict[Part, asyncio.Task[None]]") -> None:
         """Stay ready for a moment, then become unready until the edge has noticed, then stop the parts by stage."""
@@ -191,6 +245,7 @@ class Clients(Part):
 
     def __init__(self, *clients: AbstractAsyncContextManager[Any]) -> None:
         self._clients = clients
+        self._opened = 0
         self._stack = AsyncExitStack()
 
     def join(self, shared: Shared) -> None:
@@ -198,8 +253,9 @@ class Clients(Part):
             shared.put(client)
 
     async def open(self) -> None:
-        for client in self._clients:
+        for client in self._clients[self._opened :]:
             await self._stack.enter_async_context(client)
+            self._opened += 1
 
     async def close(self) -> None:
         await self._stack.aclose()

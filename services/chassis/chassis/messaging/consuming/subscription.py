@@ -86,9 +86,11 @@ class Receiver:
                 await self._check(channel, queue)
             await link.leave(channel)
             await self._subscribe(link)
-        except MissingError as error:
+        except BaseException as error:
             await link.close()
-            raise TopologyError(str(error)) from None
+            if isinstance(error, MissingError):
+                raise TopologyError(str(error)) from None
+            raise
 
     async def run(self) -> None:
         """Receive messages until cancelled. A connection that ends is replaced."""
