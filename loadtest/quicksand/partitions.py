@@ -17,7 +17,7 @@ from quicksand.services import SERVICES
 from quicksand.stack import Stack
 from quicksand.topology import apply
 from quicksand.topology.drift import differences
-from quicksand.topology.files import read_definitions
+from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import Management
 from quicksand.topology.partitions import as_grown, extended
 from quicksand.verify import broker, database
@@ -82,11 +82,11 @@ def change(name: str | None, count: int) -> None:
 
 
 def _declare(management: Management, count: int) -> set[str]:
-    """Declare what is missing. Returns the names of all queues."""
+    """Declare what is missing. Returns the names of all subscribers' queues."""
     definitions = extended(as_grown(read_definitions(), management), count)
     if lines := apply.attempt(definitions, management) + differences(definitions, management):
         raise StackError("\n".join(lines))
-    return set(map(QUEUE.format_map, definitions["queues"]))
+    return {QUEUE.format_map(row) for row in definitions["queues"] if not is_marker(row["name"])}
 
 
 def _tell(stack: Stack, statement: str, count: int) -> None:

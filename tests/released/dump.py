@@ -20,6 +20,7 @@ import aio_pika
 from quicksand.bearer import Tokens
 from quicksand.checkout import INFRA
 from quicksand.native import Stack, free_base
+from quicksand.topology.files import is_marker
 
 DATABASES = {"order": "orders", "payment": "payments", "notification": "notifications"}
 STORES = {"provider": "ledger", "mailsink": "mailbox"}
@@ -137,6 +138,8 @@ async def waiting_messages(stack: Stack) -> list[dict[str, str]]:
     """What waits in the broker's queues, and stays there."""
     found = []
     for queue in json.loads((INFRA / "rabbitmq" / "definitions.json").read_text())["queues"]:
+        if is_marker(queue["name"]):
+            continue
         url = f"amqp://topology:{stack.secret('topology')}@{stack.places['rabbitmq']}/{queue['vhost']}"
         async with await aio_pika.connect(url) as connection:
             waiting = await (await connection.channel()).get_queue(queue["name"])

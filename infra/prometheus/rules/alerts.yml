@@ -183,7 +183,7 @@ groups:
           runbook_url: "{{ $externalURL }}/user/runbooks.html#DeadLetters"
           dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: QueueWithoutConsumer
-        expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers) == 0
+        expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue!~".+[.]marker"}) == 0
         for: 15s
         labels: {severity: page}
         annotations:

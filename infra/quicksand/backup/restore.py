@@ -9,10 +9,12 @@ from datetime import datetime
 from quicksand.backup.nodes import ask, shown, survey
 from quicksand.services import SERVICES
 from quicksand.stack import Report, Stack, StackError
+from quicksand.topology.files import is_marker
 from quicksand.verify.broker import declared
 
 # What a subscriber handled after the moment is in no queue any more, and no longer in its inbox. So the relay publishes
-# it again. Events from before the subscriber's first migration were never meant for it.
+# it again. Events from before the subscriber's first migration were never meant for it. The relay also
+# forgets its marker, or it would take a new stack's broker for one that has lost its data, and republish everything.
 UNPUBLISH = r"""
 SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{theirs}') \gset
 \if :both
@@ -25,6 +27,7 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     UPDATE outbox SET published_at = NULL
     WHERE type = ANY('{{{types}}}') AND published_at IS NOT NULL AND created_at >= :'since'
       AND NOT EXISTS (SELECT FROM handled WHERE handled.id = outbox.id);
+    DELETE FROM idempotency WHERE route = 'relay';
     \connect postgres
 \endif
 """  # noqa: E501  psql's \copy is one line
@@ -114,7 +117,7 @@ def _forget(stack: Stack) -> None:
     for vhost in (service.vhost for service in SERVICES.values()):
         rows = stack.control("rabbitmq", "list_queues", "--vhost", vhost, "--formatter", "json", "name", "messages")
         for row in json.loads(rows):
-            if row["messages"] != 0:
+            if row["messages"] != 0 and not is_marker(row["name"]):
                 stack.control("rabbitmq", "purge_queue", "--vhost", vhost, row["name"])
     with suppress(StackError):  # one that does not run comes back empty
         stack.control("redis", "FLUSHALL")

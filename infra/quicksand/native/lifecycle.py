@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
-from quicksand.native import components, launching, processes, services
+from quicksand.native import components, launching, processes, rabbitmq, services
 from quicksand.native import plan as plans
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
@@ -72,7 +72,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         changes, running = supervisor.read(), supervisor.running()
         complete = plans.is_complete(layout) and running == programs.keys()
         settled = (program.ready() and launching.has_read(layout, program) for program in programs.values())
-        if complete and not any(changes) and all(settled):
+        if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
         supervisor.renew(changes.changed - outdated)
@@ -80,8 +80,8 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         _end_leftovers(layout)
         refuse_taken((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
+    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout))
     plan.write(layout, complete=False)
-    start = Start(layout, plan, programs, outdated)
     run_all(start.steps(), report)
     supervisor.remove(changes.removed)
     for name in supervised.keys() - programs.keys():

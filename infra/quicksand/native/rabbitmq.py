@@ -14,6 +14,7 @@ from quicksand.native.program import Program, installed
 from quicksand.stack import probes
 from quicksand.stack.alarms import alarm
 from quicksand.stack.ports import HOST, OFFSETS
+from quicksand.topology.management import Management, ManagementError
 
 SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"
 CONTROL = "/usr/lib/rabbitmq/bin/rabbitmqctl"
@@ -23,6 +24,10 @@ MEMORY = ("set_vm_memory_high_watermark", "absolute", "512MiB")
 # Not users.json: a running broker is given what is new in it by the topology job.
 FILES = ("10-rabbitmq.conf", "20-native.conf", "advanced.config", "enabled_plugins")
 LOOPBACK = "{127,0,0,1}"
+DATA_LOST = (
+    "warning: the broker has lost its data. Its queues are declared again, and the services republish their outboxes:"
+    " make doctor shows whether they are done"
+)
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -110,6 +115,15 @@ def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -
     command += ["--while-serving"] if while_serving else []
     said = jobs.run(layout, "topology", command, env=topology_environment(layout, plan))
     return [line for line in said.splitlines() if line.startswith("warning: ")]
+
+
+def is_empty(layout: Layout, plan: Plan) -> bool:
+    """Whether the broker responds, and has no queues: it is new, or has lost its data."""
+    url = f"http://{HOST}:{plan.ports['rabbitmq-management']}"
+    try:
+        return not Management(url, "topology", passwords.password(layout, "topology")).get("definitions")["queues"]
+    except ManagementError:
+        return False
 
 
 def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:

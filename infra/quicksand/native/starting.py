@@ -30,6 +30,7 @@ class Start:
     programs: dict[str, Program]
     outdated: frozenset[str] = frozenset()
     warnings: set[str] = field(default_factory=set)
+    was_up: bool = False  # the last `up` has succeeded
 
     def steps(self) -> Iterator[Step]:
         """Servers first, jobs as soon as their server is there, services when every job is done, the edge last."""
@@ -83,6 +84,8 @@ class Start:
             migrate()
 
     def _declare(self, _: threading.Event, *, while_serving: bool) -> None:
+        if self.was_up and rabbitmq.is_empty(self.layout, self.plan):
+            self.warnings.add(rabbitmq.DATA_LOST)
         self.warnings.update(rabbitmq.apply_topology(self.layout, self.plan, while_serving=while_serving))
 
 

@@ -10,7 +10,7 @@ from chassis.runtime import crash_points
 from quicksand.topology import leftovers, members
 from quicksand.topology.drift import differences
 from quicksand.topology.environment import refuse_unknown, secret
-from quicksand.topology.files import Definitions, Row, users_of
+from quicksand.topology.files import Definitions, Row, is_marker, users_of
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import as_grown
 
@@ -66,10 +66,13 @@ def run(
 def attempt(definitions: Definitions, management: Management) -> list[str]:
     """Import the definitions, section by section, so that a job that dies half-way has left whole sections.
 
-    A refusal is a line of its own: the differences after it tell why, and what is left.
+    A refusal is a line of its own: the differences after it tell why, and what is left. The markers' bindings come
+    last, because publishers wait for them after a data loss.
     """
+    last = [row for row in definitions["bindings"] if is_marker(row["destination"])]
+    first = definitions | {"bindings": [row for row in definitions["bindings"] if row not in last]}
     try:
-        for section, rows in definitions.items():
+        for section, rows in (*first.items(), ("bindings", last)):
             management.post("definitions", body={section: rows})
             crash_points.reach("topology.after_first")
     except ManagementError as error:

@@ -2,11 +2,12 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract
+from chassis.messaging.publishing import marker
 from quicksand.topology.contracts import subscribers
 from quicksand.topology.files import Definitions, Row
 
@@ -20,6 +21,7 @@ EVERY_QUEUE = r"^[a-z0-9-]+\.(p[0-9]+|dead)$"
 
 # Replicated by consensus (Raft). A single active consumer keeps the order; the other replicas stand by.
 QUEUE_ARGUMENTS = {"x-queue-type": "quorum", "x-single-active-consumer": True}
+MARKER_ARGUMENTS = {"x-queue-type": "quorum"}
 
 
 def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
@@ -39,6 +41,11 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
         for listener in listeners:
             definitions["queues"] += queues(vhost, listener, partitions)
             definitions["bindings"] += bindings(vhost, listener, partitions)
+    for owner in sorted(contracts, key=lambda contract: contract.vhost):
+        # Last, because a publisher takes its marker's binding as the sign that its subscribers are bound.
+        name = marker.queue(owner)
+        definitions["queues"].append(queue_row(owner.vhost, name, MARKER_ARGUMENTS))
+        definitions["bindings"].append(binding(owner.vhost, EXCHANGE, name, f"{marker.routing_prefix(owner)}.#"))
     return dict(definitions)
 
 
@@ -97,7 +104,7 @@ def policies(vhost: str, listeners: Sequence[Contract]) -> Iterator[Row]:
                 "overflow": "reject-publish",
             },
         )
-    yield policy(vhost, DEAD_LETTERS, r"^.+\.dead$", {"delivery-limit": UNLIMITED})
+    yield policy(vhost, DEAD_LETTERS, r"^.+\.(dead|marker)$", {"delivery-limit": UNLIMITED})
 
 
 def policy(vhost: str, name: str, pattern: str, definition: dict[str, Any]) -> Row:
@@ -116,7 +123,11 @@ def queues(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:
     """A subscriber's partitions, and where its dead letters go."""
     names = [listener.queue(partition) for partition in range(partitions)]
     for name in [*names, listener.dead_letter_queue]:
-        yield {"name": name, "vhost": vhost, "durable": True, "auto_delete": False, "arguments": QUEUE_ARGUMENTS}
+        yield queue_row(vhost, name, QUEUE_ARGUMENTS)
+
+
+def queue_row(vhost: str, name: str, arguments: Mapping[str, Any]) -> Row:
+    return {"name": name, "vhost": vhost, "durable": True, "auto_delete": False, "arguments": arguments}
 
 
 def bindings(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:

@@ -17,6 +17,11 @@ def read_definitions() -> Definitions:
     return definitions
 
 
+def is_marker(queue: str) -> bool:
+    """Whether this queue holds a publisher's marker. It has no consumer, and its message stays."""
+    return queue.endswith(".marker")
+
+
 def vhosts_of(definitions: Definitions) -> list[str]:
     """The vhosts that the topology owns."""
     return [row["name"] for row in definitions["vhosts"]]

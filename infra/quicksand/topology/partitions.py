@@ -3,7 +3,7 @@
 import json
 from itertools import count
 
-from quicksand.topology.files import Definitions, Row, vhosts_of
+from quicksand.topology.files import Definitions, Row, is_marker, vhosts_of
 from quicksand.topology.management import Management
 
 FIRST = "p00"
@@ -38,4 +38,4 @@ def as_grown(definitions: Definitions, management: Management) -> Definitions:
 
 
 def _names(queues: list[Row]) -> list[str]:
-    return [row["name"] for row in queues]
+    return [row["name"] for row in queues if not is_marker(row["name"])]

@@ -9,8 +9,8 @@ from chassis.messaging import Contract
 from quicksand.services import SERVICES
 from quicksand.topology.apply import bound_already
 from quicksand.topology.contracts import load
-from quicksand.topology.definitions import build
-from quicksand.topology.files import Definitions, dump_definitions
+from quicksand.topology.definitions import MARKER_ARGUMENTS, build
+from quicksand.topology.files import Definitions, dump_definitions, is_marker
 from quicksand.topology.leftovers import left
 
 NOTHING = "^$"
@@ -48,6 +48,17 @@ def test_each_service_may_publish_at_home_and_read_its_own_queues(definitions: D
     }
 
 
+def consumed(definitions: Definitions) -> list[dict]:
+    return [row for row in definitions["queues"] if not is_marker(row["name"])]
+
+
+def test_each_publisher_has_a_marker_queue_whose_binding_comes_last(definitions: Definitions) -> None:
+    markers = {(contract.vhost, f"{contract.service}.marker") for contract in shop()}
+    assert {(row["vhost"], row["destination"]) for row in definitions["bindings"][-3:]} == markers
+    quorum = {(row["vhost"], row["name"]) for row in definitions["queues"] if row["arguments"] == MARKER_ARGUMENTS}
+    assert quorum == markers
+
+
 def test_a_service_that_only_the_broker_knows_is_one_that_is_gone(definitions: Definitions) -> None:
     others = [contract for contract in shop() if contract.service != "notification"]
     assert left(build(others, partitions=4), definitions) == ["notification"]
@@ -80,7 +91,7 @@ def test_the_monitor_has_a_permission_on_every_queue_and_on_no_exchange(definiti
         assert (configure, read) == (NOTHING, NOTHING)
         exchanges = [*(row["name"] for row in definitions["exchanges"]), "", "amq.default", "amq.direct", "amq.topic"]
         assert not any(re.search(write, name) for name in exchanges)
-    for queue in definitions["queues"]:
+    for queue in consumed(definitions):
         assert re.search(patterns[queue["vhost"]][1], queue["name"]), queue["name"]
 
 
@@ -118,7 +129,7 @@ def test_every_subscription_has_its_bindings_in_every_partition(definitions: Def
     bound = {
         (row["vhost"], row["destination"], row["routing_key"])
         for row in definitions["bindings"]
-        if row["source"] == "events"
+        if row["source"] == "events" and not is_marker(row["destination"])
     }
     expected = {
         (vhost, f"{contract.service}.p{n:02d}", key)
@@ -131,8 +142,8 @@ def test_every_subscription_has_its_bindings_in_every_partition(definitions: Def
 
 
 def test_every_queue_is_replicated_and_has_one_active_consumer(definitions: Definitions) -> None:
-    assert len(definitions["queues"]) == 5 * (4 + 1)
-    for queue in definitions["queues"]:
+    assert len(consumed(definitions)) == 5 * (4 + 1)
+    for queue in consumed(definitions):
         assert queue["durable"]
         assert queue["arguments"] == {"x-queue-type": "quorum", "x-single-active-consumer": True}
 
@@ -145,7 +156,7 @@ def test_every_queue_falls_under_exactly_one_policy(definitions: Definitions) ->
             if policy["vhost"] == queue["vhost"] and re.search(policy["pattern"], queue["name"])
         ]
         assert len(matching) == 1
-        dead = queue["name"].endswith(".dead")
+        dead = queue["name"].endswith((".dead", ".marker"))
         assert matching[0]["delivery-limit"] == (1_000_000 if dead else 60)
         if not dead:
             assert matching[0]["dead-letter-routing-key"] == queue["name"].partition(".")[0] + ".dead"
@@ -166,4 +177,4 @@ def test_no_user_and_no_password_is_committed(definitions: Definitions) -> None:
 def test_another_number_of_partitions_is_one_option_away() -> None:
     two = build(shop(), partitions=2)
     names = {row["name"] for row in two["queues"] if row["vhost"] == "notifications"}
-    assert names == {"order.p00", "order.p01", "order.dead"}
+    assert names == {"order.p00", "order.p01", "order.dead", "notification.marker"}

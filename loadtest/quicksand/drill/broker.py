@@ -3,12 +3,15 @@
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
-from typing import Literal
+from typing import ClassVar, Literal
 
 from quicksand.drill.faults import Lasting, each, marked, named
 from quicksand.services import SERVICES
-from quicksand.stack import Stack
+from quicksand.stack import Stack, StackError
+from quicksand.topology import apply
+from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
+from quicksand.topology.partitions import as_grown
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
@@ -62,6 +65,41 @@ class Unbound(Lasting):
                 yield
             finally:
                 await each(lambda key: api.post(*path, body={"routing_key": key}), [self.unbound])
+
+
+class Wiped(Lasting):
+    """The broker loses the services' vhosts with all messages, `after` so many seconds. Its topology is declared again.
+
+    To the services this is a broker that has started with an empty data directory, on any runtime.
+    """
+
+    lasts: ClassVar[bool] = False
+    wiped: Literal["rabbitmq"]
+    after: float = 0.0
+
+    def __str__(self) -> str:
+        return f"{self.wiped}: delete all queues and messages, and declare the topology again"
+
+    def check(self, stack: Stack) -> None:
+        named(stack, [BROKER])
+
+    @asynccontextmanager
+    async def at_work(self, stack: Stack) -> AsyncIterator[None]:
+        await asyncio.sleep(self.after)
+        with marked(stack, "wipe", BROKER):
+            await each(lambda _: _wipe(_management(stack)), [BROKER])
+            yield
+
+
+def _wipe(api: Management) -> None:
+    definitions = as_grown(read_definitions(), api)
+    try:
+        for service in SERVICES.values():
+            api.delete("vhosts", service.vhost)
+    finally:
+        refused = apply.attempt(definitions, api)
+    if refused:
+        raise StackError(f"the broker {refused[0]}: make up declares the rest")
 
 
 def _management(stack: Stack) -> Management:

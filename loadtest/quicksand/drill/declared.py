@@ -8,7 +8,7 @@ import yaml
 from pydantic import Field, ValidationError
 
 from quicksand.checkout import CHECKOUT
-from quicksand.drill.broker import Closed, Unbound
+from quicksand.drill.broker import Closed, Unbound, Wiped
 from quicksand.drill.faults import Broken, Cut, Declared, Lasting, Starved
 from quicksand.drill.mistakes import Commanded, Locked, Misconfigured, Misdated
 from quicksand.drill.simulated import Simulated
@@ -38,7 +38,20 @@ class Together(Lasting):
             yield
 
 
-Fault = Broken | Starved | Cut | Misdated | Simulated | Commanded | Misconfigured | Locked | Closed | Unbound | Together
+Fault = (
+    Broken
+    | Starved
+    | Cut
+    | Misdated
+    | Simulated
+    | Commanded
+    | Misconfigured
+    | Locked
+    | Closed
+    | Unbound
+    | Wiped
+    | Together
+)
 
 
 class Symptom(Declared):

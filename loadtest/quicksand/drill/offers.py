@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from quicksand.drill.broker import Closed, Unbound
+from quicksand.drill.broker import Closed, Unbound, Wiped
 from quicksand.drill.declared import Drill, Fault, Together, drills
 from quicksand.drill.faults import Action, Broken, Cut, Starved
 from quicksand.drill.mistakes import Commanded
@@ -135,7 +135,7 @@ def _parts(fault: Fault) -> list[str]:
             return [_part(name) for name in names]
         case Cut():
             return [_part(name) for name in (*fault.cut, *fault.servers)]
-        case Closed() | Unbound():
+        case Closed() | Unbound() | Wiped():
             return ["broker"]
         case Simulated(simulator=name) | Commanded(server=name):
             return [_part(name)]

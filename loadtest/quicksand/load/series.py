@@ -14,7 +14,7 @@ LOOK_SECONDS = 10.0  # two evaluations of the rules: so long before the run begi
 MOST_POINTS = 600
 GAP_SECONDS = 10.0  # between two faults of the same name: Prometheus asks every five
 FAULTS = "Faults"
-QUEUES = '{__name__=~"rabbitmq_(detailed_)?queue_messages_(ready|unacked)"}'
+QUEUES = '{__name__=~"rabbitmq_(detailed_)?queue_messages_(ready|unacked)",queue!~".+[.]marker"}'
 PANELS = {  # by title
     "Messages in queues": f"sum by (vhost) ({QUEUES})",
     "Events in outboxes": "max by (service) (outbox_pending_events)",

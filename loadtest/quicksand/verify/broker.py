@@ -21,7 +21,7 @@ from aio_pika.exceptions import AMQPError, ChannelNotFoundEntity
 
 from quicksand.errors import StackError
 from quicksand.services import SERVICES
-from quicksand.topology.files import read_definitions
+from quicksand.topology.files import is_marker, read_definitions
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.http import ask, session
 
@@ -53,8 +53,8 @@ def declared() -> Subscribers:
 
 
 def declared_queues() -> list[tuple[str, str]]:
-    """Each queue of the definitions, after its vhost."""
-    return [(row["vhost"], row["name"]) for row in read_definitions()["queues"]]
+    """Each subscriber's queue of the definitions, after its vhost."""
+    return [(row["vhost"], row["name"]) for row in read_definitions()["queues"] if not is_marker(row["name"])]
 
 
 class Broker:
@@ -100,7 +100,7 @@ class Broker:
         if not self._url:
             return self._declared
         rows = await ask(self._management, "GET", f"{self._url}/api/queues", columns=COLUMNS)
-        return [row for row in rows if row["vhost"] in self._connections]
+        return [row for row in rows if row["vhost"] in self._connections and not is_marker(row["name"])]
 
     async def _ready(self, row: Mapping[str, Any]) -> int | None:
         """How many messages wait, or `None` if the queue's leader does not answer."""

@@ -67,9 +67,13 @@ panels:
     steps: {~: green, 8: red}
     size: [12, 8]
   - title: Published
-    normal: "Confirmed only. nacked: the broker refused; returned: a subscriber has no binding."
+    normal: >-
+      Confirmed only. nacked: the broker refused; returned: a subscriber has no binding; republished: the broker has
+      lost its data.
     unit: suffix:events/s
-    queries: sum by (service, result) (rate(messages_published_total[$__rate_interval]))
+    queries:
+      "{{service}} {{result}}": sum by (service, result) (rate(messages_published_total[$__rate_interval]))
+      "{{service}} republished": sum by (service) (rate(outbox_republished_total[$__rate_interval]))
   - title: Handled
     normal: ok. Duplicates are normal after a crash and cost nothing; retry and parked name a handler that fails.
     unit: suffix:events/s
@@ -133,7 +137,7 @@ panels:
   - title: Consumers of the queue with the fewest
     normal: At least 1 per queue, else it only fills. The rest waits to take over.
     unit: none
-    queries: min by (vhost) (rabbitmq_detailed_queue_consumers)
+    queries: min by (vhost) (rabbitmq_detailed_queue_consumers{queue!~".+[.]marker"})
     steps: {~: red, 1: green}
   - title: Differences from the declaration
     normal: "0. Else somebody has changed a queue, a binding, a policy or a limit by hand: make doctor names it."

@@ -158,6 +158,11 @@ class Publisher:
         self._failed = True
 
     @property
+    def link(self) -> Link | None:
+        """The current connection."""
+        return self._link
+
+    @property
     def connected(self) -> bool:
         """Whether there is a connection that can publish, as far as is known."""
         return self._link is not None and not self._link.over.is_set() and self._blocked_since is None

@@ -19,6 +19,11 @@ PUBLISH_AGE = Histogram(
     ("vhost",),
     buckets=AGE_BUCKETS,
 )
+REPUBLISHED_TOTAL = Counter(
+    "outbox_republished_total",
+    "Events that the relay published again, because the broker had lost its data.",
+    ("vhost",),
+)
 BROKER_CONNECTED = Gauge(
     "broker_connected",
     "1 while this process can publish into a vhost, or consume from it; 0 while it has no connection or is blocked.",
@@ -81,7 +86,8 @@ def published(vhost: str, type_: str, partition: int, result: str, created_at: d
 def processed(vhost: str, type_: str, partition: int, result: str, emitted_at: datetime) -> None:
     """Count an event that a consumer has handled. To be called after the commit."""
     child(PROCESSED_TOTAL, vhost, type_, partition, result).inc()
-    child(MESSAGE_AGE, vhost, type_).observe(age_seconds(emitted_at))
+    if result != "duplicate":  # a republished event may be days old, although nobody has waited for it
+        child(MESSAGE_AGE, vhost, type_).observe(age_seconds(emitted_at))
 
 
 def know_parked(source: str, type_: str) -> None:

@@ -14,6 +14,8 @@ from chassis.messaging.link import REASONS, BrokerSettings
 from chassis.messaging.partitions import ownership
 from chassis.messaging.partitions.sharing import Queues, Sharing
 from chassis.messaging.publishing import rights
+from chassis.messaging.publishing.marker import Marker
+from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.relay import HUNG_SECONDS, Relay
 from chassis.runtime import BaseProcessSettings, Part, Shared, Stage
 from chassis.runtime.health import Health
@@ -33,7 +35,8 @@ class Publishing(Part):
         self._contract = shared.get(Contract)
         self._settings = shared.get(BrokerSettings)
         self._publisher = Publisher(self._settings, self._contract.vhost)
-        self._relay = Relay(self._contract, shared.get(Database), self._publisher)
+        recovery = Recovery(self._contract, shared.get(Database), Marker(self._settings, self._contract))
+        self._relay = Relay(self._contract, shared.get(Database), self._publisher, recovery)
         shared.get(Database).listeners.append(saga.count_steps)
         health = shared.get(Health)
         health.needs("relay", lambda: self._relay.pass_age_seconds <= HUNG_SECONDS)
@@ -64,6 +67,7 @@ class Publishing(Part):
         vhosts, types = [self._contract.vhost], [event.type for event in self._contract.publishes]
         preset(metrics.PUBLISHED_TOTAL, vhosts, types, range(PARTITIONS), ("confirmed", "nacked", "returned"))
         preset(metrics.PUBLISH_AGE, vhosts)
+        preset(metrics.REPUBLISHED_TOTAL, vhosts)
         preset(metrics.BROKER_FAILURES_TOTAL, vhosts, ["publish"], REASONS)
         preset(saga.STEP_DURATION, types)
 

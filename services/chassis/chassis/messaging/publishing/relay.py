@@ -33,6 +33,7 @@ from chassis.messaging.broker import BlockedError, Publisher
 from chassis.messaging.events import Contract
 from chassis.messaging.publishing.message import Message, is_large, split
 from chassis.messaging.publishing.outbox import emitted
+from chassis.messaging.publishing.recovery import LOCK_CLASS, Recovery
 from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger
 
@@ -40,7 +41,6 @@ HUNG_SECONDS = 60.0  # the relay hangs if a pass takes longer; a pass normally e
 BLOCKED_CHECK_SECONDS = 0.1  # between checks whether the broker blocks publishers, while a pass waits for confirms
 POLL_SECONDS = 1.0  # finds events of processes that died before publishing them
 BATCH_WINDOW_SECONDS = 0.02  # between passes under load: larger batches cost less per event
-LOCK_CLASS = 0x0B0B  # the advisory locks' namespace
 BLOCK_CAP_SECONDS = 60.0
 
 # The transaction does not wait for the standby. A flag that is lost in a failover causes a duplicate, which the inbox
@@ -77,12 +77,14 @@ class Pass:
     """The result of a pass: confirmed rows, refused subjects with the reason, and the connection's error, if any.
 
     It is `cut_short` if the time was over, or a large event had closed the channel, before all turns had begun.
+    `stale` are the ids of events that are sent again, because the broker has lost its data.
     """
 
     confirmed: list[Row[Any]] = field(default_factory=list)
     refused: dict[UUID, str] = field(default_factory=dict)
     broken: Exception | None = None
     cut_short: bool = False
+    stale: Collection[UUID] = ()
 
 
 class Relay:
@@ -94,7 +96,11 @@ class Relay:
     confirm_seconds = 5.0
     block_seconds = 1.0  # until a refused subject is tried again; doubled by each refusal up to `BLOCK_CAP_SECONDS`
 
-    def __init__(self, contract: Contract, database: Database, publisher: Publisher) -> None:
+    def __init__(
+        self, contract: Contract, database: Database, publisher: Publisher, recovery: Recovery | None = None
+    ) -> None:
+        """Without `recovery`, a loss of the broker's data is not noticed."""
+        self._recovery = recovery
         self._contract = contract
         self._engine = database.engines["primary"]
         self._fault = database.faults["relay"]
@@ -154,6 +160,9 @@ class Relay:
         While the broker is unavailable, it locks nothing and takes no database connection.
         """
         await self._publisher.ready()
+        if self._recovery:
+            await self._recovery.check(self._publisher.link)
+        recovery = self._recovery if self._recovery and self._recovery.active else None
         async with self._engine.begin() as connection:
             locks = await connection.execute(LOCK, {"partitions": list(partitions) or None})
             mine = {partition for partition, locked, *_ in locks if locked}
@@ -161,20 +170,23 @@ class Relay:
             rows = fetched.all()
             if rows:
                 crash_points.reach("relay.after_fetch")
-            done = await self._send(rows)
+            sent = await recovery.extend(connection, rows) if recovery else rows
+            done = await self._send(sent, {row.id for row in sent if row.stale} if recovery else ())
             if done.confirmed:
                 crash_points.reach("relay.after_confirm")
                 ids, subjects = [row.id for row in done.confirmed], [row.subject for row in done.confirmed]
                 await connection.execute(FLAG, {"ids": ids, "subjects": subjects})
                 crash_points.reach("relay.after_flag")
+            if recovery:
+                await recovery.defer(connection, done.refused)
             for subject, reason in done.refused.items():
                 await connection.execute(BLOCK, self._pause(subject, reason))
         if done.broken is not None:
             raise done.broken
         return mine, 1.0 if done.cut_short else len(rows) / self.batch_per_partition
 
-    async def _send(self, rows: Sequence[Row[Any]]) -> Pass:
-        done = Pass()
+    async def _send(self, rows: Sequence[Row[Any]], stale: Collection[UUID] = ()) -> Pass:
+        done = Pass(stale=stale)
         sending = asyncio.ensure_future(self._send_turns(rows, done))
         try:
             await self._answered(sending)
@@ -238,7 +250,10 @@ class Relay:
                 del done.refused[first.subject]
             done.confirmed += events
             for row in events:
-                metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
+                if row.id in done.stale:
+                    metrics.REPUBLISHED_TOTAL.labels(self._contract.vhost).inc()
+                else:
+                    metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
 
     def _refuse(self, row: Row[Any], how: str, done: Pass, detail: str = "") -> None:
         done.refused[row.subject] = f"{row.type} was {how} by the broker{detail}"

@@ -1,0 +1,75 @@
+"""The marker: a message that a publisher leaves in the broker, to notice later that the broker has lost its data.
+
+It waits in the quorum queue `<service>.marker`, so it is as durable as the events. Unlike an exchange or a policy, it
+does not come back when definitions are imported. The queue's binding is declared last: once the marker can be routed,
+all subscribers' queues are bound.
+"""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from aio_pika.exceptions import ChannelNotFoundEntity, PublishError
+from aiormq.exceptions import ChannelAccessRefused
+from pamqp.commands import Basic
+
+from chassis.messaging.broker import EXCHANGE, MissingError
+from chassis.messaging.events import Contract
+from chassis.messaging.link import ANSWER_SECONDS, BrokerSettings, Link, bounded
+from chassis.messaging.publishing.message import PERSISTENT
+from chassis.messaging.publishing.rights import NO_PARTITION
+
+
+def queue(contract: Contract) -> str:
+    return f"{contract.service}.marker"
+
+
+def routing_prefix(contract: Contract) -> str:
+    """The start of the marker's routing key. The rest is an event type, because the topic permission demands one."""
+    return f"{contract.service}.p{NO_PARTITION}"
+
+
+class Marker:
+    """A service's marker. Its methods raise one of `BROKER_AWAY`, or `MissingError` for an incomplete topology."""
+
+    def __init__(self, settings: BrokerSettings, contract: Contract) -> None:
+        self._settings = settings
+        self._contract = contract
+        self._queue = queue(contract)
+
+    async def exists(self) -> bool:
+        """Whether the broker has the marker."""
+        async with self._link() as link:
+            channel = await link.channel(confirms=False)
+            try:
+                if (await bounded(ANSWER_SECONDS, channel.queue_declare(self._queue, passive=True))).message_count:
+                    return True
+                # The count is also 0 if the queue's leader is slow or being elected. A get waits for the leader, and
+                # the message is requeued when the connection closes.
+                message = await bounded(ANSWER_SECONDS, channel.basic_get(self._queue))
+            except (ChannelNotFoundEntity, ChannelAccessRefused):
+                raise self._missing("queue") from None
+            return isinstance(message.delivery, Basic.GetOk)
+
+    async def write(self) -> None:
+        """Publish the marker, and wait for the confirm."""
+        key = f"{routing_prefix(self._contract)}.{self._contract.publishes[0].type}"
+        properties = Basic.Properties(delivery_mode=PERSISTENT)
+        async with self._link() as link:
+            channel = await link.channel(confirms=True)
+            sent = channel.basic_publish(b"", exchange=EXCHANGE, routing_key=key, properties=properties, mandatory=True)
+            try:
+                await bounded(ANSWER_SECONDS, sent)
+            except PublishError:
+                raise self._missing("the binding of queue") from None
+
+    @asynccontextmanager
+    async def _link(self) -> AsyncIterator[Link]:
+        """A separate connection, because a missing queue closes the channel."""
+        link = await Link.opened(self._settings, self._contract.vhost, "check")
+        try:
+            yield link
+        finally:
+            await link.close()
+
+    def _missing(self, kind: str) -> MissingError:
+        return MissingError(kind, self._queue, self._settings.name_of(self._contract.vhost))

@@ -1,0 +1,172 @@
+"""Republishes the outbox after the broker has lost its data. The subscribers' inboxes drop the duplicates.
+
+The relay looks for the `marker` before it publishes on a new connection. If the marker is gone, the time is recorded,
+and every event that was published before then is *stale*. The relay publishes stale events again, which renews their
+`published_at`:
+
+- with each new event, the stale events of its subject, which go first;
+- once a second, a batch of others, newest first, because those are the most likely to be missing.
+
+Stale events never count as backlog, so they cause no load shedding. A subject's events are always sent from its first
+stale one on. So their order holds even if two instances send them at the same time.
+
+The state is one row of `idempotency`, the chassis' only key-value table, so that a service needs no migration. No
+request has its route, and it never expires. Without the row, no marker was ever written, and none can be lost.
+"""
+
+import asyncio
+import time
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from chassis.data import Database
+from chassis.messaging.broker import MissingError
+from chassis.messaging.events import Contract
+from chassis.messaging.publishing.marker import Marker
+from chassis.telemetry import get_logger
+
+LOCK_CLASS = 0x0B0B  # the namespace of the relay's advisory locks: one for each partition, and `BATCH_LOCK`
+BATCH_LOCK = -1
+ROW = "(caller, route, key) = ('', 'relay', 'marker')"
+
+# `cursor` is the highest id that may be stale; NULL when none is left.
+STATE = text(f"""
+    SELECT CAST(headers ->> 'lost_at' AS timestamptz) AS lost_at, CAST(headers ->> 'cursor' AS uuid) AS cursor
+    FROM idempotency WHERE {ROW}
+""")  # noqa: S608  a constant of this module
+REMEMBER = text("""
+    INSERT INTO idempotency (caller, route, key, command_id, request_hash, headers, created_at)
+    VALUES ('', 'relay', 'marker', gen_random_uuid(), '', '{}', 'infinity') ON CONFLICT DO NOTHING
+""")
+# A pass that has its confirms from the old broker may not have committed yet. The cursor would miss its events.
+AWAIT_PASSES = text(f"""
+    SELECT pg_advisory_xact_lock({LOCK_CLASS}, number)
+    FROM (SELECT CAST(number AS int) FROM partitions UNION SELECT {BATCH_LOCK} ORDER BY 1) AS locks (number)
+""")  # noqa: S608  constants of this module
+BEGIN = text(f"""
+    UPDATE idempotency SET headers = jsonb_build_object('lost_at', clock_timestamp(), 'cursor', repeat('f', 32))
+    WHERE {ROW}
+""")  # noqa: S608  a constant of this module
+ADVANCE = text(f"""
+    UPDATE idempotency SET headers = headers || jsonb_build_object('cursor', CAST(:cursor AS uuid)) WHERE {ROW}
+""")  # noqa: S608  a constant of this module
+LOCK_BATCH = text(f"SELECT pg_try_advisory_xact_lock({LOCK_CLASS}, {BATCH_LOCK})")
+# Types that the contract no longer has are left out: the broker would close the channel.
+STALE = "published_at < :lost_at AND type = ANY(CAST(:types AS text[]))"
+NEWEST = text(f"SELECT id, subject FROM outbox WHERE id <= :cursor AND {STALE} ORDER BY id DESC LIMIT :batch")  # noqa: S608  a constant of this module
+# The relay has turned sorting off. Compiling the plan for every daily partition would take longer than running it.
+ALLOW_SORTING = text("SELECT set_config('enable_sort', 'on', true), set_config('jit', 'off', true)")
+EVENTS = text(f"""
+    SELECT row.* FROM unnest(CAST(:subjects AS uuid[])) WITH ORDINALITY AS wanted (subject, number), LATERAL (
+        SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id,
+               causation_id, traceparent, created_at, seq, published_at IS NOT NULL AS stale
+        FROM outbox WHERE outbox.subject = wanted.subject AND (published_at IS NULL OR {STALE})
+        ORDER BY seq LIMIT :each) AS row
+    ORDER BY wanted.number, row.seq LIMIT :most
+""")  # noqa: S608  a constant of this module
+UNPUBLISH = text(f"UPDATE outbox SET published_at = NULL WHERE subject = ANY(CAST(:subjects AS uuid[])) AND {STALE}")  # noqa: S608  a constant of this module
+
+
+class Recovery:
+    """One relay's part in the recovery. All instances of a service share the work, and continue it after a crash."""
+
+    batch = 1000  # stale events that are looked up at a time; a pass has at most twice as many events
+    per_subject = 100  # events in a pass
+    interval_seconds = 1.0  # between two batches
+    # Before the first publish. An import of definitions in one request may create the marker's binding before others.
+    settle_seconds = 2.0
+
+    def __init__(self, contract: Contract, database: Database, marker: Marker) -> None:
+        self._engine = database.engines["primary"]
+        self._marker = marker
+        self._types = [event.type for event in contract.publishes]
+        self._checked: object = None
+        self._lost_at: datetime | None = None
+        self._due = 0.0
+
+    @property
+    def active(self) -> bool:
+        """Whether there may be stale events."""
+        return self._lost_at is not None
+
+    async def check(self, link: object) -> None:
+        """Find out whether the broker has lost its data, once for each publishing connection `link`.
+
+        Raises `MissingError` until the topology is declared again, and the errors of the broker and the database.
+        Nothing may be published then.
+        """
+        if link is self._checked or not self._types:
+            return
+        # The row is written after the marker, and read before it. So instances that start together see no loss.
+        known = await self._state() is not None
+        try:
+            await self._keep_marker(known=known)
+        except MissingError as error:
+            if known:
+                raise
+            get_logger().warning("a loss of the broker's data would not be noticed", reason=str(error))
+        state = await self._state()
+        self._lost_at = state.lost_at if state and state.cursor else None
+        if self.active:
+            get_logger().warning("the broker has lost its data: republishing the outbox", lost_at=str(self._lost_at))
+            await asyncio.sleep(self.settle_seconds)
+        self._checked = link
+
+    async def extend(self, connection: AsyncConnection, rows: Sequence[Row[Any]]) -> Sequence[Row[Any]]:
+        """The events to publish instead of these new ones, in order for each subject. Their column `stale` tells which.
+
+        To be called in the pass's transaction, while `active`.
+        """
+        stale = self._stale
+        subjects = list(dict.fromkeys([*(row.subject for row in rows), *await self._next_subjects(connection)]))
+        if not subjects:
+            return []
+        await connection.execute(ALLOW_SORTING)
+        limits = {"each": self.per_subject, "most": 2 * self.batch}
+        return (await connection.execute(EVENTS, {"subjects": subjects, **limits, **stale})).all()
+
+    async def defer(self, connection: AsyncConnection, subjects: Collection[UUID]) -> None:
+        """Make the stale events of refused subjects unpublished ones, which the relay retries with a backoff."""
+        if subjects and self.active:
+            await connection.execute(UNPUBLISH, {"subjects": list(subjects), **self._stale})
+
+    @property
+    def _stale(self) -> dict[str, Any]:
+        return {"lost_at": self._lost_at, "types": self._types}
+
+    async def _state(self) -> Row[Any] | None:
+        async with self._engine.begin() as connection:
+            return (await connection.execute(STATE)).one_or_none()
+
+    async def _keep_marker(self, *, known: bool) -> None:
+        if not await self._marker.exists():
+            if known:  # committed first: with the new marker, nothing else would tell of the loss
+                async with self._engine.begin() as connection:
+                    await connection.execute(AWAIT_PASSES)
+                    await connection.execute(BEGIN)
+            await self._marker.write()
+        if not known:
+            async with self._engine.begin() as connection:
+                await connection.execute(REMEMBER)
+
+    async def _next_subjects(self, connection: AsyncConnection) -> list[UUID]:
+        """The subjects of the next batch, if one is due and no other instance is sending one."""
+        if time.monotonic() < self._due or not await connection.scalar(LOCK_BATCH):
+            return []
+        self._due = time.monotonic() + self.interval_seconds
+        newest: Sequence[Row[Any]] = []
+        if (state := (await connection.execute(STATE)).one_or_none()) and state.cursor:
+            self._lost_at = state.lost_at
+            asked = {"cursor": state.cursor, "batch": self.batch, **self._stale}
+            newest = (await connection.execute(NEWEST, asked)).all()
+            # The cursor stays at the start of this batch, so that the next one repeats what is not confirmed now.
+            await connection.execute(ADVANCE, {"cursor": newest[0].id if newest else None})
+        if not newest:
+            get_logger().info("the outbox is republished")
+            self._lost_at = None
+        return [row.subject for row in newest]
