@@ -123,7 +123,9 @@ DeadLetters:
   silent: {'rabbitmq_detailed_queue_messages{vhost="orders",queue="payment.p00"}': 3}
 QueueWithoutConsumer:
   fires: {'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.p00"}': 0}
-  silent: {'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.p00"}': 1}
+  silent:
+    'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.p00"}': 1
+    'rabbitmq_detailed_queue_consumers{vhost="orders",queue="order.marker"}': 0
 PartitionWithoutHolder:
   fires: {'partition_held{service="payment",partition="2",instance="payment"}': 0}
   silent:
@@ -132,6 +134,9 @@ PartitionWithoutHolder:
 UnroutableMessages:
   fires: {'messages_published_total{service="order",type="order.placed.v1",result="returned"}': "0+1"}
   silent: {'messages_published_total{service="order",type="order.placed.v1",result="confirmed"}': "0+9"}
+BrokerDataLost:
+  fires: {'outbox_republished_total{service="order",vhost="orders"}': "0+1"}
+  silent: {'outbox_republished_total{service="order",vhost="orders"}': 9}
 BrokerAlarm:
   fires: {rabbitmq_alarms_memory_used_watermark: 1}
   silent: {rabbitmq_alarms_memory_used_watermark: 0, rabbitmq_alarms_free_disk_space_watermark: 0}

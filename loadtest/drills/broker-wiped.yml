@@ -8,6 +8,7 @@ fault:
 symptom:
   query: sum(rate(outbox_republished_total[1m])) > 0
   panel: Published
+alerts: [BrokerDataLost]
 recovery: 60
 holds: >-
   Each publisher keeps a marker in the broker. When the marker is gone, the relay republishes the outbox, and the

@@ -205,6 +205,13 @@ groups:
           summary: "{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#UnroutableMessages"
           dashboard_url: http://127.0.0.1:8094/d/messaging
+      - alert: BrokerDataLost
+        expr: sum by (service) (increase(outbox_republished_total[5m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: the broker has lost its data, and {{ $labels.service }} republishes its outbox
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDataLost"
+          dashboard_url: http://127.0.0.1:8094/d/messaging
       # The Pushgateway keeps the last count for ever, also when nobody compares any more.
       - alert: BrokerDrift
         expr: max(broker_differences) > 0 and time() - max(broker_compared_timestamp_seconds) < 120

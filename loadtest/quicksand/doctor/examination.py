@@ -9,7 +9,7 @@ from typing import Self
 from uuid import UUID
 
 from quicksand import runtime
-from quicksand.doctor import broker, components, database, drift, overdue, signals
+from quicksand.doctor import broker, components, database, drift, losses, overdue, signals
 from quicksand.doctor.findings import Finding, Severity, broken, warning
 from quicksand.doctor.overdue import Overdue
 from quicksand.errors import StackError
@@ -131,7 +131,9 @@ async def _databases(
                 role = addresses.own.roles[service] if addresses.own else ""
                 obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
                 found += [finding async for finding in obstacles]
-            return found, await overdue.examine(node)
+            orders = await overdue.examine(node)
+            empty = await asyncio.to_thread(broker.empty_queues, addresses) if orders else set()
+            return found + await losses.findings(node, orders, empty), orders
     except StackError as error:
         found.append(broken("postgres", str(error), "NoPrimary"))
     except FAILURES as error:

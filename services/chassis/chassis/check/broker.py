@@ -16,7 +16,7 @@ from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
 from chassis.messaging import BrokerSettings, Contract
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.link import BROKER_AWAY, Link
-from chassis.messaging.publishing import rights
+from chassis.messaging.publishing import marker, rights
 from chassis.schema.tables import PARTITIONS
 
 DEFINITIONS = 'QS_SECRETS_DIR="${SECRETS:?}" python -m quicksand.topology definitions'
@@ -70,6 +70,10 @@ async def _publishing(contract: Contract, link: Link) -> str:
         await (await link.channel(confirms=False)).exchange_declare(EXCHANGE, passive=True)
     except ChannelNotFoundEntity:
         return f"exchange '{EXCHANGE}' is missing"
+    try:
+        await (await link.channel(confirms=False)).queue_declare(marker.queue(contract), passive=True)
+    except ChannelNotFoundEntity:
+        return f"queue '{marker.queue(contract)}' is missing, so a loss of the broker's data would not be noticed"
     refused = await rights.first_refused(link, [event.type for event in contract.publishes])
     return refused and f"user {contract.service} may not publish {refused}"
 
