@@ -8,7 +8,7 @@ and every event that was published before then is *stale*. The relay publishes s
 - once a second, a batch of others, newest first, because those are the most likely to be missing.
 
 Stale events never count as backlog, so they cause no load shedding. A subject's events are always sent from its first
-stale one on. So their order holds even if two instances send them at the same time.
+stale one on. So they stay in order even if two instances send them at the same time.
 
 The state is one row of `idempotency`, the chassis' only key-value table, so that a service needs no migration. No
 request has its route, and it never expires. Without the row, no marker was ever written, and none can be lost.
@@ -141,7 +141,8 @@ class Recovery:
 
     async def _state(self) -> Row[Any] | None:
         async with self._engine.begin() as connection:
-            return (await connection.execute(STATE)).one_or_none()
+            state: Row[Any] | None = (await connection.execute(STATE)).one_or_none()
+        return state
 
     async def _keep_marker(self, *, known: bool) -> None:
         if not await self._marker.exists():
