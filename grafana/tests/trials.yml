@@ -115,6 +115,9 @@ PartitionSkew:
   silent:
     'rabbitmq_detailed_queue_messages_ready{vhost="orders",queue="payment.p00"}': 400
     'rabbitmq_detailed_queue_messages_ready{vhost="orders",queue="payment.p01"}': 400
+EventsFailing:
+  fires: {'retrying_subjects{service="order"}': 1}
+  silent: {'retrying_subjects{service="order"}': 0}
 ParkedMessages:
   fires: {'parked_messages{service="order"}': 1}
   silent: {'parked_messages{service="order"}': 0}

@@ -19,6 +19,6 @@ symptom:
 alerts: [SystemicFault]
 recovery: 60
 holds: >-
-  No event can cause this error. So the consumer parks nothing: it pauses, tries again, and goes on after the repair. New
-  orders are answered with 503 and a time to wait.
+  Events that move stock are set aside and retried, and succeed after the repair without a replay. New orders get 503
+  with `Retry-After`.
 without: Every event that moves stock would be parked, and its order would expire until a person replays it.

@@ -9,7 +9,6 @@ from uuid import UUID
 
 import pytest
 
-from faults.commands import chassis
 from faults.mutants.processes import POISON
 from faults.system import SKUS, System
 from outside.mailbox import Mailbox
@@ -80,7 +79,7 @@ async def frozen(system: System, service: str) -> AsyncIterator[None]:
 
 
 @pytest.mark.long
-async def test_what_is_refused_what_is_parked_and_what_cannot_be_mailed_is_named(system: System) -> None:
+async def test_what_is_refused_what_is_retried_and_what_cannot_be_mailed_is_named(system: System) -> None:
     async with (
         system.by_hand("payment", mutant="poison_raises", alone=True),
         Mailbox(system.session, system.stack.url("mailsink")).refusing(451),
@@ -91,9 +90,8 @@ async def test_what_is_refused_what_is_parked_and_what_cannot_be_mailed_is_named
             await placed_where(system, BOUND): "notification's mail: attempt",
         }
         poison = await placed_where(system, BOUND, POISON)
-        expected[poison] = "a person: payment has parked order.placed.v1 (ValueError: poison)"
+        expected[poison] = "a repair: payment retries order.placed.v1 (ValueError: poison)"
         await named(system, expected)
-    await chassis(system.stack, "payment", "parked", "replay")
 
     await system.verified()
     await eventually(lambda: doctor(system), lambda said: said == (0, {}), poll_seconds=2.0)

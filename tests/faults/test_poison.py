@@ -53,9 +53,9 @@ async def replayed(system: System, order_id: UUID, *, events: int) -> None:
 
 
 @pytest.mark.long
-async def test_an_event_that_always_raises_holds_back_its_order_only_until_it_is_replayed(system: System) -> None:
+async def test_an_impossible_event_holds_back_its_order_only_until_it_is_replayed(system: System) -> None:
     customer = fresh(POISON)
-    async with system.by_hand("payment", mutant="poison_raises", alone=True):
+    async with system.by_hand("payment", mutant="poison_contradicts", alone=True):
         order_id = await system.shop.placed(customer, {SKUS[0]: 1})
         await eventually(lambda: parked(system, order_id), bool)
         await system.shop.cancelled(customer, order_id)

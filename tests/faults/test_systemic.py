@@ -1,4 +1,4 @@
-"""A broken environment needs no person after its repair, and a poisonous event still does."""
+"""A broken environment or a bug in a handler needs no person after its repair."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -7,9 +7,7 @@ from functools import partial
 
 import pytest
 
-from chassis.messaging.consuming.streaks import LENGTH
-from faults.commands import chassis
-from faults.mutants.processes import POISON, STREAK
+from faults.mutants.processes import POISON
 from faults.system import SKUS, System
 from outside.books import DATABASES
 from outside.meters import Meters
@@ -22,6 +20,7 @@ pytestmark = pytest.mark.long
 ORDERS = 20
 PAID = {"tok_ok": 1}
 PARKED = "SELECT subject, reason FROM parked ORDER BY position"
+CONFIRMED = "SELECT count(*) FROM orders WHERE status = 'confirmed'"
 UP = 'haproxy_backend_active_servers{proxy="order"} '
 
 
@@ -36,10 +35,9 @@ async def revoked(system: System, service: str, right: str) -> AsyncIterator[Non
         await asyncio.to_thread(run, f"GRANT {right} TO {service}_app")
 
 
-async def has_fault(system: System, service: str, activity: str) -> None:
-    """Wait until an instance shows it."""
-    total = partial(Meters(system.stack, system.session).total, service, "systemic_fault", activity=activity)
-    await eventually(total, bool)
+async def shows(system: System, service: str, metric: str, **labels: str) -> None:
+    """Wait until it is above 0 in an instance."""
+    await eventually(partial(Meters(system.stack, system.session).total, service, metric, **labels), bool)
 
 
 async def at_the_edge(system: System) -> int:
@@ -49,20 +47,24 @@ async def at_the_edge(system: System) -> int:
 
 
 @pytest.mark.parametrize(
-    ("service", "right", "activity"),
+    ("service", "right", "metric", "labels"),
     [
-        ("order", "UPDATE ON stock", "consumer"),
-        ("notification", "INSERT ON outbox", "effects"),
-        ("payment", "UPDATE ON outbox", "relay"),
+        ("order", "UPDATE ON stock", "retrying_subjects", {}),
+        ("order", "INSERT ON inbox", "systemic_fault", {"activity": "consumer"}),
+        ("notification", "INSERT ON outbox", "log_problems_total", {"event": "an outcome failed, and will be retried"}),
+        ("payment", "UPDATE ON outbox", "systemic_fault", {"activity": "relay"}),
     ],
+    ids=["handlers", "inbox", "effects", "relay"],
 )
-async def test_a_revoked_right_parks_nothing(system: System, service: str, right: str, activity: str) -> None:
+async def test_a_revoked_right_leaves_nothing_to_a_person(
+    system: System, service: str, right: str, metric: str, labels: dict[str, str]
+) -> None:
     if service == "notification":
         system.undisturbed()  # no mail may be sent twice
     async with system.ordering(ORDERS, tokens=PAID):
         await eventually(lambda: system.books.value("payments", "SELECT count(*) FROM payments"), bool)
         async with revoked(system, service, right):
-            await has_fault(system, service, activity)
+            await shows(system, service, metric, **labels)
             await asyncio.sleep(3)  # longer than an effect's lease
 
     await system.verified()
@@ -70,25 +72,18 @@ async def test_a_revoked_right_parks_nothing(system: System, service: str, right
     assert [await system.books.fetch(database, PARKED) for database in DATABASES] == [[], [], []]
 
 
-async def test_a_poison_among_events_that_fail_alike_is_the_only_one_that_stays_parked(system: System) -> None:
-    async def waits_for_a_person() -> bool:
-        await system.shop.placed(fresh("customer"), {SKUS[0]: 1})
-        rows = await system.books.fetch("payments", PARKED)
-        return {row["subject"] for row in rows} == {order_id} and rows[0]["reason"] == "KeyError: 'PRICE_LIST'"
-
-    async with system.by_hand("payment", mutant="poison_in_a_streak", alone=True):
+async def test_an_event_with_a_bug_holds_up_only_its_order_and_needs_only_a_deployment(system: System) -> None:
+    async with system.by_hand("payment", mutant="poison_raises", alone=True):
         order_id = await system.shop.placed(fresh(POISON), {SKUS[0]: 1})
-        await eventually(lambda: system.books.fetch("payments", PARKED), bool)
-        await system.placed(2 * STREAK, tokens=PAID)
-        ever_parked = partial(Meters(system.stack, system.session).total, "payment", "messages_parked_total")
-        await eventually(ever_parked, lambda count: count >= LENGTH)
-        await eventually(waits_for_a_person, bool)
+        await shows(system, "payment", "retrying_subjects")
+        await system.placed(ORDERS, tokens=PAID)
+        await eventually(lambda: system.books.value("orders", CONFIRMED), lambda count: count == ORDERS)
+        rows = await system.books.fetch("payments", PARKED)
+        assert (rows[0]["subject"], rows[0]["reason"]) == (order_id, "retrying: ValueError: poison")
 
-    verdict = await system.verdict()
-    assert not verdict.ok, "verify does not name the poison"
-    await system.verified(explained=(str(order_id),))
-    await chassis(system.stack, "payment", "parked", "replay")
     await system.verified()
+
+    assert await system.books.fetch("payments", PARKED) == []
 
 
 async def test_the_edge_prefers_the_instance_that_is_well_and_keeps_the_last_one(system: System) -> None:

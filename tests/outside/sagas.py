@@ -172,7 +172,7 @@ class World:
     async def perform(self, n: int) -> None:
         """A call is made and its result written."""
         if done := await self._perform(n):
-            await self.results[done[0]].write_alone(done[1])
+            await self.results[done[0]].write_all([done[1]])
 
     async def lose(self, n: int) -> None:
         """A call is made and its answer does not arrive, or not yet."""
@@ -183,7 +183,7 @@ class World:
         """An answer that was held back arrives."""
         if self.held:
             name, result = self.held.pop(n % len(self.held))
-            await self.results[name].write_alone(result)
+            await self.results[name].write_all([result])
 
     async def give_up(self, _: int) -> None:
         """A charge that is waiting runs into its deadline."""
@@ -192,7 +192,7 @@ class World:
         for attempt in found:
             expired = dataclasses.replace(attempt, expired=attempt.kind == "charge")
             result = Result(expired) if expired.expired else Result(attempt, later="not a charge")
-            await self.results["payment"].write_alone(result)
+            await self.results["payment"].write_all([result])
             await self._make_due()
 
     async def expire(self, _: int) -> None:
@@ -230,7 +230,7 @@ class World:
             for n in (0, 1):
                 if done := await self._perform(n):
                     busy = True
-                    await self.results[done[0]].write_alone(done[1])
+                    await self.results[done[0]].write_all([done[1]])
 
 
 @asynccontextmanager

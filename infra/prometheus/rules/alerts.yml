@@ -167,6 +167,14 @@ groups:
           summary: one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others few
           runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionSkew"
           dashboard_url: http://127.0.0.1:8094/d/messaging
+      - alert: EventsFailing
+        expr: max by (service) (retrying_subjects) > 0
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} retries failing events of {{ $value }} orders"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EventsFailing"
+          dashboard_url: http://127.0.0.1:8094/d/messaging
       - alert: ParkedMessages
         expr: max by (service) (parked_messages) > 0
         labels: {severity: ticket}

@@ -1,4 +1,4 @@
-"""Whether each service may do in its database what it has to: rights, limits, and locks that others hold."""
+"""Whether each service may do in its database what it has to: privileges, limits, locks, failing events."""
 
 from collections.abc import AsyncIterator
 
@@ -33,6 +33,12 @@ HOLDERS = """
         UNION SELECT pid FROM pg_locks WHERE granted AND locktype = 'relation' AND mode = 'AccessExclusiveLock'
     ) AND pg_blocking_pids(pid) = '{}'
 """
+RETRYING = "retrying: "  # how the chassis begins the reason of an event that it retries
+# A retry after a short conflict is no finding.
+FAILING = """
+    SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM parked WHERE starts_with(reason, $1)) AS subjects
+    FROM parked WHERE starts_with(reason, $1) AND parked_at < now() - interval '3 seconds' ORDER BY position LIMIT 1
+"""
 NAMED = 3  # tables
 
 
@@ -56,3 +62,11 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
     for holder in await connection.fetch(HOLDERS, name):
         who = ", ".join(filter(None, (holder["usename"], holder["application_name"])))
         yield broken(service, f"session {holder['pid']} ({who}) holds a lock in its database", "PoolExhausted")
+
+
+async def failing_events(service: str, connection: Connection) -> AsyncIterator[Finding]:
+    """One finding if events are retried. It names the oldest, with its order and its error."""
+    if row := await connection.fetchrow(FAILING, RETRYING):
+        error = row["reason"].removeprefix(RETRYING).partition("\n")[0]
+        others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""
+        yield broken(service, f"retries {row['type']} of order {row['subject']}{others}: {error}", "EventsFailing")

@@ -131,6 +131,8 @@ async def _databases(
                 role = addresses.own.roles[service] if addresses.own else ""
                 obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
                 found += [finding async for finding in obstacles]
+            for service, connection in node.items():
+                found += [finding async for finding in database.failing_events(service, connection)]
             orders = await overdue.examine(node)
             empty = await asyncio.to_thread(broker.empty_queues, addresses) if orders else set()
             return found + await losses.findings(node, orders, empty), orders

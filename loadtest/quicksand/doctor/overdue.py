@@ -6,6 +6,7 @@ from uuid import UUID
 
 import asyncpg
 
+from quicksand.doctor.database import RETRYING
 from quicksand.services import SERVICES
 from quicksand.verify.broker import declared
 from quicksand.verify.database import Node
@@ -43,7 +44,11 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
     for name, rows in parked.items():
         for row in rows:
             reason = row["reason"].partition("\n")[0]
-            overdue[row["subject"]].waits.append(f"a person: {name} has parked {row['type']} ({reason})")
+            if reason.startswith(RETRYING):
+                words = f"a repair: {name} retries {row['type']} ({reason.removeprefix(RETRYING)})"
+            else:
+                words = f"a person: {name} has parked {row['type']} ({reason})"
+            overdue[row["subject"]].waits.append(words)
     await _effects(node, overdue)
     for order in overdue.values():
         if not order.waits and order.status == "pending":

@@ -54,7 +54,7 @@ async def run(
     async with AsyncExitStack() as stack:
         databases = await stack.enter_async_context(database.connect(addresses))
         queues = await stack.enter_async_context(broker.connect(addresses))
-        sampling = partial(take, databases.primary, queues)
+        sampling = partial(take, databases.primary, queues, explained)
         while True:
             left = wait_seconds - (time.monotonic() - started)
             sample, rest = await wait(sampling, max(left, 0))

@@ -1,6 +1,7 @@
 """Rest: nothing is on its way any more, so that what is missing now is lost.
 
-Two equal samples a second apart of: no message ready or unacknowledged, outboxes and effects empty, no order pending.
+Two equal samples a second apart of: no message ready or unacknowledged, outboxes and effects empty, no order pending,
+no event being retried.
 One part of a sample can be stale, the count of unacknowledged messages (see `broker`). It is believed when the
 databases confirm it, every event having reached every subscriber; while one has not, the sample must stay the same for
 as long as the statistics can be old.
@@ -10,7 +11,7 @@ import asyncio
 import sys
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass
 
 from quicksand.verify.broker import STATISTICS_AGE_SECONDS, Broker, declared
@@ -23,6 +24,12 @@ ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # what is quiet is looked at again,
 OPEN = """
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox,
            (SELECT count(*) FROM effects WHERE open) AS effects
+"""
+RETRIED = """
+    SELECT count(*) FROM (
+        SELECT FROM parked WHERE starts_with(reason, 'retrying: ')
+        GROUP BY subject HAVING NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
+    ) AS subjects
 """
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
 PUBLISHED = "SELECT type, count(*) FROM outbox WHERE id >= $1 GROUP BY type"
@@ -49,9 +56,10 @@ class Sample:
         return ", ".join(f"{what}: {count:,}" for what, count in parts.items() if count) or "a second equal sample"
 
 
-async def take(primary: Node, broker: Broker) -> Sample:
+async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
     """What is on its way now. Queues are read last: what leaves an outbox meanwhile is seen there."""
     since, subscribers = await kept_since(primary), declared()
+    retried = await from_each(primary, RETRIED, list(explained))
     opened = await from_each(primary, OPEN)
     pending = await primary["order"].fetchval(PENDING)
     outboxes = await from_each(primary, PUBLISHED, since)
@@ -65,6 +73,7 @@ async def take(primary: Node, broker: Broker) -> Sample:
     )
     waiting = {
         "pending orders": pending,
+        "orders whose events are retried": sum(row["count"] for [row] in retried.values()),
         "events in outboxes": sum(row["outbox"] for [row] in opened.values()),
         "open effects": sum(row["effects"] for [row] in opened.values()),
         "messages in queues": await broker.unacknowledged() + sum((await broker.ready()).values()),

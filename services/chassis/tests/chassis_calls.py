@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 from uuid import UUID
 
 from chassis_kit import AllSettings, Note, Thing, make
+from sqlalchemy import text
 
 from chassis.data.database import Database, Transaction
 from chassis.effects import Attempt, Effect, Performer, Unanswered, effect_guard, request
@@ -30,6 +31,7 @@ class Call(Performer[Ask, str]):
         self.give_up_seconds = give_up_seconds
         self.answers: list[Exception | asyncio.Event | str | Unanswered[str]] = []
         self.word = "ok"
+        self.repaired = False  # until then the outcome 'sql' fails with 42883
         self.performed: list[Attempt] = []
         self.running = self.most_running = 0
 
@@ -57,6 +59,8 @@ class Call(Performer[Ask, str]):
         """Note the answer; 'bug' is one that cannot be applied, 'again' asks for another call."""
         if outcome == "bug":
             raise LookupError("a bug")
+        if outcome == "sql" and not self.repaired:
+            await transaction.execute(text("SELECT FROM things WHERE id = label"))
         if outcome == "again":
             thing = await transaction.locked(Thing, attempt.aggregate_id)
             assert thing is not None

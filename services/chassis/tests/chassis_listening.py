@@ -22,19 +22,18 @@ class Listening:
     """The consumer and what it did. A word is noted, unless it is one of those in `_act`."""
 
     def __init__(self, vhost: str) -> None:
-        self.consumer = Consumer(contract_of(vhost), Thing)
+        self.consumer = Consumer(contract_of(vhost), Thing, timeout_seconds=300)
         self.consumer.on(Noted)(self._handle)
         self.calls: Counter[str] = Counter()
         self.go_on = asyncio.Event()
         self.transient_failures = 0
+        self.repaired = False  # then 'raise', 'sql' and 'sleep' are noted, too
         self.broken: Exception | None = None  # what every event fails with
         self.error: Exception = LookupError("no such thing")
 
     async def process(self, database: Database, envelopes: Sequence[Envelope]) -> None:
-        """Handle these events as the worker does, but with short pauses."""
-        processor = Processor(self.consumer, database)
-        processor.pause_seconds = 0.001
-        await processor.process(envelopes)
+        """Handle these events as the worker does."""
+        await Processor(self.consumer, database).process(envelopes)
 
     async def _handle(self, event: Noted, transaction: Transaction) -> None:
         self.calls[event.word] += 1
@@ -47,10 +46,16 @@ class Listening:
         if self.broken is not None:
             raise self.broken
         match event.word:
-            case "raise":
+            case "raise" if not self.repaired:
                 transaction.session.add(Note(subject=event.subject, word="half done"))
                 await transaction.session.flush()
                 raise self.error
+            case "sql" if not self.repaired:
+                await transaction.execute(
+                    text("SELECT FROM things WHERE id = label")
+                )  # 42883, as for a missing function
+            case "sleep" if not self.repaired:
+                await transaction.execute(text("SELECT pg_sleep(300)"))
             case "park":
                 raise ParkError("impossible")
             case "wait":

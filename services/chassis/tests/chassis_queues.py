@@ -49,8 +49,7 @@ async def working(
     vhost = consumer.contract.vhost
     worker = Worker(consumer, database)
     worker.outage_check_seconds = 0.1
-    worker.first_fault_seconds = worker._processor.pause_seconds = 0.001
-    worker.recovery.loop.interval_seconds = 0.05
+    worker.first_fault_seconds = 0.001
     subscriptions = [Subscription(vhost, queue, dead=dead) for queue in queues]
     receiver = Receiver(settings.broker, vhost, subscriptions, worker.enqueue)
     worker.add(receiver)

@@ -11,6 +11,7 @@ from sqlalchemy import event
 from chassis.data.connect import NoNodeError
 from chassis.data.database import Database, Transaction
 from chassis.data.ids import uuid7
+from chassis.data.isolation import ATTEMPTS
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, put_aside
 from chassis.messaging.consuming.processing import Processor
@@ -68,14 +69,14 @@ async def test_two_consumers_given_the_same_events_at_once_handle_each_once(
     assert await sql.fetchval("SELECT sum(seen) FROM inbox") == 8 + 5 + 6
 
 
-async def test_an_event_whose_handler_raises_is_parked_after_five_tries_and_its_neighbours_are_handled(
+async def test_an_event_whose_handler_raises_is_set_aside_at_once_and_its_neighbours_are_handled(
     database: Database, sql: Sql, listening: Listening
 ) -> None:
     events = said("a", "b", "raise", "c", "d")
     await listening.process(database, events)
     assert await noted(sql) == ["a", "b", "c", "d"]
-    assert await parked(sql) == [(events[2].id, "LookupError: no such thing")]
-    assert listening.calls["raise"] == 5
+    assert await parked(sql) == [(events[2].id, "retrying: LookupError: no such thing")]
+    assert listening.calls["raise"] == 1
     assert await sql.fetchval("SELECT body FROM parked") == events[2].model_dump_json().encode()
 
 
@@ -93,7 +94,7 @@ async def test_what_a_handler_says_is_impossible_is_parked_without_further_tries
 ) -> None:
     await listening.process(database, said("a", "park"))
     assert [reason for _, reason in await parked(sql)] == ["ParkError: impossible"]
-    assert listening.calls["park"] <= 2
+    assert listening.calls["park"] == 1
 
 
 @pytest.mark.parametrize(
@@ -134,9 +135,9 @@ async def test_later_events_of_a_parked_events_order_wait_behind_it_and_others_g
     await listening.process(database, [next_batch, *said("b")])
     assert await noted(sql) == ["a", "b"]
     assert await parked(sql) == [
-        (first.id, "LookupError: no such thing"),
-        (same_batch.id, BEHIND),
-        (next_batch.id, BEHIND),
+        (first.id, "retrying: LookupError: no such thing"),
+        (same_batch.id, f"retrying: {BEHIND}"),
+        (next_batch.id, f"retrying: {BEHIND}"),
     ]
     assert [row["subject"] for row in await sql.fetch("SELECT subject FROM quarantine")] == [broken]
 
@@ -162,7 +163,7 @@ async def test_a_parked_event_that_comes_again_stays_parked_once(
     for _ in range(2):
         await listening.process(database, [broken])
     assert len(await parked(sql)) == 1
-    assert listening.calls["raise"] == 5
+    assert listening.calls["raise"] == 1
     assert await sql.fetchval("SELECT seen FROM inbox") == 2
 
 
@@ -187,11 +188,11 @@ async def test_an_event_behind_one_that_another_process_parks_this_moment_is_par
 async def test_a_transient_error_runs_the_whole_batch_again_and_parks_nothing(
     database: Database, sql: Sql, listening: Listening
 ) -> None:
-    listening.transient_failures = 5  # as many as the tries a handler's own error gets
+    listening.transient_failures = ATTEMPTS - 1
     await listening.process(database, said("a", "transient", "b"))
     assert await noted(sql) == ["a", "transient", "b"]
     assert await parked(sql) == []
-    assert listening.calls["a"] == 6
+    assert listening.calls["a"] == ATTEMPTS
 
 
 async def test_a_database_that_stays_away_is_told_to_the_caller_and_nothing_is_parked(
@@ -261,7 +262,7 @@ async def test_an_error_that_cannot_be_written_as_text_is_parked_all_the_same(
     listening.error = ValueError("a\x00b")
     await listening.process(database, said("raise", "after"))
     ((_, reason),) = await parked(sql)
-    assert reason.startswith("ValueError: a")
+    assert reason.startswith("retrying: ValueError: a")
     assert await noted(sql) == ["after"]
 
 

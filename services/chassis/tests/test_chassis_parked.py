@@ -145,7 +145,7 @@ async def test_the_list_has_one_line_for_each(
     await listening.process(database, said("raise"))
     capsys.readouterr()
     await cli._run(Namespace(command="parked", action="list", service="maker", id=None, dry_run=False), settings())
-    assert capsys.readouterr().out.endswith(": ValueError: the reason\n1 parked\n")
+    assert capsys.readouterr().out.endswith(": retrying: ValueError: the reason\n1 parked\n")
 
 
 async def test_a_replay_of_a_later_event_begins_with_the_earlier_ones_of_its_order(

@@ -88,12 +88,13 @@ async def _deadly_or_parked(sql: Sql, listening: Listening, seen: int) -> bool:
 async def test_a_suspect_is_not_parked_for_outages_that_its_process_survived(
     database: Database, sql: Sql, listening: Listening
 ) -> None:
-    database.patience_seconds = 0.1
-    listening.transient_failures = 1_000_000
-    suspects = said("transient", "neighbour")
-    for _ in range(len(GROUP_SIZES) + 2):
-        with pytest.raises(DBAPIError):
-            await try_first(Processor(listening.consumer, database), database, suspects)
-    listening.transient_failures = 0
+    suspects = said("a", "neighbour")
+    await sql.execute("ALTER TABLE inbox RENAME TO gone")
+    try:
+        for _ in range(len(GROUP_SIZES) + 2):
+            with pytest.raises(DBAPIError):
+                await try_first(Processor(listening.consumer, database), database, suspects)
+    finally:
+        await sql.execute("ALTER TABLE gone RENAME TO inbox")
     assert await try_first(Processor(listening.consumer, database), database, suspects) == 2
-    assert await noted(sql) == ["transient", "neighbour"]
+    assert await noted(sql) == ["a", "neighbour"]

@@ -1,9 +1,8 @@
 """A broken environment parks nothing for a person, and hides no poisonous event."""
 
-import asyncio
 import socket
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from functools import partial
 
 import pytest
@@ -23,17 +22,9 @@ from chassis.data import Database, SystemicError, Transaction
 from chassis.data.ids import uuid7
 from chassis.data.systemic import Activity, cause_of
 from chassis.messaging.broker import Publisher
-from chassis.messaging.consuming.processing import Processor
-from chassis.messaging.consuming.streaks import LENGTH, StreakError, Streaks
-from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
-from chassis.messaging.events import Envelope
 from chassis.messaging.link import BROKER_AWAY, BrokerSettings, Link
-from chassis.messaging.parked.parking import ALIKE, BEHIND
-from chassis.messaging.parked.recovery import Recovery
 from chassis.messaging.publishing.relay import Relay
 
-POISONED = "LookupError: no such thing"
-WORDS = [str(number) for number in range(LENGTH + 2)]
 ROW_POLICY = """
     CREATE TEMPORARY TABLE secured (n int); ALTER TABLE secured ENABLE ROW LEVEL SECURITY;
     GRANT INSERT ON secured TO pg_monitor; SET LOCAL ROLE pg_monitor; INSERT INTO secured VALUES (1)
@@ -61,12 +52,6 @@ async def has(database: Database, activity: Activity, cause: str | None) -> bool
 
 async def is_noted(sql: Sql, words: list[str]) -> bool:
     return sorted(await noted(sql)) == sorted(words)
-
-
-async def wait_for_a_person(broker: Broker, partition: str, sql: Sql, poisons: list[Envelope]) -> bool:
-    """Whether just these are parked, without a mark. Good events go on arriving, as only they can show a poison."""
-    await broker.put(partition, *said("good"))
-    return await parked(sql) == [(each.id, POISONED) for each in poisons]
 
 
 async def was_called(listening: Listening, word: str, times: int) -> bool:
@@ -101,7 +86,7 @@ async def test_an_error_is_systemic_only_if_no_row_can_cause_it(
     assert cause_of(caught.value) == cause
 
 
-async def test_a_consumer_waits_for_the_repair_says_so_once_and_then_parks_the_poison_alone(
+async def test_a_consumer_that_cannot_write_its_inbox_pauses_and_says_so_once(
     database: Database,
     settings: SettingsOf,
     broker: Broker,
@@ -113,13 +98,13 @@ async def test_a_consumer_waits_for_the_repair_says_so_once_and_then_parks_the_p
     subject = uuid7()
     events = [*said("a", "b", subject=subject), *said("park"), *said("c", subject=subject)]
     async with working(listening.consumer, database, settings(), partition):
-        async with missing(sql, "notes"):
+        async with missing(sql, "inbox"):
             await broker.put(partition, *events)
-            await eventually(partial(was_called, listening, "a", 8))
+            await eventually(partial(has, database, "consumer", "schema"))
             await eventually(partial(broker.holds, partition, len(events)))
-            assert database.faults["consumer"].describe() == 'schema: relation "notes" does not exist'
+            assert database.faults["consumer"].describe() == 'schema: relation "inbox" does not exist'
             assert shown("consumer", "schema") == 1
-            assert await sql.fetchval("SELECT count(*) FROM inbox") == 0
+            assert not listening.calls
         await eventually(partial(is_noted, sql, ["a", "b", "c"]))
         await broker.put(partition, *said("last"))
         await eventually(partial(is_noted, sql, ["a", "b", "c", "last"]))
@@ -130,103 +115,27 @@ async def test_a_consumer_waits_for_the_repair_says_so_once_and_then_parks_the_p
     assert capsys.readouterr().out.count(": a systemic fault") == 1
 
 
-async def test_a_handler_may_say_that_its_environment_is_broken(
+async def test_a_consumer_that_can_write_its_inbox_goes_on_and_needs_no_person_after_the_repair(
     database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
 ) -> None:
-    listening.broken = SystemicError("there is no price list")
-    await broker.put(partition, *said("a"))
+    events = [*said("a", "b", subject=uuid7()), *said("c")]
     async with working(listening.consumer, database, settings(), partition):
-        await eventually(partial(was_called, listening, "a", 7))
-        assert database.faults["consumer"].describe() == "declared: there is no price list"
+        async with missing(sql, "notes"):
+            await broker.put(partition, *events)
+            await eventually(partial(was_called, listening, "c", 4))
+            assert await sql.fetchval("SELECT count(*) FROM inbox") == len(events)
+            assert await has(database, "consumer", None)
+        await eventually(partial(is_noted, sql, ["a", "b", "c"]))
     assert await parked(sql) == []
-    await eventually(partial(broker.holds, partition, 1))
 
 
-async def test_events_that_fail_alike_pause_the_consumer_and_are_replayed_but_for_the_poison(
-    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
-) -> None:
-    listening.broken = KeyError("PRICE_LIST")
-    poison, *others = said("raise", *WORDS)
-    await broker.put(partition, poison, *others)
-    async with working(listening.consumer, database, settings(), partition):
-        await eventually(partial(has, database, "consumer", "alike"))
-        listening.broken = None
-        await eventually(partial(is_noted, sql, WORDS))
-        await eventually(partial(wait_for_a_person, broker, partition, sql, [poison]))
-        await eventually(partial(has, database, "consumer", None))
-
-
-async def test_many_poisonous_events_in_a_row_hold_up_nobody_for_good_and_end_with_a_person(
-    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
-) -> None:
-    poisons = said(*["raise"] * (LENGTH + 2))
-    await broker.put(partition, *poisons, *said("good"))
-    async with working(listening.consumer, database, settings(), partition):
-        await eventually(lambda: noted(sql))
-        await eventually(partial(wait_for_a_person, broker, partition, sql, poisons))
-        await eventually(partial(has, database, "consumer", None))
-
-
-async def process(processor: Processor, *events: Envelope) -> int:
-    """Handle each event by itself. Returns how many of them would pause the worker."""
-    processor.pause_seconds, pauses = 0, len(events)
-    for event in events:
-        with suppress(StreakError):
-            await processor.process([event])
-            pauses -= 1
-    return pauses
-
-
-async def test_failures_are_no_streak_if_they_differ_are_verdicts_or_have_a_success_between_them(
-    database: Database, sql: Sql, listening: Listening
-) -> None:
-    words = [*["raise"] * (LENGTH - 1), "good", *["raise"] * (LENGTH - 1), REFUSED, "raise", *["park"] * LENGTH]
-    assert await process(Processor(listening.consumer, database), *said(*words)) == 0
-    assert not await Recovery(listening.consumer, database, Streaks()).step()
-    assert [reason for _, reason in await parked(sql) if reason.startswith(ALIKE)] == []
-
-
-async def test_another_process_replays_a_streak_with_what_waits_behind_it_once_and_in_sequence(
-    database: Database, sql: Sql, listening: Listening
-) -> None:
-    listening.broken = KeyError("PRICE_LIST")
-    first, *behind = said("first", "second", "third", subject=uuid7())
-    assert await process(Processor(listening.consumer, database), first, *behind, *said(*WORDS)) == 4
-    recoveries = [Recovery(listening.consumer, database, Streaks()) for _ in range(2)]
-    before = await parked(sql)
-    assert [reason for _, reason in before[:2]] == [f"{ALIKE}KeyError: 'PRICE_LIST'", BEHIND]
-    for _ in range(3):
-        assert not await recoveries[0].step()
-    assert await parked(sql) == before
-
-    listening.broken = None
-    while any(await asyncio.gather(*(each.step() for each in recoveries))):
-        pass
-    assert await is_noted(sql, [*WORDS, "first", "second", "third"])
-    assert [word for word in await noted(sql) if word not in WORDS] == ["first", "second", "third"]
-    assert await sql.fetchval("SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)") == 0
-
-
-async def test_an_event_whose_replay_kills_the_process_is_left_to_a_person(
-    database: Database, sql: Sql, listening: Listening
-) -> None:
-    (deadly,) = said("wait")
-    await Processor(listening.consumer, database).park(deadly, "KeyError", [deadly.id])
-    for deaths in range(1, len(GROUP_SIZES) + 1):
-        replaying = asyncio.create_task(Recovery(listening.consumer, database, Streaks()).step())
-        await eventually(partial(was_called, listening, "wait", deaths))
-        replaying.cancel()
-        await asyncio.gather(replaying, return_exceptions=True)
-    await Recovery(listening.consumer, database, Streaks()).step()
-    assert await parked(sql) == [(deadly.id, LETHAL)]
-
-
-async def test_an_outcome_waits_for_the_repair_and_no_call_is_made_twice_or_begun(
+async def test_an_outcome_waits_for_the_repair_and_no_call_is_made_twice_or_begun_past_a_limit(
     database: Database, settings: SettingsOf, sql: Sql
 ) -> None:
     call = Call()
 
     async with start(database, call, settings()) as runner:
+        runner.results.max_held = 1
         async with missing(sql, "notes"):
             await ask(database)
             await eventually(partial(has, database, "effects", "schema"))

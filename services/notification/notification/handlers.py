@@ -20,7 +20,7 @@ def _key(envelope: Envelope) -> UUID:
     return notification_id(envelope.subject, KINDS.get(envelope.type, envelope.type))
 
 
-consumer = Consumer(CONTRACT, Notification, key=_key)
+consumer = Consumer(CONTRACT, Notification, key=_key, timeout_seconds=1)
 
 
 @consumer.on(OrderConfirmed)

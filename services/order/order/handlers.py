@@ -15,7 +15,7 @@ from order.events import (
 )
 from order.models import Order
 
-consumer = Consumer(CONTRACT, Order)
+consumer = Consumer(CONTRACT, Order, timeout_seconds=1)
 
 
 @consumer.on(PaymentCaptured)

@@ -2,18 +2,18 @@
 
 Changes are collected in the transaction and applied in one statement just before the commit: hot rows are locked for
 the shortest time, always after the order and always by product code, so that no two transactions wait for each other.
-Orders that share a transaction are allotted their stock in the order of arrival.
+Orders that share a transaction are allotted their stock in the order of arrival. If a product's row stays locked, only
+the orders of that product fail.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from typing import Literal, get_args
 
-from sqlalchemy import ARRAY, Text, any_, bindparam, select
 from sqlalchemy.orm import Mapped, mapped_column
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
-from chassis.data import Base, Changes, Transaction, Write
+from chassis.data import Base, Changes, HotRows, Transaction, Write
 from order.errors import OutOfStockError
 
 Place = Literal["available", "reserved", "sold"]
@@ -54,13 +54,7 @@ class Stock(Base):
     sold: Mapped[int] = mapped_column(default=0)
 
 
-# What is left of these products, locked until the commit.
-LEFT = (
-    select(Stock.sku, Stock.available)
-    .where(Stock.sku == any_(bindparam("skus", type_=ARRAY(Text))))
-    .order_by(Stock.sku)
-    .with_for_update()
-)
+ROWS = HotRows(Stock)
 
 
 class Moves(defaultdict[str, dict[Place, int]]):
@@ -84,15 +78,22 @@ def move(changes: Changes, items: Sequence[Item], source: Place, target: Place) 
         change[source] -= quantity
         change[target] += quantity
     changes.defer(_apply)
+    # A batch of events saves this round trip while no row is suspect. It is bisected if it meets a lock.
+    if changes.cause.event_id is None or ROWS.suspects_any(moves):
+        changes.check(_allot)
 
 
 async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Changes, Exception]:
-    """Allot the stock to these orders as they arrived. One that is short of a product gets nothing, and is refused."""
+    """Allot the stock to these orders as they arrived. One whose product is short or locked gets nothing."""
     skus = {sku for order in orders for sku in order.state(Moves)}
-    left = Counter({row.sku: row.available for row in await transaction.execute(LEFT, {"skus": list(skus)})})
+    rows, locked = await ROWS.lock(transaction, skus)
+    left = Counter({sku: row.available for sku, row in rows.items()})
     refused: dict[Changes, Exception] = {}
     for order in orders:
         moves = order.state(Moves)
+        if errors := [locked[sku] for sku in moves if sku in locked]:
+            refused[order] = errors[0]
+            continue
         if short := sorted(sku for sku, change in moves.items() if left[sku] + change["available"] < 0):
             refused[order] = OutOfStockError(short)
             continue

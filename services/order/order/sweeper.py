@@ -1,12 +1,14 @@
 """Reservations expire: orders that nobody paid in time give their stock back."""
 
 from collections.abc import Sequence
+from contextlib import suppress
+from itertools import islice
 from uuid import UUID
 
 from sqlalchemy import func, literal_column, select
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy.exc import DBAPIError
 
-from chassis.data import Cause, Database
+from chassis.data import Cause, Database, DomainError
 from chassis.messaging import deadline_span, emit, first_traceparents
 from chassis.telemetry import get_logger
 from order.events import DeadlinePassed, OrderCancelled
@@ -28,20 +30,30 @@ LATE = (
 async def expire_orders(database: Database) -> bool:
     """Cancel overdue orders. Returns whether there may be more that can be cancelled.
 
-    An order whose stock does not add up cannot be cancelled. It is logged, and does not keep the others from it.
+    An order that cannot be cancelled, because its stock is locked or does not add up, does not hold up the others.
     """
-    async with database.query("primary") as query:
-        late = (await query.scalars(LATE)).all()
-    expired = 0
-    try:
-        expired = await _expire(database, late)
-    except IntegrityError:
-        for id_ in late:
-            try:
-                expired += await _expire(database, [id_])
-            except IntegrityError as error:
-                get_logger().error("an overdue order cannot be cancelled", subject=id_, error=f"{error.orig}")
-    return len(late) == BATCH and expired > 0
+    stuck = 0
+    while True:
+        async with database.query("primary") as query:
+            late = (await query.scalars(LATE.offset(stuck))).all()
+        if await _expire_some(database, late) or len(late) < BATCH:
+            return len(late) == BATCH
+        stuck += BATCH
+
+
+async def _expire_some(database: Database, ids: Sequence[UUID]) -> int:
+    """Cancel these together, or else one by one. Returns how many it could. Logs the first failure."""
+    with suppress(DBAPIError, DomainError):
+        return await _expire(database, ids)
+    expired, errors = 0, {}
+    for id_ in ids:
+        try:
+            expired += await _expire(database, [id_])
+        except (DBAPIError, DomainError) as error:
+            errors[id_] = str(getattr(error, "orig", error))
+    for id_, reason in islice(errors.items(), 1):
+        get_logger().error("an overdue order cannot be cancelled", subject=id_, error=reason, orders=len(errors))
+    return expired
 
 
 async def _expire(database: Database, ids: Sequence[UUID]) -> int:

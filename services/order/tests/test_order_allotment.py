@@ -1,13 +1,16 @@
 """Orders that share a transaction get their stock as they arrived; whoever is short gets nothing, and nobody else's."""
 
 import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 
 import pytest
 from sqlalchemy import text
 
-from chassis.data import Cause, Changes, Database
+from chassis.data import Cause, Changes, Database, DomainError
 from chassis.testing import uuid7
+from order import stock
 from order.errors import OutOfStockError
 from order.models import Order
 
@@ -70,3 +73,56 @@ async def test_transactions_at_the_same_time_never_sell_more_than_there_is(shelf
     assert [len(each) for each in short] == [3] * 6
     assert sum(not products for each in short for products in each) == 3
     assert await shelves(shelf) == {"A": (0, 3), "B": (7, 3)}
+
+
+@asynccontextmanager
+async def locked(database: Database, sku: str) -> AsyncIterator[None]:
+    async with database.transaction("test") as forgotten:
+        await forgotten.execute(text("SELECT FROM stock WHERE sku = :sku FOR UPDATE"), {"sku": sku})
+        yield
+
+
+async def statuses(database: Database, *wishes: dict[str, int]) -> list[int]:
+    """Orders in one transaction, which is retried as a route does."""
+
+    async def attempt() -> list[int]:
+        async with database.command() as transaction:
+            transaction.now = datetime.now(UTC)
+            members = transaction.members([Cause.new() for _ in wishes])
+            await asyncio.gather(*(place(member, wanted) for member, wanted in zip(members, wishes, strict=True)))
+            refused = await transaction.write_members(members)
+        return [getattr(refused.get(member), "status", 202) for member in members]
+
+    return await database.retrying()(attempt)
+
+
+async def test_a_locked_row_fails_only_the_orders_of_its_product(shelf: Database) -> None:
+    async with locked(shelf, "A"):
+        assert await statuses(shelf, {"B": 1}, {"A": 1}, {"A": 1, "B": 1}, {"B": 1}) == [202, 503, 503, 202]
+        assert await order(shelf, {"B": 1}) == [[]]
+        assert await shelves(shelf) == {"A": (3, 0), "B": (7, 3)}
+    assert await order(shelf, {"A": 1}, {"B": 1}) == [[], []]
+    assert not stock.ROWS.suspects_any(["A", "B"])
+
+
+async def test_an_order_of_a_locked_product_is_retried_only_while_the_lock_is_new(
+    shelf: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    attempts = 0
+
+    async def alone() -> None:
+        nonlocal attempts
+        attempts += 1
+        async with shelf.command() as transaction:
+            transaction.now = datetime.now(UTC)
+            await place(transaction, {"A": 1})
+
+    monkeypatch.setattr(stock.ROWS, "retry_seconds", 3600)
+    async with locked(shelf, "A"):
+        waiting = asyncio.create_task(shelf.retrying()(alone))
+        while attempts < 3 and not waiting.done():  # noqa: ASYNC110  nothing signals an attempt
+            await asyncio.sleep(0.01)
+        monkeypatch.setattr(stock.ROWS, "retry_seconds", 0)
+        with pytest.raises(DomainError, match=r"^stock of A is locked"):
+            await waiting
+    assert await order(shelf, {"A": 3}) == [[]]

@@ -5,15 +5,25 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis.data import Database
+from chassis.data import Database, HotRows
 from chassis.testing import uuid7
-from order import sweeper
+from order import stock, sweeper
 from order.models import Order
 
 
-async def test_an_order_whose_stock_does_not_add_up_keeps_no_other_from_expiring(
-    database: Database, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    "obstacle",
+    [
+        "UPDATE stock SET available = 3, reserved = 0 WHERE sku = 'damaged'; COMMIT",
+        "SELECT FROM stock WHERE sku = 'damaged' FOR UPDATE",
+        """SELECT FROM orders WHERE items @> '[{"sku": "damaged"}]' FOR UPDATE""",
+    ],
+    ids=["stock does not add up", "stock is locked", "orders are locked"],
+)
+async def test_a_full_batch_of_orders_that_cannot_expire_keeps_no_other_from_it(
+    database: Database, monkeypatch: pytest.MonkeyPatch, obstacle: str
 ) -> None:
+    monkeypatch.setattr(stock, "ROWS", HotRows(stock.Stock))
     monkeypatch.setattr(sweeper, "BATCH", 2)
     monkeypatch.setattr(sweeper, "LATE", sweeper.LATE.limit(2))
     async with database.transaction("test") as transaction:
@@ -24,16 +34,17 @@ async def test_an_order_whose_stock_does_not_add_up_keeps_no_other_from_expiring
             await transaction.execute(text("INSERT INTO stock VALUES (:sku, 3, 3, 0, 0)"), {"sku": sku})
     async with database.transaction("test") as transaction:
         transaction.now = datetime.now(UTC)
-        for sku in ("damaged", "whole", "whole"):
+        for sku in ("damaged", "damaged", "whole", "whole"):
             await Order.place(
                 transaction, uuid7(), {sku: 1}, customer="c", email="c@shop.example", ttl_seconds=-1, partition=0
             )
-    async with database.transaction("test") as transaction:
-        await transaction.execute(text("UPDATE stock SET available = 3, reserved = 0 WHERE sku = 'damaged'"))
 
-    while await sweeper.expire_orders(database):
-        pass
+    async with database.transaction("test") as transaction:
+        for statement in obstacle.split("; "):
+            await transaction.execute(text(statement))
+        while await sweeper.expire_orders(database):
+            pass
 
     async with database.query("primary") as query:
         rows = await query.execute(text("SELECT items -> 0 ->> 'sku' AS sku, status FROM orders ORDER BY sku"))
-        assert list(rows) == [("damaged", "pending"), ("whole", "cancelled"), ("whole", "cancelled")]
+        assert list(rows) == [("damaged", "pending")] * 2 + [("whole", "cancelled")] * 2

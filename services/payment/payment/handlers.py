@@ -7,7 +7,7 @@ from payment.effects import ChargeCard, RefundCharge, VoidCharge
 from payment.events import CONTRACT, DeadlinePassed, OrderCancelled, OrderPlaced, PaymentDeclined
 from payment.models import Payment
 
-consumer = Consumer(CONTRACT, Payment)
+consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 
 
 @consumer.on(OrderPlaced)

@@ -4,18 +4,16 @@ import os
 import signal
 from collections.abc import Callable, Sequence
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import func, select, text
 
-from chassis.data import SystemicError
+from chassis.data import ParkError, SystemicError
 from chassis.data.transaction import Transaction
 from chassis.effects import Attempt
 from chassis.messaging.consuming import handling, inbox
 from chassis.messaging.consuming.delivery import Delivery
-from chassis.messaging.consuming.handling import Consumer, HandlerError
+from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
-from chassis.messaging.consuming.streaks import LENGTH
 from chassis.messaging.consuming.subscription import Subscription, _acknowledge
 from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
@@ -29,7 +27,6 @@ from payment.handlers import consumer
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 FAILS_EVERY = 10
-STREAK = LENGTH + 3  # the orders that `poison_in_a_streak` meets until its fault ends
 POISON = "poison"
 
 
@@ -64,26 +61,20 @@ def flag_before_confirm() -> None:
 
 
 def inbox_past_a_failure() -> None:
-    """When a handler raises, commit the ids of the whole batch. Every tenth event's handler raises."""
-    process, handled = Processor.process, iter(range(1, 10**9))
-    handle_one = handling.handle_one
+    """When a handler raises, commit its event's id all the same. Every tenth event's handler raises."""
+    handle_one, handled = handling.handle_one, iter(range(1, 10**9))
 
-    async def failing(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
+    async def failing(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
         if next(handled) % FAILS_EVERY == 0:
-            raise HandlerError(position)
-        await handle_one(consumer, transaction, envelope, position)
+            raise LookupError
+        await handle_one(consumer, transaction, envelope)
 
-    async def remembering(self: Processor, envelopes: Sequence[Envelope]) -> None:
-        try:
-            await self._transact(envelopes)
-        except HandlerError as error:
-            if error.position:
-                await process(self, envelopes[: error.position])
-            async with self._database.transaction("consumer") as transaction:
-                await inbox.record(transaction, envelopes[error.position :])
+    async def remembering(self: Processor, envelope: Envelope, error: Exception) -> None:
+        async with self._database.transaction("consumer") as transaction:
+            await inbox.record(transaction, [envelope])
 
     handling.handle_one = failing
-    Processor.process = remembering  # type: ignore[method-assign]
+    Processor._set_aside = remembering  # type: ignore[method-assign]
 
 
 def inbox_off() -> None:
@@ -114,6 +105,15 @@ def poison_raises() -> None:
     _when_poisoned(refuse)
 
 
+def poison_contradicts() -> None:
+    """It finds their orders impossible."""
+
+    def refuse() -> None:
+        raise ParkError("poison")
+
+    _when_poisoned(refuse)
+
+
 def poison_kills() -> None:
     """It kills its process when it meets one."""
     _when_poisoned(lambda: os.kill(os.getpid(), signal.SIGKILL))
@@ -126,20 +126,6 @@ def orders_refused() -> None:
         raise SystemicError("this instance has no price list")
 
     Order.place = refuse  # type: ignore[method-assign]
-
-
-def poison_in_a_streak() -> None:
-    """The first orders all fail in one way that no error code names. Customers called poison always fail like that."""
-    event_type, handler = consumer._handlers[OrderPlaced.type]
-    failed: set[UUID] = set()
-
-    async def failing(event: OrderPlaced, transaction: Transaction) -> None:
-        if len(failed) < STREAK or event.customer.startswith(POISON):
-            failed.add(event.subject)
-            raise KeyError("PRICE_LIST")
-        await handler(event, transaction)
-
-    consumer._handlers[OrderPlaced.type] = event_type, failing
 
 
 def relay_without_poll() -> None:
@@ -167,8 +153,8 @@ MUTANTS: dict[str, Callable[[], None]] = {
         inbox_off,
         void_skipped,
         poison_raises,
+        poison_contradicts,
         poison_kills,
-        poison_in_a_streak,
         orders_refused,
         relay_without_poll,
     )

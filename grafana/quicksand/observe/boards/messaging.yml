@@ -122,10 +122,11 @@ panels:
     queries: sum by (vhost) (rabbitmq_detailed_queue_messages_unacked)
     size: [12, 8]
   - title: Put aside for a person
-    normal: 0. Parked events wait; the later events of their orders wait behind them (quarantined).
+    normal: 0. Failing events are retried, and parked ones wait. Later events of their orders wait behind them (quarantined).
     unit: none
     queries:
       "{{service}} parked": max by (service) (parked_messages)
+      "{{service}} orders in retry": max by (service) (retrying_subjects)
       "{{service}} quarantined orders": max by (service) (quarantined_subjects)
       dead letters: sum(rabbitmq_detailed_queue_messages{queue=~".+[.]dead"})
     steps: {~: green, 1: red}

@@ -7,6 +7,7 @@ from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
 from chassis.data.database import Database
 from chassis.data.errors import DomainError, ParkError
+from chassis.data.hot_rows import HotRows
 from chassis.data.ids import age_of
 from chassis.data.part import Every, OnCommit
 from chassis.data.query import Query
@@ -26,6 +27,7 @@ __all__ = [
     "DatabaseSettings",
     "DomainError",
     "Every",
+    "HotRows",
     "OnCommit",
     "ParkError",
     "Query",

@@ -20,7 +20,7 @@ from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of, written
-from chassis.data.errors import DRIVER_ERRORS, passes
+from chassis.data.errors import DRIVER_ERRORS, RowLockedError, passes
 from chassis.data.group import COMMITTING, CommandTransaction
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
@@ -156,6 +156,8 @@ def transient(error: BaseException) -> bool:
         return error.connection_invalidated or passes(error.orig)
     if isinstance(error, asyncpg.PostgresError):  # from direct calls of the driver, which SQLAlchemy does not wrap
         return passes(error)
+    if isinstance(error, RowLockedError):
+        return not error.lasting
     return isinstance(error, NoNodeError | ConnectionError | StaleDataError)
 
 

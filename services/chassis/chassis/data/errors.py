@@ -1,12 +1,13 @@
 """The errors that a service's domain raises, and which errors of the server are transient or systemic.
 
 Each rolls the transaction back. A transient one comes from the node or from concurrent work: the transaction is
-repeated as a whole, an event waits, a request is answered with 503. A systemic one comes from a broken environment,
-and lasts until somebody repairs that (`chassis.data.systemic`). Every other error of the server is about the statement
-or its data: an event is parked, a request is answered with 500.
+repeated as a whole, and in the end a request gets 503. A systemic one may come from a broken environment, and then
+lasts until somebody repairs that (`chassis.data.systemic`). Every other error of the server is about the statement or
+its data: a request gets 500. An event is set aside and retried after any of them (`chassis.data.isolation`).
 """
 
 from collections.abc import Mapping
+from types import MappingProxyType
 from typing import Any
 
 import asyncpg
@@ -41,6 +42,7 @@ PASSES = {
     "XX001": "the node's data is damaged: another node must become the primary; no event is the cause",
     "XX002": "the node's index is damaged: likewise",
 }
+LOCK_NOT_AVAILABLE = "55P03"
 DEFERRED = "40002"  # a deferred constraint refuses the data: the only error of its class that stays
 
 # The causes of systemic errors, by SQLSTATE or its class. Some are transient, too: they count if retries do not help.
@@ -76,6 +78,23 @@ class DomainError(Exception):
     def __init__(self, detail: str, **members: Any) -> None:
         super().__init__(detail)
         self.members = members
+
+
+class RowLockedError(DomainError):
+    """Another transaction holds a row that this work needs (`HotRows`). It is transient, unless it is `lasting`."""
+
+    status = 503
+    headers = MappingProxyType({"Retry-After": "2"})
+
+    def __init__(self, detail: str, *, lasting: bool) -> None:
+        super().__init__(detail)
+        self.lasting = lasting
+
+
+def lock_timed_out(error: BaseException) -> bool:
+    """Whether a lock was not available in time."""
+    state = getattr(getattr(error, "orig", error), "sqlstate", None)
+    return isinstance(error, RowLockedError) or state == LOCK_NOT_AVAILABLE
 
 
 def passes(error: BaseException | None) -> bool:

@@ -29,7 +29,6 @@ POOL_TIMEOUTS_TOTAL = Counter(
 SYSTEMIC_FAULT = Gauge(
     "systemic_fault",
     "1 while an activity (consumer, effects, relay, http) fails because its environment is broken, by cause (rights,"
-    " schema, read_only, resources, connections, login; declared: the service's code says so; alike: many events in a"
-    " row fail in the same way).",
+    " schema, read_only, resources, connections, login; declared: the service's code says so).",
     ("activity", "cause"),
 )

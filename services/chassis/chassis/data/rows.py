@@ -23,8 +23,10 @@ from sqlalchemy import (
     Uuid,
     any_,
     bindparam,
+    func,
     inspect,
     select,
+    true,
 )
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncSession
@@ -36,17 +38,46 @@ PLAIN = {BigInteger, Boolean, Date, DateTime, Integer, JSONB, SmallInteger, Stri
 
 Model = type[DeclarativeBase]
 
+LOCK_SECONDS = 0.25  # how long a transaction that several commands or events share waits for a row lock
+# A condition that sets `lock_timeout` for the rest of the transaction, before its statement locks the first row.
+TIMEOUT_IS_SET = select(func.set_config("lock_timeout", bindparam("timeout"), true())).scalar_subquery().is_not(None)
+
 # The rows are passed as JSON, so that the server knows their types from the table.
 ROWS = """unnest(CAST(:{name}_rows AS text[])) AS given (text)
     CROSS JOIN LATERAL json_populate_record(CAST(NULL AS "{table}"), CAST(given.text AS json)) AS row"""
 
 
 @cache
-def locking(model: Model) -> Select[Any]:
-    """The query that locks the rows with these `ids`, in sorted order. It is cached, as building it costs as much."""
+def locking(model: Model, *, timed: bool = False) -> Select[Any]:
+    """The query that locks the rows with these `ids`, in sorted order. It is cached, as building it costs as much.
+
+    A `timed` one has the parameter `timeout`, too (`timeout_of`).
+    """
     (key,) = model.__table__.primary_key
     query = select(model).where(key == any_(bindparam("ids", type_=ARRAY(key.type)))).order_by(key)
-    return query.with_for_update().execution_options(populate_existing=True)
+    return (query.where(TIMEOUT_IS_SET) if timed else query).with_for_update().execution_options(populate_existing=True)
+
+
+def timeout_of(seconds: float) -> str:
+    """The value of `lock_timeout`, in milliseconds. It is at least 1, because 0 is no timeout."""
+    return str(max(1, round(1000 * seconds)))
+
+
+async def lock_plain(session: AsyncSession, model: Model, keys: Iterable[Any], seconds: float) -> dict[Any, Row[Any]]:
+    """As `find`, but locks the rows in sorted order. From now on the transaction waits so long for any lock."""
+    parameters = {"keys": list(keys), "timeout": timeout_of(seconds)}
+    return {row.key: row for row in await session.execute(_locking_plain(model), parameters)}
+
+
+@cache
+def _locking_plain(model: Model) -> Select[Any]:
+    return _finding(model).where(TIMEOUT_IS_SET).order_by(*model.__table__.primary_key).with_for_update()
+
+
+async def lock_free(session: AsyncSession, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:
+    """As `find`, but locks the rows, and leaves out those that others have locked."""
+    query = _finding(model).with_for_update(skip_locked=True)
+    return {row.key: row for row in await session.execute(query, {"keys": list(keys)})}
 
 
 async def find(session: AsyncSession, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:

@@ -1,7 +1,7 @@
 """Systemic faults: the environment is broken, and no single event, outcome or request is the cause.
 
-A missing right fails every event that needs it. To park them one by one would leave them all to a person. So work that
-meets such an error waits, is tried again, and goes on by itself after the repair.
+The class of an error is only a hint: a bug in a rare statement has the same classes. So an activity pauses only if its
+own bookkeeping fails with such an error. It is tried again, and goes on by itself after the repair.
 """
 
 import asyncio
@@ -19,13 +19,13 @@ from chassis.values import printable
 
 Activity = Literal["consumer", "effects", "relay", "http"]
 ACTIVITIES: tuple[Activity, ...] = get_args(Activity)
-CAUSES = ("rights", "schema", "read_only", "resources", "connections", "login", "declared", "alike")
+CAUSES = ("rights", "schema", "read_only", "resources", "connections", "login", "declared")
 
 
 class SystemicError(Exception):
     """Raised where the environment is broken, for example a setting or a file is missing. The message says what.
 
-    An event or an outcome is tried again until it succeeds, and others wait meanwhile. A request is answered with 503.
+    An event or an outcome is retried, and other subjects go on meanwhile. A request is answered with 503.
     """
 
     cause: ClassVar[str] = "declared"

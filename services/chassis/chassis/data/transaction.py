@@ -11,7 +11,7 @@ from sqlalchemy.orm import make_transient, make_transient_to_detached
 
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener, Rule
-from chassis.data.rows import find, inserts, is_plain, locking, updates
+from chassis.data.rows import find, inserts, is_plain, locking, timeout_of, updates
 from chassis.data.shims import of_transaction
 from chassis.data.writes import Write, write_all
 from chassis.runtime import crash_points
@@ -52,12 +52,17 @@ class Transaction(Changes):
         """Read rows by primary key, without locks. Returns those that exist, by key."""
         return await find(self.session, model, keys)
 
-    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
-        """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock."""
+    async def lock(self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None) -> None:
+        """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock.
+
+        `timeout_seconds` replaces the role's `lock_timeout`, for these locks and all later ones of the transaction.
+        """
         wanted = sorted({id_ for id_ in ids if (model, id_) not in self._locked})
         if not wanted:
             return
-        rows = {row.id: row for row in await self.scalars(locking(model), {"ids": wanted})}
+        timeout = {} if timeout_seconds is None else {"timeout": timeout_of(timeout_seconds)}
+        found = await self.scalars(locking(model, timed=bool(timeout)), {"ids": wanted, **timeout})
+        rows = {row.id: row for row in found}
         self._locked.update({(model, id_): rows.get(id_) for id_ in wanted})
 
     def _create_otherwise(self, row: Aggregate) -> None:

@@ -52,8 +52,8 @@ POSTPONE = text("""
 EXTEND = text("""
     UPDATE effects SET leased_until = clock_timestamp() + make_interval(secs => :lease)
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
-    WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
-      AND done_at IS NULL
+    WHERE effects.id = ANY(ARRAY(SELECT id FROM effects WHERE id = ANY(CAST(:id AS uuid[])) FOR UPDATE SKIP LOCKED))
+      AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL
 """)
 RELEASE = text("""
     UPDATE effects SET leased_until = NULL, due_at = now(), untried = untried + :untried
@@ -112,7 +112,7 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
 
 
 async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Let these leases last for so many seconds from now."""
+    """Let these leases last for so many seconds from now. A locked row is skipped: it cannot be leased either."""
     await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
 
 

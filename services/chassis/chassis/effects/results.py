@@ -1,27 +1,36 @@
 """Writes the results of attempts: a batch per transaction, protected by fencing tokens.
 
-During a systemic fault they wait in memory, and keep their leases. So nothing is parked, and no call is made again.
+A result that meets a locked row, a missing privilege or another error that may pass is *held*: it stays in memory,
+keeps its lease, and is retried while the others go on. So it is not parked, and its call is not made again. A crash
+would repeat the calls of held results, so no new calls begin while too many are held.
 """
 
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
 
 from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.database import retrying
+from chassis.data.database import retrying, transient
+from chassis.data.errors import lock_timed_out
+from chassis.data.isolation import Progress, isolating
+from chassis.data.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
 from chassis.effects.performer import Performer
-from chassis.messaging.parked.parking import Parked, park
+from chassis.messaging.parked.parking import Parked, described, park
 from chassis.runtime import Loop
 from chassis.runtime.loop import jittered
 from chassis.telemetry import bound, get_logger, tracing
 
 RETRY_CAP_SECONDS = 10.0
-HOLD_SECONDS = 10.0  # the lease of a result that waits for the end of a systemic fault; each step renews it
+HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
+HELD_LOCK_SECONDS = 0.01  # short, because new results wait during a retry
+FEWEST_RETRIES = 4
 
 IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
 BATCH_WINDOW_SECONDS = 0.02  # between batches under load: larger batches cost less per result
@@ -45,6 +54,8 @@ class Results:
     """Writes the results of effects in batches, with `listeners` after each. Releases the leases of refused calls."""
 
     results_per_transaction = 100
+    max_held = 100
+    held_retry_seconds = 1.0
     retry_base_seconds = 0.2  # until the second attempt; the pauses grow up to `RETRY_CAP_SECONDS`
 
     def __init__(
@@ -56,6 +67,8 @@ class Results:
         self._aggregate = aggregate
         self.listeners: list[Callable[[], None]] = []
         self._waiting: list[Result] = []
+        self._held: dict[Token, Result] = {}
+        self._retry_at = 0.0
         self._refused: list[Attempt] = []
         self.loop = Loop("effect results", self.step, IDLE_SECONDS, window_seconds=BATCH_WINDOW_SECONDS)
 
@@ -63,6 +76,11 @@ class Results:
     def behind(self) -> bool:
         """Whether more results wait than fit into a transaction."""
         return len(self._waiting) > self.results_per_transaction
+
+    @property
+    def blocked(self) -> bool:
+        """Whether no call should begin, because its result could probably not be written."""
+        return self.fault.cause is not None or len(self._held) >= self.max_held
 
     def add(self, result: Result) -> None:
         self._waiting.append(result)
@@ -76,38 +94,55 @@ class Results:
     async def extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
         """Extend these leases. If a systemic fault prevents that, it keeps others from taking them, too."""
         try:
-            async for trial in retrying():
-                with trial:
-                    async with self._database.transaction("effects") as transaction:
-                        await extend(transaction, attempts, seconds)
+            await self._extend(attempts, seconds)
         except Exception as error:
             if not systemic(error):
                 raise
 
+    async def _extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
+        async for trial in retrying():
+            with trial:
+                async with self._database.transaction("effects") as transaction:
+                    await extend(transaction, attempts, seconds)
+
     async def step(self) -> float:
-        """Write a batch. Returns how full it was, from 0 to 1."""
+        """Write a batch, and retry some held results. Returns how full the batch was, from 0 to 1."""
         refused, self._refused = self._refused, []
-        await self._release(refused, untried=True)
         batch = self._waiting[: self.results_per_transaction]
-        if not batch:
-            return 0
         try:
+            await self._release(refused, untried=True)
             await self.write_all(batch)
+            del self._waiting[: len(batch)]
+            await self._retry_held()
         except Exception as error:
             if not systemic(error):
                 raise
             self.fault.report(error)
-            await self.extend([result.attempt for result in self._waiting], HOLD_SECONDS)
+            await self.extend([result.attempt for result in (*self._waiting, *self._held.values())], HOLD_SECONDS)
             return 0
-        self.fault.end()
-        del self._waiting[: len(batch)]
-        for listener in self.listeners:
-            listener()
+        if len(self._held) < self.max_held:
+            self.fault.end()
+        if batch:
+            for listener in self.listeners:
+                listener()
         return len(batch) / self.results_per_transaction
+
+    async def _retry_held(self) -> None:
+        """Retry the results that have waited longest: a few while they fail, and twice as many as have succeeded."""
+        if not self._held or time.monotonic() < self._retry_at:
+            return
+        await self.extend([result.attempt for result in self._held.values()], HOLD_SECONDS)
+        count = FEWEST_RETRIES
+        while count and self._held:
+            before, batch = len(self._held), [*islice(self._held.values(), count)]
+            await self.write_all(batch, HELD_LOCK_SECONDS)
+            count = 2 * (before - len(self._held))
+        self._retry_at = time.monotonic() + self.held_retry_seconds
 
     async def finish(self, unfinished: Sequence[Attempt]) -> None:
         """End the loop, write all results, and release the leases of unfinished attempts."""
         await self.loop.end()
+        self._retry_at = 0.0
         while await self.step():
             pass
         await self._release(unfinished, untried=False)
@@ -117,38 +152,42 @@ class Results:
             async with self._database.transaction("effects") as transaction:
                 await release(transaction, attempts, untried=untried)
 
-    async def write_all(self, batch: Sequence[Result]) -> None:
-        """Write a batch. If a result cannot be applied, only that one is parked. Raises systemic errors."""
-        try:
-            await self.write(batch)
-        except Exception as error:
-            if systemic(error):
-                raise
-            get_logger().warning("results failed as a batch, writing them one by one", error=repr(error))
-            for result in batch:
-                await self.write_alone(result)
+    async def write_all(self, batch: Sequence[Result], lock_seconds: float = LOCK_SECONDS) -> None:
+        """Write a batch. A result that cannot be applied is held or parked, without the others.
 
-    async def write_alone(self, result: Result) -> None:
-        """Write one result, or park the effect if the result cannot be applied."""
-        try:
-            await self.write([result])
-        except Exception as error:
-            if systemic(error):
-                raise
-            await self._park(result.attempt, f"{type(error).__name__}: {error}")
+        Waits while the database is unavailable. Raises a systemic error if the table `effects` cannot be written.
+        """
+        await isolating(batch, self._commit, self._set_aside, outage_seconds=None, lock_seconds=lock_seconds)
 
-    async def write(self, batch: Sequence[Result]) -> None:
-        """Apply results in one transaction. Repeats it while the database is unavailable."""
-        async for attempt in retrying():
-            with attempt:
-                async with self._database.transaction("effects") as transaction:
-                    await transaction.lock(self._aggregate, {result.attempt.aggregate_id for result in batch})
-                    current = await _fence(transaction, batch, self.retry_base_seconds)
-                    for result in batch:
-                        if result.attempt.token in current and result.later is None:
-                            await self._apply(transaction, result)
+    async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
+        async with self._database.transaction("effects") as transaction:
+            # Handlers lock an aggregate before its effects. So the connection is all that can come before the items.
+            await transaction.session.connection()
+            progress.at_items = True
+            ids = {result.attempt.aggregate_id for result in batch}
+            await transaction.lock(self._aggregate, ids, progress.lock_seconds)
+            current = await _fence(transaction, batch, self.retry_base_seconds)
+            for progress.position, result in enumerate(batch):
+                if result.attempt.token in current and result.later is None:
+                    await self._apply(transaction, result)
+            progress.position = None
         for result in batch:
+            self._held.pop(result.attempt.token, None)
             _count(result, stale=result.attempt.token not in current)
+
+    async def _set_aside(self, result: Result, error: Exception) -> None:
+        """Hold a result in memory if its error may pass while this process runs. Park its effect otherwise."""
+        attempt = result.attempt
+        if not (transient(error) or systemic(error) or lock_timed_out(error)):
+            await self._park(attempt, described(error))
+            self._held.pop(attempt.token, None)
+            return
+        await self._extend([attempt], HOLD_SECONDS)
+        if self._held.pop(attempt.token, None) is None:
+            get_logger().warning("an outcome failed, and will be retried", error=described(error), **attempt.log_fields)
+        self._held[attempt.token] = result  # now the last to be retried
+        if len(self._held) >= self.max_held and systemic(error):
+            self.fault.report(error)
 
     async def _apply(self, transaction: Transaction, result: Result) -> None:
         attempt, performer = result.attempt, self._performers[result.attempt.kind]

@@ -80,7 +80,7 @@ class Polling:
     async def step(self) -> None:
         await self._make_due()
         for guard, kinds in self._kinds.items():
-            if not self._stopping and self._results.fault.cause is None:  # else the results could not be written
+            if not self._stopping and not self._results.blocked:
                 await self._lease(guard, kinds)
 
     async def stop(self) -> None:
@@ -143,7 +143,7 @@ class Runner:
     def _room(self, kind: str) -> int:
         """How many more effects this process accepts in memory: none unless the breaker is closed; polling probes."""
         guard = self._performers[kind].guard
-        if self._stopping or self.results.fault.cause is not None or guard.breaker.state is not State.CLOSED:
+        if self._stopping or self.results.blocked or guard.breaker.state is not State.CLOSED:
             return 0
         return max(0, WAITING_PER_CALL * guard.policy.concurrency - self.handed_over.under_way(guard))
 

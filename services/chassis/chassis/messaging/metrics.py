@@ -42,7 +42,7 @@ RELAY_PASS_AGE = Gauge(
 )
 PROCESSED_TOTAL = Counter(
     "messages_processed_total",
-    "Events handled, by result (ok, duplicate, parked; retry: the handler raised, the event is counted again later).",
+    "Events handled, by result (ok, duplicate, parked; retry: it is set aside, and counted again at each retry).",
     ("vhost", "type", "partition", "result"),
 )
 MESSAGE_AGE = Histogram(
@@ -86,7 +86,7 @@ def published(vhost: str, type_: str, partition: int, result: str, created_at: d
 def processed(vhost: str, type_: str, partition: int, result: str, emitted_at: datetime) -> None:
     """Count an event that a consumer has handled. To be called after the commit."""
     child(PROCESSED_TOTAL, vhost, type_, partition, result).inc()
-    if result != "duplicate":  # a republished event may be days old, although nobody has waited for it
+    if result not in ("duplicate", "retry"):  # a republished event may be days old, and a retry is not handled yet
         child(MESSAGE_AGE, vhost, type_).observe(age_seconds(emitted_at))
 
 

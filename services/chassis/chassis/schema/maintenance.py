@@ -10,7 +10,7 @@ from chassis.runtime import Loop, Looping, Shared
 from chassis.runtime.health import Health
 from chassis.schema import metrics
 from chassis.schema.days import keep_days
-from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
+from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS, RETRYING
 from chassis.telemetry import get_logger
 
 SAMPLE_SECONDS = 2.0
@@ -24,7 +24,8 @@ SAMPLE = text("""
                AND NOT EXISTS (SELECT FROM outbox_blocked WHERE outbox_blocked.subject = outbox.subject)), 0)
                AS backlog_age,
            (SELECT count(*) FROM outbox_blocked) AS outbox_blocked,
-           (SELECT count(*) FROM parked) AS parked,
+           (SELECT count(*) FROM parked WHERE NOT starts_with(reason, :retrying)) AS parked,
+           (SELECT count(DISTINCT subject) FROM parked WHERE starts_with(reason, :retrying)) AS retrying,
            (SELECT count(*) FROM quarantine) AS quarantined,
            least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
@@ -77,11 +78,12 @@ class Maintenance(Looping):
 
     async def _sample(self) -> None:
         async with self._database.query("primary") as query:
-            sample = (await query.execute(SAMPLE)).one()
+            sample = (await query.execute(SAMPLE, {"retrying": RETRYING})).one()
             metrics.OUTBOX_PENDING.set(sample.outbox_pending)
             metrics.OUTBOX_AGE.set(sample.outbox_age)
             metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)
             metrics.PARKED.set(sample.parked)
+            metrics.RETRYING.set(sample.retrying)
             metrics.QUARANTINED.set(sample.quarantined)
             metrics.CONNECTION_LIMIT.set(sample.connection_limit)
             if ended := await query.scalar(END_FROZEN, {"seconds": self.frozen_seconds}):

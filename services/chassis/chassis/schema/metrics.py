@@ -8,7 +8,8 @@ OUTBOX_PENDING = Gauge("outbox_pending_events", "Committed events that are not y
 OUTBOX_AGE = Gauge("outbox_oldest_age_seconds", "Age of the oldest unpublished event; 0 if there is none.")
 OUTBOX_BLOCKED = Gauge("outbox_blocked_subjects", "Subjects whose next event the broker refused at the last attempt.")
 PARKED = Gauge("parked_messages", "Events and effects that are parked for manual handling.")
-QUARANTINED = Gauge("quarantined_subjects", "Subjects whose later events wait behind a parked one.")
+RETRYING = Gauge("retrying_subjects", "Subjects with an event that has failed and is retried.")
+QUARANTINED = Gauge("quarantined_subjects", "Subjects whose later events wait behind a parked or retried one.")
 CONNECTION_LIMIT = Gauge(
     "database_connection_limit",
     "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",

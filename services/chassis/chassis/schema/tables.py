@@ -14,6 +14,9 @@ from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 OUTBOX_RETENTION_DAYS = 7
 PARTITIONS = 4  # at first; python -m quicksand.partitions changes their number
 INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
+RETRYING = (
+    "retrying: "  # begins the `reason` of a row in `parked` that is retried; no column, so that no service migrates
+)
 
 DAYS = f"unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(-1, {DAYS_AHEAD - 1}) AS n"
 

@@ -10,10 +10,11 @@ from uuid import UUID
 
 from chassis.data import Changes, Transaction
 from chassis.data.ids import uuid7
+from chassis.data.isolation import Progress
 from chassis.effects import Attempt, Performer
 from chassis.effects.requests import Request, Requests
 from chassis.messaging import Consumer, Envelope, Event, emitted
-from chassis.messaging.consuming.handling import HandlerError, handle
+from chassis.messaging.consuming.handling import handle
 from chassis.testing.routes import Answer, call
 
 __all__ = [
@@ -82,9 +83,6 @@ async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> l
 
     Returns each event's result: ok, duplicate or parked. Raises what a handler raised.
     """
-    try:
-        results = await handle(consumer, session, [*map(_received, events)])
-    except HandlerError as error:
-        raise (error.__cause__ or error) from None
+    results = await handle(consumer, session, [*map(_received, events)], Progress())
     await session.prepare()
     return results

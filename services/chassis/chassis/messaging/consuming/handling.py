@@ -1,29 +1,32 @@
 """Handles a batch of events in one transaction: each once, in sequence. Events behind a parked one are parked, too."""
 
-from collections.abc import Awaitable, Callable, Sequence
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from operator import attrgetter
 from typing import Any, TypeVar
 from uuid import UUID
 
-from sqlalchemy import func, select, text
+from sqlalchemy import text
 
 from chassis.data import Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.database import transient
-from chassis.data.systemic import systemic
-from chassis.messaging import metrics, spans
+from chassis.data.isolation import Progress
+from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
-from chassis.messaging.parked.parking import BEHIND, Parked, park
+from chassis.messaging.parked.parking import Parked, park, reason_behind
 from chassis.runtime import crash_points
-from chassis.telemetry import bound, get_logger
+from chassis.schema.tables import RETRYING
+from chassis.telemetry import bound
 from chassis.telemetry.metrics import OTHER
 
 EventT = TypeVar("EventT", bound=Event)
 Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
 # `handled_at` is the time of the replay, not of the parking: from then on the event has had its effect.
-HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = :id")
+HANDLED_NOW = text("""
+    WITH handled AS (UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))) SELECT now()
+""")
 
 
 class Consumer:
@@ -31,11 +34,20 @@ class Consumer:
 
     `aggregate` is the class of the rows that the handlers change. `key` returns the id of an event's row; by default it
     is the event's subject. The rows of a whole batch are locked in one round trip before the handlers run.
+
+    A handler that takes longer than `timeout_seconds` is cancelled, and its event is retried later. Until then all
+    other events of this instance wait, so choose little more than the slowest handler needs.
     """
 
     def __init__(
-        self, contract: Contract, aggregate: type[Aggregate], key: Callable[[Envelope], UUID] = attrgetter("subject")
+        self,
+        contract: Contract,
+        aggregate: type[Aggregate],
+        key: Callable[[Envelope], UUID] = attrgetter("subject"),
+        *,
+        timeout_seconds: float = 30.0,
     ):
+        self.timeout_seconds = timeout_seconds
         self.contract = contract
         self.aggregate = aggregate
         self.key = key
@@ -69,64 +81,73 @@ class Consumer:
         await handler(read(envelope, event_type), session)
 
 
-class HandlerError(Exception):
-    """The handler of the event at this position of the batch has raised."""
-
-    def __init__(self, position: int) -> None:
-        super().__init__(position)
-        self.position = position
-
-
 async def handle(
-    consumer: Consumer, transaction: Transaction, envelopes: Sequence[Envelope], batch: spans.Batch = spans.NO_BATCH
+    consumer: Consumer,
+    transaction: Transaction,
+    envelopes: Sequence[Envelope],
+    progress: Progress,
+    batch: spans.Batch = spans.NO_BATCH,
 ) -> list[str]:
-    """Handle these events. Returns the result of each: ok, duplicate or parked. Raises `HandlerError`."""
+    """Handle these events. Returns the result of each: ok, duplicate, retry or parked. Raises what a handler raises."""
     found = await inbox.record(transaction, envelopes)
     crash_points.reach("consumer.after_inbox")
-    fresh = [envelope for envelope in envelopes if envelope.id in found.fresh]
-    await transaction.lock(consumer.aggregate, {consumer.key(envelope) for envelope in fresh})
-    results = []
+    results, events = [], {}
     for position, envelope in enumerate(envelopes):
         if envelope.id not in found.fresh:
             results.append("duplicate")
-            continue
-        found.fresh.remove(envelope.id)  # a second copy within the batch is a duplicate
-        if envelope.subject in found.quarantined:
-            await put_aside(transaction, envelope, BEHIND)
-            results.append("parked")
-            continue
-        with batch.message(position):
-            await handle_one(consumer, transaction, envelope, position)
-        results.append("ok")
+        elif envelope.subject in found.quarantined:
+            results.append(await put_behind(transaction, envelope))
+        else:
+            results.append("ok")
+            events[position] = envelope
+        found.fresh.discard(envelope.id)  # a second copy within the batch is a duplicate
+    await _call_all(consumer, transaction, events, progress, batch)
     return results
 
 
-async def rehandle(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
-    """Handle an event that was parked. It is already in the inbox. Raises `HandlerError`."""
-    transaction.now = (await transaction.execute(select(func.now()))).scalar_one()
-    await transaction.execute(HANDLED_NOW, {"id": envelope.id})
-    await transaction.lock(consumer.aggregate, {consumer.key(envelope)})
-    with spans.processing(consumer.contract, [envelope]) as batch, batch.message(0):
-        await handle_one(consumer, transaction, envelope, 0)
+async def rehandle(
+    consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
+) -> None:
+    """Handle events that were parked, by their positions in the batch. Raises what a handler raises."""
+    ids = [envelope.id for envelope in events.values()]
+    transaction.now = (await transaction.execute(HANDLED_NOW, {"ids": ids})).scalar_one()
+    await _call_all(consumer, transaction, events, progress, batch)
 
 
-async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
-    """Call the event's handler. Raises `HandlerError`, or the original error if it is transient or systemic."""
+async def _call_all(
+    consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
+) -> None:
+    progress.at_items = bool(events)
+    await transaction.lock(consumer.aggregate, map(consumer.key, events.values()), progress.lock_seconds)
+    for progress.position, envelope in events.items():
+        with batch.message(progress.position):
+            await handle_one(consumer, transaction, envelope)
+    progress.position = None
+
+
+async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
+    """Call the event's handler. Raises its error, or `TimeoutError` after the consumer's `timeout_seconds`."""
     transaction.cause = envelope.cause
     with bound(subject=envelope.subject, event_id=envelope.id, correlation_id=envelope.correlationid):
         try:
-            await consumer.call(envelope, transaction)
-        except Exception as error:
-            if transient(error) or systemic(error):
-                raise
-            metrics.PROCESSED_TOTAL.labels(*labels(consumer.contract, envelope), "retry").inc()
-            get_logger().warning("a handler raised", type=envelope.type, error=repr(error))
-            raise HandlerError(position) from error
+            async with asyncio.timeout(consumer.timeout_seconds) as timeout:
+                await consumer.call(envelope, transaction)
+        except TimeoutError as error:
+            if timeout.expired():
+                raise TimeoutError(f"the handler did not end within {consumer.timeout_seconds:g} s") from error
+            raise
 
 
-async def put_aside(transaction: Transaction, envelope: Envelope, reason: str) -> None:
+async def put_aside(transaction: Transaction, envelope: Envelope, reason: str) -> str:
+    """Park the event. Returns its result: retry or parked."""
     body = envelope.model_dump_json().encode()
     await park(transaction, Parked(envelope.id, envelope.source, envelope.type, envelope.subject, body), reason)
+    return "retry" if reason.startswith(RETRYING) else "parked"
+
+
+async def put_behind(transaction: Transaction, envelope: Envelope) -> str:
+    """Park the event behind the earlier ones of its subject. Returns as `put_aside`."""
+    return await put_aside(transaction, envelope, await reason_behind(transaction, envelope.subject))
 
 
 def labels(contract: Contract, envelope: Envelope) -> tuple[str, str, int]:

@@ -74,10 +74,10 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
     # A concurrent transaction may have parked a duplicate while this one waited for it with an older snapshot.
     subjects = {row.subject for row in rows if row.quarantined or row.id not in fresh}
     transaction.now = rows[0].now
-    return Inbox(fresh, await _quarantined(transaction, subjects))
+    return Inbox(fresh, await lock_quarantined(transaction, subjects))
 
 
-async def _quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
+async def lock_quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
     """Lock and return those of these subjects that are quarantined: a concurrent replay may lift a quarantine."""
     if not subjects:
         return set()

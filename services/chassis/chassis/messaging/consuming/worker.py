@@ -3,7 +3,7 @@
 All queues share one in-memory queue, so that messages of several partitions can share a transaction, because most cost
 is per transaction. Messages of one queue are handled in sequence. There is no sequence between queues. Several
 instances of a service share the work by partitions. What arrives faster than it is handled waits at the broker
-(*queue-based load levelling*). So does everything while the database is away, or a systemic fault lasts.
+(*queue-based load levelling*). So does everything while the inbox cannot be written.
 """
 
 import asyncio
@@ -20,10 +20,9 @@ from chassis.data.systemic import systemic
 from chassis.messaging.consuming.delivery import Delivery, park_malformed
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import BATCH, Processor, undecided
-from chassis.messaging.consuming.streaks import StreakError
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.suspects import try_first
-from chassis.messaging.parked.recovery import Recovery
+from chassis.messaging.parked.retries import Retries
 from chassis.runtime.loop import BatchWindow
 from chassis.telemetry import get_logger
 
@@ -45,7 +44,8 @@ class Worker:
         self._database = database
         self._fault = database.faults["consumer"]
         self._fault_seconds = 0.0  # the last pause
-        self.recovery = Recovery(consumer, database, self._processor.streaks)
+        self.retries = Retries(consumer, database)
+        self._processor.listeners.append(self.retries.loop.wake)
         self._receivers: list[Receiver] = []
         self._queue: deque[tuple[Subscription, DeliveredMessage]] = deque()
         self._arrived = asyncio.Event()
@@ -82,9 +82,9 @@ class Worker:
         """Handle messages until stopped, then close the connections. The broker requeues unacknowledged messages."""
         async with asyncio.TaskGroup() as group:
             receiving = [group.create_task(receiver.run()) for receiver in self._receivers]
-            group.create_task(self.recovery.loop.run())
+            group.create_task(self.retries.loop.run())
             await self._work()
-            self.recovery.loop.stop()
+            self.retries.loop.stop()
             await self._pause()
             for task in receiving:
                 task.cancel()
@@ -173,10 +173,10 @@ class Worker:
             return
 
     async def _is_over(self, error: Exception, batch: Batch) -> bool:
-        """Whether to resume. Only the events that have failed can show that a systemic fault is over.
+        """Whether to resume. A systemic fault is over when the failed batch can be committed.
 
-        They are tried from memory, because the broker counts each delivery, and gives a message up after too many.
-        Their messages come again later, as duplicates. Another instance may handle them meanwhile: it begins with the
+        It is tried from memory, because the broker counts each delivery, and gives a message up after too many.
+        Its messages come again later, as duplicates. Another instance may handle them meanwhile: it begins with the
         same events, so that the inbox keeps them single and in sequence.
         """
         if not systemic(error):
@@ -197,11 +197,8 @@ class Worker:
         return self._stopping.is_set()
 
     def _note_success(self) -> None:
-        """End a systemic fault. One that a streak has shown lasts until an event of its type is handled."""
-        if not self._processor.streaks.lasting:
-            self._fault_seconds = 0.0
-        if self._fault.cause != StreakError.cause or not self._processor.streaks.lasting:
-            self._fault.end()
+        self._fault_seconds = 0.0
+        self._fault.end()
 
     async def _pause(self) -> None:
         await asyncio.gather(*(receiver.pause() for receiver in self._receivers))

@@ -1,17 +1,19 @@
-"""Parking: an event or an effect that cannot be handled is kept in Postgres for manual handling.
+"""Parking: an event or an effect that cannot be handled now is kept in Postgres.
 
-Its subject is quarantined in this service: later events of the subject are parked, too. Other subjects are not
-affected.
+Its subject is quarantined in this service: later events of the subject are kept behind it. Other subjects are not
+affected. A row whose reason begins with `RETRYING` is retried (`retries`); all others wait for a person.
 """
 
-from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from uuid import UUID
 
 from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
 
-from chassis.data import Transaction
+from chassis.data import ParkError, Transaction
 from chassis.messaging import metrics
+from chassis.messaging.events import MalformedEventError
+from chassis.schema.tables import RETRYING
 from chassis.telemetry import get_logger
 from chassis.values import printable
 
@@ -21,13 +23,12 @@ PARK = text("""
     ON CONFLICT (id) DO UPDATE SET reason = excluded.reason
 """)
 QUARANTINE = text("INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT DO NOTHING")
-
-MARK = text("""
-    UPDATE parked SET reason = :mark || reason WHERE id = ANY(CAST(:ids AS uuid[])) AND NOT starts_with(reason, :mark)
+LAST_IS_RETRIED = text("""
+    SELECT starts_with(reason, :retrying) FROM parked WHERE subject = :subject ORDER BY position DESC LIMIT 1
 """)
 
 BEHIND = "waits behind an earlier parked event of its subject"
-ALIKE = "failed like others, and is tried again: "  # before the reason of an event that `recovery` replays
+PERMANENT = (ParkError, MalformedEventError)
 
 
 @dataclass(frozen=True)
@@ -47,12 +48,32 @@ async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
     await transaction.execute(PARK, {**asdict(parked), **texts})
     if parked.subject is not None:
         await transaction.execute(QUARANTINE, {"subject": parked.subject})
-    metrics.parked(parked.source, parked.type)
+    report(parked, reason)
+
+
+def report(parked: Parked, reason: str) -> None:
+    """Log it, and count it if it waits for a person."""
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
-    get_logger().error("parked", reason=reason, **fields)
+    if not reason.startswith(RETRYING):
+        metrics.parked(parked.source, parked.type)
+        get_logger().error("parked", reason=reason, **fields)
+    elif reason != RETRYING + BEHIND:
+        get_logger().warning("an event failed, and will be retried", error=reason.removeprefix(RETRYING), **fields)
 
 
-async def mark(transaction: Transaction, ids: Sequence[UUID]) -> None:
-    """Mark parked events as victims of a systemic fault, so that they are replayed without a person."""
-    if ids:
-        await transaction.execute(MARK, {"ids": ids, "mark": ALIKE})
+def described(error: Exception) -> str:
+    """The error's class and message. Of an error of the server, its own, followed by the statement."""
+    if isinstance(error, DBAPIError) and error.orig is not None and (cause := error.orig.__cause__) is not None:
+        return printable(f"{type(cause).__name__}: {cause}\n[SQL: {error.statement}]")
+    return printable(f"{type(error).__name__}: {error}")
+
+
+def reason_for(error: Exception) -> str:
+    """The reason of an event that has failed with this error. It is retried, unless that cannot help."""
+    return described(error) if isinstance(error, PERMANENT) else RETRYING + described(error)
+
+
+async def reason_behind(transaction: Transaction, subject: UUID) -> str:
+    """The reason of a further event of a quarantined subject. It is retried if the one before it is."""
+    retried = await transaction.scalar(LAST_IS_RETRIED, {"subject": subject, "retrying": RETRYING})
+    return RETRYING + BEHIND if retried else BEHIND

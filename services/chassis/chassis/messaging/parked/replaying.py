@@ -1,10 +1,12 @@
 """Lists, replays and drops parked events and effects.
 
-A replay locks the subject's quarantine row first, as the consumer does. An event that arrives meanwhile waits for the
-lock. Then it finds either the quarantine, or the subject in its new state. The last replay lifts the quarantine.
+A replay locks the subject's quarantine row only after its handler, so that a slow handler does not block the consumer.
+An event that arrives before that is parked behind it. One that arrives later waits for the lock, and then finds either
+the quarantine, or the subject in its new state. The last replay lifts the quarantine.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
@@ -12,30 +14,38 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database, ParkError, Query, Transaction
 from chassis.data.database import retrying, unavailable
-from chassis.data.systemic import systemic
-from chassis.messaging.consuming.handling import Consumer, HandlerError, rehandle
+from chassis.data.errors import lock_timed_out
+from chassis.data.isolation import Progress
+from chassis.messaging import spans
+from chassis.messaging.consuming import inbox
+from chassis.messaging.consuming.handling import Consumer, rehandle
 from chassis.messaging.events import Envelope
-from chassis.messaging.parked.parking import ALIKE, BEHIND, mark
-from chassis.values import printable
+from chassis.messaging.parked.parking import described
 
 EFFECT = "effect"  # the `source` of a parked effect
+LOCK_SECONDS = 5.0  # no other event shares the transaction
 
 LIST = text("""
     SELECT id, source, type, subject, reason, parked_at, body FROM parked
     WHERE (CAST(:id AS uuid) IS NULL OR id = :id OR subject = :id) ORDER BY position
 """)
 UP_TO = text("""
-    SELECT parked.id, parked.source, parked.subject, parked.reason, parked.body FROM parked
+    SELECT parked.id, parked.source, parked.subject, parked.body FROM parked
     LEFT JOIN parked AS asked ON asked.id = :id
     WHERE (CAST(:id AS uuid) IS NULL OR parked.id = :id OR parked.subject = :id
            OR (parked.subject = asked.subject AND parked.position < asked.position))
     ORDER BY parked.position
 """)
-LOCK = text("SELECT subject FROM quarantine WHERE subject = :subject FOR UPDATE")
-REMOVE = text("DELETE FROM parked WHERE id = :id RETURNING id")
-NEXT = text("SELECT id, reason FROM parked WHERE subject = :subject ORDER BY position LIMIT 1")
+TAKE = text("""
+    DELETE FROM parked WHERE id = ANY(CAST(:ids AS uuid[])) AND NOT EXISTS (
+        SELECT FROM parked AS earlier WHERE earlier.subject = parked.subject AND earlier.position < parked.position
+          AND earlier.id <> ALL(CAST(:ids AS uuid[])))
+    RETURNING id
+""")
+DROP = text("DELETE FROM parked WHERE id = :id OR subject = :id RETURNING id, subject, position")
 LIFT = text("""
-    DELETE FROM quarantine WHERE subject = :subject AND NOT EXISTS (SELECT FROM parked WHERE subject = :subject)
+    DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
+      AND NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """)
 REVIVE = text("""
     UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now() WHERE id = :id
@@ -74,55 +84,48 @@ async def replay(database: Database, consumer: Consumer, id_: UUID | None = None
         if (subject := row.subject or row.id) in stuck:
             continue
         try:
-            replayed: bool = await retrying(database.patience_seconds)(replay_one, database, consumer, row)
+            replayed: bool = await retrying(database.patience_seconds)(_replay_one, database, consumer, row)
             if replayed:
                 done.append(row.id)
         except Exception as error:  # noqa: BLE001  no error may stop the replay of other subjects
-            failed[row.id] = reason_of(error)
+            failed[row.id] = described(error).partition("\n")[0]
             stuck.add(subject)
-            if unavailable(error) or systemic(error):
+            if unavailable(error) and not lock_timed_out(error):
                 break  # the others would fail, too
     if failed:
         raise ReplayError(done, failed)
     return done
 
 
-async def replay_one(database: Database, consumer: Consumer, row: Row[Any]) -> bool:
-    """Handle one parked row. Returns `False` if it was already replayed or dropped.
-
-    If it was marked for `recovery`, the mark passes to the event that has waited behind it.
-    """
+async def _replay_one(database: Database, consumer: Consumer, row: Row[Any]) -> bool:
+    """Handle one parked row. Returns `False` if it was already replayed or dropped."""
     async with database.transaction("parking") as transaction:
-        if taken := await _take(transaction, row):
+        if taken := bool(await take(transaction, [row.id])):
             await _again(transaction, consumer, row)
-            if row.reason.startswith(ALIKE):
-                following = await transaction.execute(NEXT, {"subject": row.subject})
-                await mark(transaction, [each.id for each in following if each.reason == BEHIND])
-            await transaction.execute(LIFT, {"subject": row.subject})
+            await lift(transaction, [row.subject])
     return taken
-
-
-def reason_of(error: Exception) -> str:
-    """Why a replay has failed, in one line."""
-    cause = (error.__cause__ if isinstance(error, HandlerError) else None) or error
-    return printable(f"{type(cause).__name__}: {cause}").partition("\n")[0]
 
 
 async def drop(database: Database, id_: UUID) -> list[UUID]:
     """Delete what is parked under this id or subject, without handling it. Returns the ids."""
-    async with database.query("primary") as query:
-        rows = await find(query, id_)
     async with database.transaction("parking") as transaction:
-        dropped = [row.id for row in rows if await _take(transaction, row)]
-        for subject in {row.subject for row in rows}:
-            await transaction.execute(LIFT, {"subject": subject})
-    return dropped
+        rows = sorted(await transaction.execute(DROP, {"id": id_}), key=attrgetter("position"))
+        await lift(transaction, {row.subject for row in rows})
+    return [row.id for row in rows]
 
 
-async def _take(transaction: Transaction, row: Row[Any]) -> bool:
-    """Lock the subject's quarantine, then delete the row. Returns `False` if the row no longer exists."""
-    await transaction.execute(LOCK, {"subject": row.subject})
-    return await transaction.scalar(REMOVE, {"id": row.id}) is not None
+async def take(transaction: Transaction, ids: Sequence[UUID]) -> set[UUID]:
+    """Delete these parked rows, in order to handle them. Returns their ids.
+
+    A row is left out if it is gone, or if an earlier row of its subject stays parked.
+    """
+    return set(await transaction.scalars(TAKE, {"ids": ids}))
+
+
+async def lift(transaction: Transaction, subjects: Collection[UUID]) -> None:
+    """End the quarantine of those of these subjects that have nothing parked any more."""
+    await inbox.lock_quarantined(transaction, subjects)
+    await transaction.execute(LIFT, {"subjects": list(subjects)})
 
 
 async def _again(transaction: Transaction, consumer: Consumer, row: Row[Any]) -> None:
@@ -131,6 +134,8 @@ async def _again(transaction: Transaction, consumer: Consumer, row: Row[Any]) ->
             "it is malformed or forged; drop it, and let the publisher republish the event if it is missing"
         )
     if row.source != EFFECT:
-        await rehandle(consumer, transaction, Envelope.parse(row.body))
+        envelope = Envelope.parse(row.body)
+        with spans.processing(consumer.contract, [envelope]) as batch:
+            await rehandle(consumer, transaction, {0: envelope}, Progress(LOCK_SECONDS), batch)
     elif await transaction.scalar(REVIVE, {"id": row.id}) is None:
         raise ParkError("its effect no longer exists, so it cannot be performed again")

@@ -1,0 +1,80 @@
+"""Locks rows that many transactions change, so that one row that stays locked blocks only the work that needs it.
+
+Commands and events share transactions. One that waits for a row makes all its members wait. So a lock is awaited only
+briefly. After a timeout the transaction is retried, and this process no longer waits for the rows that it had asked
+for: it takes each if it is free, and reports it as locked otherwise. A row that it has once got is awaited again. This
+is a circuit breaker for each row.
+"""
+
+import time
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import Row
+from sqlalchemy.exc import DBAPIError
+
+from chassis.data.aggregate import Base
+from chassis.data.errors import RowLockedError, lock_timed_out
+from chassis.data.rows import LOCK_SECONDS, lock_free, lock_plain
+from chassis.data.transaction import Transaction
+
+
+@dataclass
+class Suspicion:
+    """When a row was first and last found locked, by the monotonic clock."""
+
+    first: float
+    last: float
+
+
+class HotRows:
+    """The rows of one table, with what this process knows of their locks. Create it once, in a module."""
+
+    retry_seconds = 5.0  # for so long the work that needs a locked row is retried; after that it is rejected at once
+
+    def __init__(self, model: type[Base]) -> None:
+        self._model = model
+        self._suspects: dict[Any, Suspicion] = {}
+
+    def suspects_any(self, keys: Collection[Any]) -> bool:
+        """Whether one of these rows may be locked for long, so that a plain UPDATE of it would block."""
+        return not self._suspects.keys().isdisjoint(keys)
+
+    async def lock(
+        self, transaction: Transaction, keys: Collection[Any]
+    ) -> tuple[dict[Any, Row[Any]], dict[Any, RowLockedError]]:
+        """Lock rows by primary key until the commit. Returns the rows, and errors for those that others hold, by key.
+
+        A key without a row is in neither. It needs one round trip, and waits for each row for at most `LOCK_SECONDS`.
+        Then it raises the server's error, which is transient. That timeout holds for the rest of the transaction.
+        """
+        suspects = [key for key in keys if key in self._suspects]
+        rows = await self._await(transaction, [key for key in keys if key not in self._suspects])
+        if not suspects:
+            return rows, {}
+        rows |= await lock_free(transaction.session, self._model, suspects)
+        held = await transaction.find(self._model, [key for key in suspects if key not in rows])
+        for key in {*suspects} - held.keys():
+            self._suspects.pop(key, None)
+        return rows, {key: self._error(key) for key in held}
+
+    async def _await(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
+        try:
+            return await lock_plain(transaction.session, self._model, keys, LOCK_SECONDS) if keys else {}
+        except DBAPIError as error:
+            if lock_timed_out(error):
+                for key in keys:
+                    self._note(key)
+            raise
+
+    def _note(self, key: Any) -> float:
+        """Record that the row is locked. Returns for how many seconds it has been, as far as this process has seen."""
+        now, known = time.monotonic(), self._suspects.get(key)
+        first = now if known is None or now - known.last > self.retry_seconds else known.first
+        self._suspects[key] = Suspicion(first, now)
+        return now - first
+
+    def _error(self, key: Any) -> RowLockedError:
+        detail = f"{self._model.__tablename__} of {key} is locked by another transaction; try again"
+        return RowLockedError(detail, lasting=self._note(key) >= self.retry_seconds)

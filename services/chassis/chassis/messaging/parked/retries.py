@@ -1,0 +1,164 @@
+"""Delayed retries: events that have failed are retried from the database, each subject with its own backoff.
+
+Any instance retries them, also after a restart with corrected code. So nothing has to be replayed after a repair. An
+event that still fails after `give_up_seconds` is left to a person. Effects are never retried here, because that would
+repeat a call.
+
+Retries have a budget. While they fail, an instance tries few subjects a second, however many there are. Successes make
+the next batch larger, so that a backlog drains quickly after a repair.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import Row, text
+
+from chassis.data import Database
+from chassis.data.database import retrying
+from chassis.data.isolation import Progress, isolating
+from chassis.messaging import metrics, spans
+from chassis.messaging.consuming import inbox
+from chassis.messaging.consuming.handling import Consumer, labels, rehandle
+from chassis.messaging.consuming.processing import BATCH
+from chassis.messaging.consuming.suspects import LETHAL, counted
+from chassis.messaging.events import Envelope, MalformedEventError
+from chassis.messaging.parked.parking import BEHIND, Parked, described, reason_for, report
+from chassis.messaging.parked.replaying import lift, take
+from chassis.runtime import Loop
+from chassis.schema.tables import RETRYING
+from chassis.telemetry import get_logger
+
+IDLE_SECONDS = 5.0  # between checks for events that other instances have set aside
+STEP_SECONDS = 0.25  # between steps while retries fail or are not due
+FEWEST = 2  # subjects in such a step
+
+ANY = text("SELECT EXISTS (SELECT FROM parked WHERE starts_with(reason, :retrying))")
+# A subject is due when half the time has passed for which it had failed before its last attempt. If more are due than
+# the budget allows, the same ratio decides, so that many old failures do not delay the retry of a new one.
+DUE = text("""
+    WITH due AS (
+        SELECT subject FROM parked LEFT JOIN suspects USING (id), greatest(parked_at, tried_at) AS last
+        WHERE starts_with(reason, :retrying)
+          AND now() - last >= least((last - parked_at) / 2, make_interval(secs => :max_backoff))
+          AND NOT EXISTS (SELECT FROM parked AS earlier
+                          WHERE earlier.subject = parked.subject AND earlier.position < parked.position)
+        ORDER BY date_part('epoch', last - parked_at) / (date_part('epoch', now() - last) + 0.001), position
+        LIMIT :subjects FOR UPDATE OF parked SKIP LOCKED
+    )
+    SELECT id, source, type, subject, reason, body, date_part('epoch', now() - parked_at) AS age_seconds FROM parked
+    WHERE subject = ANY(ARRAY(SELECT subject FROM due)) AND NOT EXISTS (
+        SELECT FROM parked AS held WHERE held.subject = parked.subject AND held.position <= parked.position
+          AND NOT starts_with(held.reason, :retrying))
+    ORDER BY position LIMIT :events
+""")
+FAILED = text("""
+    WITH survived AS (
+        UPDATE suspects SET tries = 0 WHERE id = ANY(ARRAY(SELECT id FROM parked WHERE subject = :subject))
+    )
+    UPDATE parked SET reason = :reason WHERE id = :id AND starts_with(reason, :retrying) RETURNING id
+""")
+STOP_RETRIES = text("""
+    UPDATE parked SET reason = substr(reason, length(:retrying) + 1)
+    WHERE subject = :subject AND starts_with(reason, :retrying)
+""")
+# Format 3 has other words for it, and only in a subject's first event.
+ADOPT = text("""
+    UPDATE parked SET reason = :retrying || replace(reason, :former, '')
+    WHERE subject IN (SELECT subject FROM parked WHERE starts_with(reason, :former))
+      AND (starts_with(reason, :former) OR reason = :behind)
+""")
+FORMER = "failed like others, and is tried again: "
+
+
+@dataclass(frozen=True)
+class Due:
+    """An event whose retry is due."""
+
+    row: Row[Any]
+    envelope: Envelope
+
+
+class Retries:
+    """Retries the events of one service that were set aside."""
+
+    max_backoff_seconds = 5.0
+    give_up_seconds = 24 * 3600.0
+
+    def __init__(self, consumer: Consumer, database: Database) -> None:
+        self._consumer = consumer
+        self._database = database
+        self._handled = 0  # events in the last step
+        self._adopted = False
+        self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
+
+    async def step(self) -> bool:
+        """Retry some due events. Returns whether any was handled, so that more may follow at once.
+
+        Raises if the database is unavailable, or the chassis' own tables cannot be written.
+        """
+        subjects, self._handled = max(FEWEST, 2 * self._handled), 0
+        due = await self._parsed(await self._due(subjects))
+        if not due:
+            return False
+        async with counted(self._database, [each.envelope for each in due]) as allowed:
+            if not allowed:
+                await self._record(due[0].row, LETHAL)
+            patience = self._database.patience_seconds
+            await isolating(due[: len(allowed)], self._commit, self._failed, outage_seconds=patience)
+        return self._handled > 0
+
+    async def _due(self, subjects: int) -> Sequence[Row[Any]]:
+        async with self._database.query("primary") as query:
+            if not self._adopted:
+                await query.execute(ADOPT, {"retrying": RETRYING, "former": FORMER, "behind": BEHIND})
+                self._adopted = True
+            pending = await query.scalar(ANY, {"retrying": RETRYING})
+            self.loop.interval_seconds = STEP_SECONDS if pending else IDLE_SECONDS
+            if not pending:
+                return []
+            limits = {"subjects": subjects, "events": BATCH, "max_backoff": self.max_backoff_seconds}
+            return (await query.execute(DUE, {"retrying": RETRYING, **limits})).all()
+
+    async def _parsed(self, rows: Sequence[Row[Any]]) -> list[Due]:
+        due = []
+        for row in rows:
+            try:
+                due.append(Due(row, Envelope.parse(row.body)))
+            except MalformedEventError as error:
+                await self._record(row, described(error))
+        return due
+
+    async def _commit(self, due: Sequence[Due], progress: Progress) -> None:
+        """Handle those of these events that are still parked, and that no other one is parked before."""
+        contract = self._consumer.contract
+        async with self._database.transaction("parking") as transaction:
+            taken = await take(transaction, [each.row.id for each in due])
+            events = {position: each.envelope for position, each in enumerate(due) if each.row.id in taken}
+            if not events:
+                return
+            with spans.processing(contract, [each.envelope for each in due]) as batch:
+                await rehandle(self._consumer, transaction, events, progress, batch)
+            await lift(transaction, {envelope.subject for envelope in events.values()})
+        self._handled += len(events)
+        for envelope in events.values():
+            metrics.processed(*labels(contract, envelope), "ok", envelope.time)
+            get_logger().info("a retry has succeeded", type=envelope.type, subject=envelope.subject)
+
+    async def _failed(self, due: Due, error: Exception) -> None:
+        metrics.processed(*labels(self._consumer.contract, due.envelope), "retry", due.envelope.time)
+        too_old = due.row.age_seconds > self.give_up_seconds
+        await self._record(due.row, described(error) if too_old else reason_for(error))
+
+    async def _record(self, row: Row[Any], reason: str) -> None:
+        """Store why the event has failed. If it is not retried, neither are the later events of its subject."""
+        known = {"id": row.id, "subject": row.subject, "retrying": RETRYING}
+        async for attempt in retrying(self._database.patience_seconds):
+            with attempt:
+                async with self._database.transaction("parking") as transaction:
+                    stored = await transaction.scalar(FAILED, {**known, "reason": reason})
+                    if stored and not reason.startswith(RETRYING):
+                        await inbox.lock_quarantined(transaction, [row.subject])
+                        await transaction.execute(STOP_RETRIES, known)
+        if stored and reason.partition("\n")[0] != row.reason.partition("\n")[0]:
+            report(Parked(row.id, row.source, row.type, row.subject, row.body), reason)

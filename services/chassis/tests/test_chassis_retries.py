@@ -1,0 +1,281 @@
+"""An event or an outcome that fails holds up only its subject, and needs no person after the repair."""
+
+import asyncio
+from contextlib import asynccontextmanager
+
+import pytest
+from chassis_calls import Call, ask, leased
+from chassis_kit import REFUSED, Thing, connected, eventually, make
+from chassis_listening import Listening, noted, parked, said
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from chassis.data import ParkError, SystemicError
+from chassis.data.ids import uuid7
+from chassis.data.isolation import isolating
+from chassis.effects.results import Result, Results
+from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
+from chassis.messaging.parked import replaying
+from chassis.messaging.parked.parking import BEHIND
+from chassis.messaging.parked.retries import FEWEST, FORMER, Retries
+
+LEFT = "SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)"
+AGED = "UPDATE parked SET parked_at = parked_at - make_interval(secs => $1)"
+
+
+@pytest.fixture
+def listening():
+    return Listening("alone")
+
+
+@pytest.fixture
+def retries(listening, lone):
+    """Without a backoff."""
+    retries = Retries(listening.consumer, lone)
+    retries.max_backoff_seconds = 0
+    return retries
+
+
+async def drained(retries):
+    steps = 1
+    while await retries.step():
+        steps += 1
+    return steps
+
+
+async def called(listening, word, times):
+    await eventually(lambda: asyncio.sleep(0, listening.calls[word] >= times))
+
+
+@asynccontextmanager
+async def locked(database_settings, id_):
+    async with connected(database_settings) as holder, holder.transaction():
+        assert await holder.fetchval("SELECT true FROM things WHERE id = $1 FOR UPDATE", id_)
+        yield
+
+
+@settings(max_examples=200, derandomize=True, deadline=None)
+@given(st.lists(st.sampled_from(["good", "good", "known", "unknown"]), max_size=40))
+def test_each_item_is_committed_or_set_aside_once_and_in_order(kinds):
+    outcomes = []
+
+    async def commit(items, progress):
+        progress.at_items = True
+        for progress.position, (_, kind) in enumerate(items):
+            if kind == "known":
+                raise LookupError
+        progress.position = None
+        if any(kind == "unknown" for _, kind in items):
+            raise LookupError
+        outcomes.extend((number, True) for number, _ in items)
+
+    async def set_aside(item, _):
+        outcomes.append((item[0], False))
+
+    with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
+        runner.run(isolating([*enumerate(kinds)], commit, set_aside, outage_seconds=0))
+    assert outcomes == [(number, kind == "good") for number, kind in enumerate(kinds)]
+
+
+@pytest.mark.parametrize("word", ["raise", "sql", "sleep"])
+async def test_one_bad_event_holds_up_only_its_subject_until_the_repair(lone, lone_sql, listening, retries, word):
+    listening.consumer.timeout_seconds = 0.05 if word == "sleep" else 300
+    bad, behind = said(word, "behind", subject=uuid7())
+    await listening.process(lone, [*said("a"), bad, *said("b"), behind, *said("c")])
+    assert not await retries.step()
+    assert await noted(lone_sql) == ["a", "b", "c"]
+    assert [(id_, reason[:10]) for id_, reason in await parked(lone_sql)] == [
+        (bad.id, "retrying: "),
+        (behind.id, "retrying: "),
+    ]
+
+    listening.repaired, listening.consumer.timeout_seconds = True, 300
+    await drained(retries)
+    await listening.process(lone, said("later", subject=bad.subject))
+    assert await noted(lone_sql) == ["a", "b", "c", word, "behind", "later"]
+    assert await lone_sql.fetchval(LEFT) == 0
+
+
+@pytest.mark.parametrize("error", [SystemicError("no price list"), ConnectionError("of the handler's own")])
+async def test_no_error_of_a_handler_pauses_the_consumer(lone, lone_sql, listening, error):
+    listening.error = error
+    await listening.process(lone, said(*["raise", "good"] * 8))
+    assert await noted(lone_sql) == ["good"] * 8
+    assert {reason for _, reason in await parked(lone_sql)} == {f"retrying: {type(error).__name__}: {error}"}
+
+
+async def test_a_locked_row_holds_up_only_its_subject(lone, lone_settings, lone_sql, listening, retries):
+    async with lone.transaction("test") as transaction:
+        thing = make(transaction)
+    async with locked(lone_settings, thing.id):
+        await listening.process(lone, [*said("a", "b"), *said("locked", subject=thing.id), *said("c")])
+        await listening.process(lone, [*said("behind", subject=thing.id), *said("d")])
+        assert not await retries.step()
+        assert await noted(lone_sql) == ["a", "b", "c", "d"]
+    await drained(retries)
+    assert (await noted(lone_sql))[4:] == ["locked", "behind"]
+
+
+async def test_failing_retries_have_a_budget_and_a_backlog_drains_in_growing_batches(
+    lone, lone_sql, listening, retries
+):
+    await listening.process(lone, said(*["raise"] * 60))
+    listening.calls.clear()
+    for _ in range(3):
+        assert not await retries.step()
+    assert listening.calls["raise"] == 3 * FEWEST
+    assert await lone_sql.fetchval("SELECT count(*) FROM suspects") == 3 * FEWEST, "each had its turn"
+
+    listening.repaired = True
+    assert await drained(retries) <= 6
+    assert await noted(lone_sql) == ["raise"] * 60
+
+
+async def test_the_backoff_grows_with_the_age_of_a_failure_up_to_a_limit(lone, lone_sql, listening, retries):
+    async def is_retried(failed_for, tried_ago):
+        ago = "now() - make_interval(secs => $1)"
+        await lone_sql.execute(f"UPDATE parked SET parked_at = {ago}", failed_for + tried_ago)  # noqa: S608  a constant
+        await lone_sql.execute(f"UPDATE suspects SET tried_at = {ago}", tried_ago)  # noqa: S608  a constant
+        listening.calls.clear()
+        await retries.step()
+        return listening.calls["raise"] == 1
+
+    await listening.process(lone, said("raise"))
+    await retries.step()
+    retries.max_backoff_seconds = 5000
+    cases = [(1000, 400), (1000, 600), (50_000, 4000), (50_000, 6000)]
+    assert [await is_retried(*case) for case in cases] == [False, True, False, True]
+
+
+async def test_old_failures_do_not_delay_the_retry_of_a_new_one(lone, lone_sql, listening, retries):
+    await listening.process(lone, said(*["raise"] * 5 * FEWEST))
+    await lone_sql.execute(AGED, 3600)
+    for _ in range(5):
+        await retries.step()
+    listening.transient_failures = 3
+    await listening.process(lone, said("transient"))
+    assert await retries.step()
+    assert await noted(lone_sql) == ["transient"]
+
+
+async def test_a_later_event_that_fails_keeps_the_earlier_ones_handled(lone, lone_sql, listening, retries):
+    events = said("raise", "a", REFUSED, "b", subject=uuid7())
+    await listening.process(lone, events)
+    listening.repaired = True
+    await drained(retries)
+    assert await noted(lone_sql) == ["raise", "a"]
+    (first, reason), second = await parked(lone_sql)
+    assert (first, second) == (events[2].id, (events[3].id, f"retrying: {BEHIND}"))
+    assert reason.startswith("retrying: CheckViolationError: new row")
+
+
+@pytest.mark.parametrize("why", ["too old", "impossible", "unreadable"])
+async def test_an_event_is_left_to_a_person_with_those_behind_it(lone, lone_sql, listening, retries, why):
+    events = said("raise", "behind", "later", subject=uuid7())
+    await listening.process(lone, events[:2])
+    if why == "too old":
+        await lone_sql.execute(AGED, retries.give_up_seconds + 1)
+    elif why == "impossible":
+        listening.error = ParkError("impossible")
+    else:
+        await lone_sql.execute("UPDATE parked SET body = 'x' WHERE id = $1", events[0].id)
+    await retries.step()
+    await listening.process(lone, events[2:])
+    listening.repaired = True
+    assert not await retries.step()
+    reasons = [reason.partition(":")[0] for _, reason in await parked(lone_sql)]
+    first = {"too old": "LookupError", "impossible": "ParkError", "unreadable": "MalformedEventError"}[why]
+    assert reasons == [first, BEHIND, BEHIND]
+
+
+async def test_an_event_whose_retry_kills_the_process_is_left_to_a_person(lone, lone_sql, listening, retries):
+    listening.broken = KeyError()
+    await listening.process(lone, events := said("wait"))
+    listening.broken = None
+    for deaths in range(1, len(GROUP_SIZES) + 1):
+        retrying = asyncio.create_task(retries.step())
+        await called(listening, "wait", 1 + deaths)
+        retrying.cancel()
+        await asyncio.gather(retrying, return_exceptions=True)
+    await retries.step()
+    assert await parked(lone_sql) == [(events[0].id, LETHAL)]
+
+
+async def test_retries_that_the_process_survives_are_not_limited(lone, lone_sql, listening, retries):
+    await listening.process(lone, said("raise", "behind", subject=uuid7()))
+    for _ in range(2 * len(GROUP_SIZES)):
+        await retries.step()
+    listening.repaired = True
+    await drained(retries)
+    assert await noted(lone_sql) == ["raise", "behind"]
+
+
+async def test_a_slow_retry_blocks_neither_the_consumer_nor_other_instances(lone, lone_sql, listening, retries):
+    first, second = said("wait", "arrived", subject=uuid7())
+    listening.broken = KeyError()
+    await listening.process(lone, [first])
+    listening.broken = None
+    slow = asyncio.create_task(retries.step())
+    await called(listening, "wait", 2)
+    await listening.process(lone, [second, *said("other")])
+    assert not await Retries(listening.consumer, lone).step()
+    listening.go_on.set()
+    await slow
+    await drained(retries)
+    assert await noted(lone_sql) == ["other", "wait", "arrived"]
+    assert await lone_sql.fetchval(LEFT) == 0
+
+
+async def test_instances_a_person_and_new_events_at_once_handle_each_event_once_in_order(lone, lone_sql, listening):
+    subjects = [uuid7() for _ in range(12)]
+    await listening.process(lone, [event for each in subjects for event in said("raise", "0", subject=each)])
+    listening.repaired = True
+    instances = [Retries(listening.consumer, lone) for _ in range(2)]
+
+    async def arriving():
+        for word in "123":
+            await listening.process(lone, [event for each in subjects for event in said(word, subject=each)])
+
+    async def nothing_is_left():
+        await asyncio.gather(*map(drained, instances))
+        return await lone_sql.fetchval(LEFT) == 0
+
+    await asyncio.gather(arriving(), replaying.replay(lone, listening.consumer), *map(drained, instances))
+    await eventually(nothing_is_left)
+    rows = await lone_sql.fetch("SELECT array_agg(word ORDER BY id) AS words FROM notes GROUP BY subject")
+    assert [row["words"] for row in rows] == [["raise", "0", "1", "2", "3"]] * len(subjects)
+
+
+async def test_what_format_3_has_marked_for_a_retry_is_retried_and_nothing_else(lone, lone_sql, listening, retries):
+    marked, unmarked = said("raise", "behind", subject=uuid7()), said("raise")
+    await listening.process(lone, [*marked, *unmarked])
+    await lone_sql.execute("UPDATE parked SET reason = replace(reason, 'retrying: ', '')")
+    await lone_sql.execute("UPDATE parked SET reason = $1 || reason WHERE id = $2", FORMER, marked[0].id)
+    await lone_sql.execute(AGED, 2 * retries.give_up_seconds)
+    listening.repaired = True
+    await drained(retries)
+    assert await noted(lone_sql) == ["raise", "behind"]
+    assert await parked(lone_sql) == [(unmarked[0].id, "LookupError: no such thing")]
+
+
+@pytest.mark.parametrize("word", ["sql", "locked"])
+async def test_one_bad_outcome_is_held_while_the_others_are_written(lone, lone_settings, lone_sql, word):
+    call = Call()
+    results = Results(lone, {"call": call}, Thing)
+    results.held_retry_seconds = 0
+    await ask(lone, count=4)
+    attempts = await leased(lone, 4)
+    async with lone.transaction("test") as transaction:
+        unrelated = make(transaction)
+    async with locked(lone_settings, attempts[1].aggregate_id if word == "locked" else unrelated.id):
+        for attempt, outcome in zip(attempts, ["a", word, "b"], strict=False):
+            results.add(Result(attempt, outcome))
+        await results.step()
+        results.add(Result(attempts[3], "c"))
+        await results.step()
+        assert await noted(lone_sql) == ["a", "b", "c"]
+        assert not results.blocked
+    call.repaired = True
+    await results.step()
+    assert await noted(lone_sql) == ["a", "b", "c", word]
+    assert await parked(lone_sql) == []
