@@ -158,6 +158,16 @@ async def test_old_failures_do_not_delay_the_retry_of_a_new_one(lone, lone_sql, 
     assert await noted(lone_sql) == ["transient"]
 
 
+async def test_every_subject_has_its_turn_among_more_than_a_step_looks_at(lone, lone_sql, listening, retries):
+    listening.broken = KeyError()
+    await listening.process(lone, said(*["raise"] * 6, "amid", *["raise"] * 6))
+    listening.broken, retries.window = None, 2
+    for _ in range(14):
+        await retries.step()
+    assert await noted(lone_sql) == ["amid"]
+    assert await lone_sql.fetchval("SELECT count(*) FROM suspects") == 13
+
+
 async def test_a_later_event_that_fails_keeps_the_earlier_ones_handled(lone, lone_sql, listening, retries):
     events = said("raise", "a", REFUSED, "b", subject=uuid7())
     await listening.process(lone, events)

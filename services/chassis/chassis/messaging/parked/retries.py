@@ -11,6 +11,7 @@ the next batch larger, so that a backlog drains quickly after a repair.
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import Row, text
 
@@ -32,17 +33,24 @@ from chassis.telemetry import get_logger
 IDLE_SECONDS = 5.0  # between checks for events that other instances have set aside
 STEP_SECONDS = 0.25  # between steps while retries fail or are not due
 FEWEST = 2  # subjects in such a step
+FIRST = UUID(int=0)
 
-ANY = text("SELECT EXISTS (SELECT FROM parked WHERE starts_with(reason, :retrying))")
+# A step looks at the newest rows, and at a window that moves through all others. So its cost does not grow with them.
+NEXT_WINDOW = text("""
+    SELECT EXISTS (SELECT FROM parked WHERE starts_with(reason, :retrying)) AS pending,
+           (SELECT id FROM parked WHERE id >= :start ORDER BY id OFFSET :window LIMIT 1) AS start
+""")
 # A subject is due when half the time has passed for which it had failed before its last attempt. If more are due than
 # the budget allows, the same ratio decides, so that many old failures do not delay the retry of a new one.
 DUE = text("""
     WITH due AS (
-        SELECT subject FROM parked LEFT JOIN suspects USING (id), greatest(parked_at, tried_at) AS last
-        WHERE starts_with(reason, :retrying)
+        SELECT subject FROM parked,
+            greatest(parked_at, (SELECT tried_at FROM suspects WHERE suspects.id = parked.id)) AS last
+        WHERE id = ANY(ARRAY((SELECT id FROM parked ORDER BY id DESC LIMIT :window)
+                             UNION (SELECT id FROM parked WHERE id >= :start ORDER BY id LIMIT :window)))
+          AND starts_with(reason, :retrying)
           AND now() - last >= least((last - parked_at) / 2, make_interval(secs => :max_backoff))
-          AND NOT EXISTS (SELECT FROM parked AS earlier
-                          WHERE earlier.subject = parked.subject AND earlier.position < parked.position)
+          AND position = (SELECT min(position) FROM parked AS first WHERE first.subject = parked.subject)
         ORDER BY date_part('epoch', last - parked_at) / (date_part('epoch', now() - last) + 0.001), position
         LIMIT :subjects FOR UPDATE OF parked SKIP LOCKED
     )
@@ -84,11 +92,13 @@ class Retries:
 
     max_backoff_seconds = 5.0
     give_up_seconds = 24 * 3600.0
+    window = 250  # rows
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
         self._handled = 0  # events in the last step
+        self._start = FIRST  # of the window
         self._adopted = False
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
 
@@ -113,12 +123,14 @@ class Retries:
             if not self._adopted:
                 await query.execute(ADOPT, {"retrying": RETRYING, "former": FORMER, "behind": BEHIND})
                 self._adopted = True
-            pending = await query.scalar(ANY, {"retrying": RETRYING})
-            self.loop.interval_seconds = STEP_SECONDS if pending else IDLE_SECONDS
-            if not pending:
+            window = {"retrying": RETRYING, "start": self._start, "window": self.window}
+            found = (await query.execute(NEXT_WINDOW, window)).one()
+            self._start = found.start or FIRST
+            self.loop.interval_seconds = STEP_SECONDS if found.pending else IDLE_SECONDS
+            if not found.pending:
                 return []
             limits = {"subjects": subjects, "events": BATCH, "max_backoff": self.max_backoff_seconds}
-            return (await query.execute(DUE, {"retrying": RETRYING, **limits})).all()
+            return (await query.execute(DUE, window | limits)).all()
 
     async def _parsed(self, rows: Sequence[Row[Any]]) -> list[Due]:
         due = []
