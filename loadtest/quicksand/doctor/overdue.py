@@ -46,6 +46,8 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
             reason = row["reason"].partition("\n")[0]
             if reason.startswith(RETRYING):
                 words = f"a repair: {name} retries {row['type']} ({reason.removeprefix(RETRYING)})"
+            elif reason.startswith("waits behind"):
+                words = f"{name} to handle {row['type']}, which {reason}"
             else:
                 words = f"a person: {name} has parked {row['type']} ({reason})"
             overdue[row["subject"]].waits.append(words)

@@ -27,8 +27,9 @@ OPEN = """
 """
 RETRIED = """
     SELECT count(*) FROM (
-        SELECT FROM parked WHERE starts_with(reason, 'retrying: ')
-        GROUP BY subject HAVING NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
+        SELECT FROM parked GROUP BY subject
+        HAVING bool_and(reason ~ '^(retrying: |waits behind)')
+           AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
     ) AS subjects
 """
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"

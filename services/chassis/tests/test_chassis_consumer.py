@@ -16,8 +16,8 @@ from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, put_aside
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Event, MalformedEventError, read
-from chassis.messaging.parked.parking import BEHIND
 from chassis.messaging.publishing.outbox import emit
+from chassis.schema.tables import BEHIND
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 
@@ -136,8 +136,8 @@ async def test_later_events_of_a_parked_events_order_wait_behind_it_and_others_g
     assert await noted(sql) == ["a", "b"]
     assert await parked(sql) == [
         (first.id, "retrying: LookupError: no such thing"),
-        (same_batch.id, f"retrying: {BEHIND}"),
-        (next_batch.id, f"retrying: {BEHIND}"),
+        (same_batch.id, BEHIND),
+        (next_batch.id, BEHIND),
     ]
     assert [row["subject"] for row in await sql.fetch("SELECT subject FROM quarantine")] == [broken]
 

@@ -5,10 +5,11 @@ from contextlib import asynccontextmanager
 
 import pytest
 from chassis_calls import Call, ask, leased
-from chassis_kit import REFUSED, Thing, connected, eventually, make
+from chassis_kit import REFUSED, Thing, connected, eventually, maintenance_of, make
 from chassis_listening import Listening, noted, parked, said
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from prometheus_client import REGISTRY
 
 from chassis.data import ParkError, SystemicError
 from chassis.data.ids import uuid7
@@ -16,10 +17,11 @@ from chassis.data.isolation import isolating
 from chassis.effects.results import Result, Results
 from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
 from chassis.messaging.parked import replaying
-from chassis.messaging.parked.parking import BEHIND
-from chassis.messaging.parked.retries import FEWEST, FORMER, Retries
+from chassis.messaging.parked.retries import FEWEST, Retries
+from chassis.schema.tables import BEHIND
 
 LEFT = "SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)"
+FORMER = "failed like others, and is tried again: "
 AGED = "UPDATE parked SET parked_at = parked_at - make_interval(secs => $1)"
 
 
@@ -86,7 +88,7 @@ async def test_one_bad_event_holds_up_only_its_subject_until_the_repair(lone, lo
     assert await noted(lone_sql) == ["a", "b", "c"]
     assert [(id_, reason[:10]) for id_, reason in await parked(lone_sql)] == [
         (bad.id, "retrying: "),
-        (behind.id, "retrying: "),
+        (behind.id, BEHIND[:10]),
     ]
 
     listening.repaired, listening.consumer.timeout_seconds = True, 300
@@ -158,6 +160,33 @@ async def test_old_failures_do_not_delay_the_retry_of_a_new_one(lone, lone_sql, 
     assert await noted(lone_sql) == ["transient"]
 
 
+async def test_a_frequent_bug_does_not_delay_the_retry_of_another_failure(lone, lone_sql, listening, retries):
+    listening.transient_failures = 3
+    await listening.process(lone, said(*["raise"] * 5 * FEWEST, "transient", *["raise"] * 5 * FEWEST))
+    assert await retries.step()
+    assert await noted(lone_sql) == ["transient"]
+
+
+async def test_a_later_event_is_not_judged_while_an_earlier_one_fails(lone, lone_sql, listening, retries):
+    await listening.process(lone, said(REFUSED, "park", subject=uuid7()))
+    await retries.step()
+    assert [reason[:10] for _, reason in await parked(lone_sql)] == ["retrying: ", BEHIND[:10]]
+
+
+async def test_what_waits_behind_a_dropped_event_is_handled(lone, lone_sql, listening, retries):
+    await listening.process(lone, events := said("park", "behind", subject=uuid7()))
+    assert not await retries.step()
+    await replaying.drop(lone, events[0].id)
+    await drained(retries)
+    assert (await noted(lone_sql), await lone_sql.fetchval(LEFT)) == (["behind"], 0)
+
+
+async def test_the_gauges_tell_what_is_retried_from_what_needs_a_person(lone, listening):
+    await listening.process(lone, [*said("raise", "a", subject=uuid7()), *said("park", "b", "c", subject=uuid7())])
+    await maintenance_of(lone)._sample()
+    assert [REGISTRY.get_sample_value(name) for name in ("retrying_subjects", "parked_messages")] == [1, 3]
+
+
 async def test_every_subject_has_its_turn_among_more_than_a_step_looks_at(lone, lone_sql, listening, retries):
     listening.broken = KeyError()
     await listening.process(lone, said(*["raise"] * 6, "amid", *["raise"] * 6))
@@ -175,7 +204,7 @@ async def test_a_later_event_that_fails_keeps_the_earlier_ones_handled(lone, lon
     await drained(retries)
     assert await noted(lone_sql) == ["raise", "a"]
     (first, reason), second = await parked(lone_sql)
-    assert (first, second) == (events[2].id, (events[3].id, f"retrying: {BEHIND}"))
+    assert (first, second) == (events[2].id, (events[3].id, BEHIND))
     assert reason.startswith("retrying: CheckViolationError: new row")
 
 
@@ -227,7 +256,7 @@ async def test_a_slow_retry_blocks_neither_the_consumer_nor_other_instances(lone
     listening.broken = None
     slow = asyncio.create_task(retries.step())
     await called(listening, "wait", 2)
-    await listening.process(lone, [second, *said("other")])
+    await listening.process(lone, [first, second, *said("other")])
     assert not await Retries(listening.consumer, lone).step()
     listening.go_on.set()
     await slow
@@ -284,8 +313,25 @@ async def test_one_bad_outcome_is_held_while_the_others_are_written(lone, lone_s
         results.add(Result(attempts[3], "c"))
         await results.step()
         assert await noted(lone_sql) == ["a", "b", "c"]
-        assert not results.blocked
+        assert not results.blocks("call")
     call.repaired = True
     await results.step()
     assert await noted(lone_sql) == ["a", "b", "c", word]
     assert await parked(lone_sql) == []
+
+
+@pytest.mark.parametrize(
+    ("words", "blocked", "parked_count"), [(["sql"] * 4, True, 0), (["sql", "ok"] * 4, False, 2)], ids=["all", "some"]
+)
+async def test_at_the_limit_of_held_outcomes_calls_stop_only_if_none_succeeds(
+    lone, lone_sql, words, blocked, parked_count
+):
+    results = Results(lone, {"call": Call()}, Thing)
+    results.max_held = 2
+    await ask(lone, count=len(words))
+    for attempt, word in zip(await leased(lone, len(words)), words, strict=True):
+        results.add(Result(attempt, word))
+    await results.step()
+    assert (results.blocks("call"), results.blocks("another")) == (blocked, False)
+    assert len(await parked(lone_sql)) == parked_count
+    results.fault.end()

@@ -126,3 +126,13 @@ async def test_an_order_of_a_locked_product_is_retried_only_while_the_lock_is_ne
         with pytest.raises(DomainError, match=r"^stock of A is locked"):
             await waiting
     assert await order(shelf, {"A": 3}) == [[]]
+
+
+async def test_a_row_that_is_only_busy_is_awaited_again(shelf: Database) -> None:
+    async with locked(shelf, "A"):
+        assert await statuses(shelf, {"A": 1}) == [503]
+    async with shelf.transaction("test") as transaction:
+        await transaction.execute(text("UPDATE stock SET stocked = 4, available = 4 WHERE sku = 'A'"))
+    async with locked(shelf, "A"):
+        assert await statuses(shelf, {"A": 1}) == [503]
+        assert not stock.ROWS.suspects_any(["A"])

@@ -2,8 +2,8 @@
 
 Commands and events share transactions. One that waits for a row makes all its members wait. So a lock is awaited only
 briefly. After a timeout the transaction is retried, and this process no longer waits for the rows that it had asked
-for: it takes each if it is free, and reports it as locked otherwise. A row that it has once got is awaited again. This
-is a circuit breaker for each row.
+for: it takes each if it is free, and reports it as locked otherwise. A row that it has got, or that others have
+changed, is awaited again. This is a circuit breaker for each row.
 """
 
 import time
@@ -22,10 +22,11 @@ from chassis.data.transaction import Transaction
 
 @dataclass
 class Suspicion:
-    """When a row was first and last found locked, by the monotonic clock."""
+    """When a row was first and last found locked, by the monotonic clock, and its values then."""
 
     first: float
     last: float
+    row: Row[Any] | None
 
 
 class HotRows:
@@ -57,7 +58,7 @@ class HotRows:
         held = await transaction.find(self._model, [key for key in suspects if key not in rows])
         for key in {*suspects} - held.keys():
             self._suspects.pop(key, None)
-        return rows, {key: self._error(key) for key in held}
+        return rows, {key: self._error(key, row) for key, row in held.items()}
 
     async def _await(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
         try:
@@ -65,16 +66,18 @@ class HotRows:
         except DBAPIError as error:
             if lock_timed_out(error):
                 for key in keys:
-                    self._note(key)
+                    self._note(key, None)
             raise
 
-    def _note(self, key: Any) -> float:
+    def _note(self, key: Any, row: Row[Any] | None) -> float:
         """Record that the row is locked. Returns for how many seconds it has been, as far as this process has seen."""
-        now, known = time.monotonic(), self._suspects.get(key)
+        now, known = time.monotonic(), self._suspects.pop(key, None)
+        if known and known.row and row and known.row != row:
+            return 0  # it is only busy, and who does not queue for it would never get it
         first = now if known is None or now - known.last > self.retry_seconds else known.first
-        self._suspects[key] = Suspicion(first, now)
+        self._suspects[key] = Suspicion(first, now, row)
         return now - first
 
-    def _error(self, key: Any) -> RowLockedError:
+    def _error(self, key: Any, row: Row[Any]) -> RowLockedError:
         detail = f"{self._model.__tablename__} of {key} is locked by another transaction; try again"
-        return RowLockedError(detail, lasting=self._note(key) >= self.retry_seconds)
+        return RowLockedError(detail, lasting=self._note(key, row) >= self.retry_seconds)

@@ -2,10 +2,12 @@
 
 A result that meets a locked row, a missing privilege or another error that may pass is *held*: it stays in memory,
 keeps its lease, and is retried while the others go on. So it is not parked, and its call is not made again. A crash
-would repeat the calls of held results, so no new calls begin while too many are held.
+would repeat the calls of held results, so their number is limited for each kind of effect. At the limit no new calls of
+a kind begin if none of its outcomes succeeds. If some do, further ones that fail are parked.
 """
 
 import time
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
@@ -68,6 +70,8 @@ class Results:
         self.listeners: list[Callable[[], None]] = []
         self._waiting: list[Result] = []
         self._held: dict[Token, Result] = {}
+        self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
+        self._unwritable = False  # the table `effects`
         self._retry_at = 0.0
         self._refused: list[Attempt] = []
         self.loop = Loop("effect results", self.step, IDLE_SECONDS, window_seconds=BATCH_WINDOW_SECONDS)
@@ -77,10 +81,9 @@ class Results:
         """Whether more results wait than fit into a transaction."""
         return len(self._waiting) > self.results_per_transaction
 
-    @property
-    def blocked(self) -> bool:
-        """Whether no call should begin, because its result could probably not be written."""
-        return self.fault.cause is not None or len(self._held) >= self.max_held
+    def blocks(self, kind: str) -> bool:
+        """Whether no call of this kind should begin, because its result could probably not be written."""
+        return self._unwritable or self._failures[kind] >= self.max_held
 
     def add(self, result: Result) -> None:
         self._waiting.append(result)
@@ -117,10 +120,13 @@ class Results:
         except Exception as error:
             if not systemic(error):
                 raise
+            self._unwritable = True
             self.fault.report(error)
             await self.extend([result.attempt for result in (*self._waiting, *self._held.values())], HOLD_SECONDS)
             return 0
-        if len(self._held) < self.max_held:
+        self._unwritable = False
+        self._failures &= Counter(result.attempt.kind for result in self._held.values())  # without those parked since
+        if not any(map(self.blocks, self._failures)):
             self.fault.end()
         if batch:
             for listener in self.listeners:
@@ -173,20 +179,28 @@ class Results:
             progress.position = None
         for result in batch:
             self._held.pop(result.attempt.token, None)
+            if result.later is None:
+                del self._failures[result.attempt.kind]
             _count(result, stale=result.attempt.token not in current)
 
     async def _set_aside(self, result: Result, error: Exception) -> None:
         """Hold a result in memory if its error may pass while this process runs. Park its effect otherwise."""
-        attempt = result.attempt
-        if not (transient(error) or systemic(error) or lock_timed_out(error)):
+        attempt, is_new = result.attempt, result.attempt.token not in self._held
+        passed_over = (
+            sum(each.attempt.kind == attempt.kind for each in self._held.values()) - self._failures[attempt.kind]
+        )
+        may_pass = transient(error) or systemic(error) or lock_timed_out(error)
+        if not may_pass or (is_new and passed_over >= self.max_held):
             await self._park(attempt, described(error))
             self._held.pop(attempt.token, None)
             return
         await self._extend([attempt], HOLD_SECONDS)
-        if self._held.pop(attempt.token, None) is None:
-            get_logger().warning("an outcome failed, and will be retried", error=described(error), **attempt.log_fields)
+        self._held.pop(attempt.token, None)
         self._held[attempt.token] = result  # now the last to be retried
-        if len(self._held) >= self.max_held and systemic(error):
+        if is_new:
+            self._failures[attempt.kind] += 1
+            get_logger().warning("an outcome failed, and will be retried", error=described(error), **attempt.log_fields)
+        if self._failures[attempt.kind] >= self.max_held and systemic(error):
             self.fault.report(error)
 
     async def _apply(self, transaction: Transaction, result: Result) -> None:

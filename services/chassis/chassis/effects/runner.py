@@ -80,8 +80,8 @@ class Polling:
     async def step(self) -> None:
         await self._make_due()
         for guard, kinds in self._kinds.items():
-            if not self._stopping and not self._results.blocked:
-                await self._lease(guard, kinds)
+            if not self._stopping and (wanted := [kind for kind in kinds if not self._results.blocks(kind)]):
+                await self._lease(guard, wanted)
 
     async def stop(self) -> None:
         """Stop leasing effects."""
@@ -143,7 +143,7 @@ class Runner:
     def _room(self, kind: str) -> int:
         """How many more effects this process accepts in memory: none unless the breaker is closed; polling probes."""
         guard = self._performers[kind].guard
-        if self._stopping or self.results.blocked or guard.breaker.state is not State.CLOSED:
+        if self._stopping or self.results.blocks(kind) or guard.breaker.state is not State.CLOSED:
             return 0
         return max(0, WAITING_PER_CALL * guard.policy.concurrency - self.handed_over.under_way(guard))
 

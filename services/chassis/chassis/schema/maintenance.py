@@ -10,13 +10,14 @@ from chassis.runtime import Loop, Looping, Shared
 from chassis.runtime.health import Health
 from chassis.schema import metrics
 from chassis.schema.days import keep_days
-from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS, RETRYING
+from chassis.schema.tables import INBOX_RETENTION_DAYS, NEEDS_NO_PERSON, OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
 SAMPLE_SECONDS = 2.0
 MAINTENANCE_SECONDS = 3600.0
 
 SAMPLE = text("""
+    WITH subjects AS (SELECT count(*) AS events, bool_and(reason ~ :retried) AS retried FROM parked GROUP BY subject)
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox_pending,
            coalesce((SELECT extract(epoch FROM now() - min(created_at)) FROM outbox WHERE published_at IS NULL), 0)
                AS outbox_age,
@@ -24,8 +25,8 @@ SAMPLE = text("""
                AND NOT EXISTS (SELECT FROM outbox_blocked WHERE outbox_blocked.subject = outbox.subject)), 0)
                AS backlog_age,
            (SELECT count(*) FROM outbox_blocked) AS outbox_blocked,
-           (SELECT count(*) FROM parked WHERE NOT starts_with(reason, :retrying)) AS parked,
-           (SELECT count(DISTINCT subject) FROM parked WHERE starts_with(reason, :retrying)) AS retrying,
+           (SELECT coalesce(sum(events), 0) FROM subjects WHERE NOT retried) AS parked,
+           (SELECT count(*) FROM subjects WHERE retried) AS retrying,
            (SELECT count(*) FROM quarantine) AS quarantined,
            least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
@@ -78,7 +79,7 @@ class Maintenance(Looping):
 
     async def _sample(self) -> None:
         async with self._database.query("primary") as query:
-            sample = (await query.execute(SAMPLE, {"retrying": RETRYING})).one()
+            sample = (await query.execute(SAMPLE, {"retried": NEEDS_NO_PERSON})).one()
             metrics.OUTBOX_PENDING.set(sample.outbox_pending)
             metrics.OUTBOX_AGE.set(sample.outbox_age)
             metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)

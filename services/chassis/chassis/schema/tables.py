@@ -14,9 +14,10 @@ from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 OUTBOX_RETENTION_DAYS = 7
 PARTITIONS = 4  # at first; python -m quicksand.partitions changes their number
 INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
-RETRYING = (
-    "retrying: "  # begins the `reason` of a row in `parked` that is retried; no column, so that no service migrates
-)
+# The `reason` of a row in `parked` also says what happens to it. A column for that would make every service migrate.
+RETRYING = "retrying: "  # before the error of an event that is retried
+BEHIND = "waits behind an earlier parked event of its subject"  # it is handled when that one is gone
+NEEDS_NO_PERSON = f"^({RETRYING}|{BEHIND}|failed like others)"  # a regular expression; the last is format 3's prefix
 
 DAYS = f"unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(-1, {DAYS_AHEAD - 1}) AS n"
 

@@ -6,7 +6,7 @@ from operator import attrgetter
 from typing import Any, TypeVar
 from uuid import UUID
 
-from sqlalchemy import text
+from sqlalchemy import func, select, text
 
 from chassis.data import Transaction
 from chassis.data.aggregate import Aggregate
@@ -14,9 +14,9 @@ from chassis.data.isolation import Progress
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
-from chassis.messaging.parked.parking import Parked, park, reason_behind
+from chassis.messaging.parked.parking import Parked, park
 from chassis.runtime import crash_points
-from chassis.schema.tables import RETRYING
+from chassis.schema.tables import BEHIND, RETRYING
 from chassis.telemetry import bound
 from chassis.telemetry.metrics import OTHER
 
@@ -24,9 +24,7 @@ EventT = TypeVar("EventT", bound=Event)
 Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
 # `handled_at` is the time of the replay, not of the parking: from then on the event has had its effect.
-HANDLED_NOW = text("""
-    WITH handled AS (UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))) SELECT now()
-""")
+HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 
 
 class Consumer:
@@ -96,7 +94,7 @@ async def handle(
         if envelope.id not in found.fresh:
             results.append("duplicate")
         elif envelope.subject in found.quarantined:
-            results.append(await put_behind(transaction, envelope))
+            results.append(await put_aside(transaction, envelope, BEHIND))
         else:
             results.append("ok")
             events[position] = envelope
@@ -109,9 +107,10 @@ async def rehandle(
     consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
 ) -> None:
     """Handle events that were parked, by their positions in the batch. Raises what a handler raises."""
-    ids = [envelope.id for envelope in events.values()]
-    transaction.now = (await transaction.execute(HANDLED_NOW, {"ids": ids})).scalar_one()
+    transaction.now = (await transaction.execute(select(func.now()))).scalar_one()
     await _call_all(consumer, transaction, events, progress, batch)
+    # After the handlers, because a duplicate waits for these locks, and its whole batch with it.
+    await transaction.execute(HANDLED_NOW, {"ids": [envelope.id for envelope in events.values()]})
 
 
 async def _call_all(
@@ -143,11 +142,6 @@ async def put_aside(transaction: Transaction, envelope: Envelope, reason: str) -
     body = envelope.model_dump_json().encode()
     await park(transaction, Parked(envelope.id, envelope.source, envelope.type, envelope.subject, body), reason)
     return "retry" if reason.startswith(RETRYING) else "parked"
-
-
-async def put_behind(transaction: Transaction, envelope: Envelope) -> str:
-    """Park the event behind the earlier ones of its subject. Returns as `put_aside`."""
-    return await put_aside(transaction, envelope, await reason_behind(transaction, envelope.subject))
 
 
 def labels(contract: Contract, envelope: Envelope) -> tuple[str, str, int]:

@@ -12,10 +12,11 @@ from chassis.data.isolation import Progress, isolating
 from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
-from chassis.messaging.consuming.handling import Consumer, handle, labels, put_aside, put_behind
+from chassis.messaging.consuming.handling import Consumer, handle, labels, put_aside
 from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import reason_for
 from chassis.messaging.partitions.ownership import LostPartitionError
+from chassis.schema.tables import BEHIND
 
 BATCH = 100  # events in one transaction; a message that begins within it is handled whole
 
@@ -64,7 +65,7 @@ class Processor:
                     if envelope.id not in found.fresh:
                         result = "duplicate"
                     elif may_wait and envelope.subject in found.quarantined:
-                        result = await put_behind(transaction, envelope)
+                        result = await put_aside(transaction, envelope, BEHIND)
                     else:
                         result = await put_aside(transaction, envelope, reason)
                 batch.tell([result])

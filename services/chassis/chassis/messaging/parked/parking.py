@@ -1,7 +1,7 @@
 """Parking: an event or an effect that cannot be handled now is kept in Postgres.
 
 Its subject is quarantined in this service: later events of the subject are kept behind it. Other subjects are not
-affected. A row whose reason begins with `RETRYING` is retried (`retries`); all others wait for a person.
+affected. The reason of its first row says whether it is retried (`retries`), or waits for a person.
 """
 
 from dataclasses import asdict, dataclass
@@ -13,7 +13,7 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import ParkError, Transaction
 from chassis.messaging import metrics
 from chassis.messaging.events import MalformedEventError
-from chassis.schema.tables import RETRYING
+from chassis.schema.tables import BEHIND, RETRYING
 from chassis.telemetry import get_logger
 from chassis.values import printable
 
@@ -22,12 +22,11 @@ PARK = text("""
     VALUES (:id, :source, :type, :subject, :body, :reason)
     ON CONFLICT (id) DO UPDATE SET reason = excluded.reason
 """)
-QUARANTINE = text("INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT DO NOTHING")
-LAST_IS_RETRIED = text("""
-    SELECT starts_with(reason, :retrying) FROM parked WHERE subject = :subject ORDER BY position DESC LIMIT 1
+# It locks an existing row, so that a concurrent replay does not lift the quarantine.
+QUARANTINE = text("""
+    INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT (subject) DO UPDATE SET subject = excluded.subject
 """)
 
-BEHIND = "waits behind an earlier parked event of its subject"
 PERMANENT = (ParkError, MalformedEventError)
 
 
@@ -54,11 +53,13 @@ async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
 def report(parked: Parked, reason: str) -> None:
     """Log it, and count it if it waits for a person."""
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
-    if not reason.startswith(RETRYING):
+    if reason.startswith(RETRYING):
+        get_logger().warning("an event failed, and will be retried", error=reason.removeprefix(RETRYING), **fields)
+    elif reason == BEHIND:
+        get_logger().info(f"an event {BEHIND}", **fields)
+    else:
         metrics.parked(parked.source, parked.type)
         get_logger().error("parked", reason=reason, **fields)
-    elif reason != RETRYING + BEHIND:
-        get_logger().warning("an event failed, and will be retried", error=reason.removeprefix(RETRYING), **fields)
 
 
 def described(error: Exception) -> str:
@@ -71,9 +72,3 @@ def described(error: Exception) -> str:
 def reason_for(error: Exception) -> str:
     """The reason of an event that has failed with this error. It is retried, unless that cannot help."""
     return described(error) if isinstance(error, PERMANENT) else RETRYING + described(error)
-
-
-async def reason_behind(transaction: Transaction, subject: UUID) -> str:
-    """The reason of a further event of a quarantined subject. It is retried if the one before it is."""
-    retried = await transaction.scalar(LAST_IS_RETRIED, {"subject": subject, "retrying": RETRYING})
-    return RETRYING + BEHIND if retried else BEHIND

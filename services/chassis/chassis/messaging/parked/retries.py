@@ -19,15 +19,14 @@ from chassis.data import Database
 from chassis.data.database import retrying
 from chassis.data.isolation import Progress, isolating
 from chassis.messaging import metrics, spans
-from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, labels, rehandle
 from chassis.messaging.consuming.processing import BATCH
 from chassis.messaging.consuming.suspects import LETHAL, counted
 from chassis.messaging.events import Envelope, MalformedEventError
-from chassis.messaging.parked.parking import BEHIND, Parked, described, reason_for, report
+from chassis.messaging.parked.parking import Parked, described, reason_for, report
 from chassis.messaging.parked.replaying import lift, take
 from chassis.runtime import Loop
-from chassis.schema.tables import RETRYING
+from chassis.schema.tables import BEHIND, NEEDS_NO_PERSON
 from chassis.telemetry import get_logger
 
 IDLE_SECONDS = 5.0  # between checks for events that other instances have set aside
@@ -37,46 +36,44 @@ FIRST = UUID(int=0)
 
 # A step looks at the newest rows, and at a window that moves through all others. So its cost does not grow with them.
 NEXT_WINDOW = text("""
-    SELECT EXISTS (SELECT FROM parked WHERE starts_with(reason, :retrying)) AS pending,
+    SELECT EXISTS (SELECT FROM parked WHERE reason ~ :retried) AS candidates,
+           EXISTS (SELECT FROM parked WHERE reason ~ :retried AND reason <> :behind) AS failures,
            (SELECT id FROM parked WHERE id >= :start ORDER BY id OFFSET :window LIMIT 1) AS start
 """)
 # A subject is due when half the time has passed for which it had failed before its last attempt. If more are due than
-# the budget allows, the same ratio decides, so that many old failures do not delay the retry of a new one.
+# the budget allows, the kinds of failure take turns, and within each the same ratio decides. So neither a frequent bug
+# nor many old failures delay the retry of an event that has only met a lock.
 DUE = text("""
-    WITH due AS (
-        SELECT subject FROM parked,
-            greatest(parked_at, (SELECT tried_at FROM suspects WHERE suspects.id = parked.id)) AS last
+    WITH heads AS (
+        SELECT id, position, type, split_part(reason, ':', 2) AS error,
+               date_part('epoch', last - parked_at) / (date_part('epoch', now() - last) + 0.001) AS ratio
+        FROM parked, greatest(parked_at, (SELECT tried_at FROM suspects WHERE suspects.id = parked.id)) AS last
         WHERE id = ANY(ARRAY((SELECT id FROM parked ORDER BY id DESC LIMIT :window)
                              UNION (SELECT id FROM parked WHERE id >= :start ORDER BY id LIMIT :window)))
-          AND starts_with(reason, :retrying)
-          AND now() - last >= least((last - parked_at) / 2, make_interval(secs => :max_backoff))
+          AND reason ~ :retried AND now() - last >= least((last - parked_at) / 2, make_interval(secs => :max_backoff))
           AND position = (SELECT min(position) FROM parked AS first WHERE first.subject = parked.subject)
-        ORDER BY date_part('epoch', last - parked_at) / (date_part('epoch', now() - last) + 0.001), position
-        LIMIT :subjects FOR UPDATE OF parked SKIP LOCKED
+    ), ranked AS (
+        SELECT array_agg(id ORDER BY turn, ratio, position) AS ids
+        FROM (SELECT *, row_number() OVER (PARTITION BY type, error ORDER BY ratio, position) AS turn FROM heads) AS h
+    ), due AS (
+        SELECT subject FROM parked WHERE id = ANY(CAST((SELECT ids FROM ranked) AS uuid[]))
+        ORDER BY array_position((SELECT ids FROM ranked), id) LIMIT :subjects FOR UPDATE SKIP LOCKED
+    ), events AS (
+        SELECT *, bool_and(reason ~ :retried) OVER (PARTITION BY subject ORDER BY position) AS free FROM parked
+        WHERE subject = ANY(ARRAY(SELECT subject FROM due))
     )
-    SELECT id, source, type, subject, reason, body, date_part('epoch', now() - parked_at) AS age_seconds FROM parked
-    WHERE subject = ANY(ARRAY(SELECT subject FROM due)) AND NOT EXISTS (
-        SELECT FROM parked AS held WHERE held.subject = parked.subject AND held.position <= parked.position
-          AND NOT starts_with(held.reason, :retrying))
-    ORDER BY position LIMIT :events
+    SELECT id, source, type, subject, reason, body, date_part('epoch', now() - parked_at) AS age_seconds FROM events
+    WHERE free ORDER BY position LIMIT :events
 """)
+# Only a subject's first event is judged. A later one may have failed because the first was not committed.
 FAILED = text("""
     WITH survived AS (
         UPDATE suspects SET tries = 0 WHERE id = ANY(ARRAY(SELECT id FROM parked WHERE subject = :subject))
     )
-    UPDATE parked SET reason = :reason WHERE id = :id AND starts_with(reason, :retrying) RETURNING id
+    UPDATE parked SET reason = :reason
+    WHERE id = :id AND reason ~ :retried AND position = (SELECT min(position) FROM parked WHERE subject = :subject)
+    RETURNING id
 """)
-STOP_RETRIES = text("""
-    UPDATE parked SET reason = substr(reason, length(:retrying) + 1)
-    WHERE subject = :subject AND starts_with(reason, :retrying)
-""")
-# Format 3 has other words for it, and only in a subject's first event.
-ADOPT = text("""
-    UPDATE parked SET reason = :retrying || replace(reason, :former, '')
-    WHERE subject IN (SELECT subject FROM parked WHERE starts_with(reason, :former))
-      AND (starts_with(reason, :former) OR reason = :behind)
-""")
-FORMER = "failed like others, and is tried again: "
 
 
 @dataclass(frozen=True)
@@ -99,7 +96,6 @@ class Retries:
         self._database = database
         self._handled = 0  # events in the last step
         self._start = FIRST  # of the window
-        self._adopted = False
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
 
     async def step(self) -> bool:
@@ -120,14 +116,11 @@ class Retries:
 
     async def _due(self, subjects: int) -> Sequence[Row[Any]]:
         async with self._database.query("primary") as query:
-            if not self._adopted:
-                await query.execute(ADOPT, {"retrying": RETRYING, "former": FORMER, "behind": BEHIND})
-                self._adopted = True
-            window = {"retrying": RETRYING, "start": self._start, "window": self.window}
-            found = (await query.execute(NEXT_WINDOW, window)).one()
+            window = {"retried": NEEDS_NO_PERSON, "start": self._start, "window": self.window}
+            found = (await query.execute(NEXT_WINDOW, {"behind": BEHIND, **window})).one()
             self._start = found.start or FIRST
-            self.loop.interval_seconds = STEP_SECONDS if found.pending else IDLE_SECONDS
-            if not found.pending:
+            self.loop.interval_seconds = STEP_SECONDS if found.failures else IDLE_SECONDS
+            if not found.candidates:
                 return []
             limits = {"subjects": subjects, "events": BATCH, "max_backoff": self.max_backoff_seconds}
             return (await query.execute(DUE, window | limits)).all()
@@ -163,14 +156,11 @@ class Retries:
         await self._record(due.row, described(error) if too_old else reason_for(error))
 
     async def _record(self, row: Row[Any], reason: str) -> None:
-        """Store why the event has failed. If it is not retried, neither are the later events of its subject."""
-        known = {"id": row.id, "subject": row.subject, "retrying": RETRYING}
+        """Store why the event has failed, and log that if it is new."""
+        values = {"id": row.id, "subject": row.subject, "reason": reason, "retried": NEEDS_NO_PERSON}
         async for attempt in retrying(self._database.patience_seconds):
             with attempt:
                 async with self._database.transaction("parking") as transaction:
-                    stored = await transaction.scalar(FAILED, {**known, "reason": reason})
-                    if stored and not reason.startswith(RETRYING):
-                        await inbox.lock_quarantined(transaction, [row.subject])
-                        await transaction.execute(STOP_RETRIES, known)
+                    stored = await transaction.scalar(FAILED, values)
         if stored and reason.partition("\n")[0] != row.reason.partition("\n")[0]:
             report(Parked(row.id, row.source, row.type, row.subject, row.body), reason)
