@@ -18,6 +18,7 @@ from chassis.effects.results import Result
 from chassis.effects.runner import Runner
 from chassis.messaging.parked import replaying
 from chassis.messaging.parked.replaying import ReplayError
+from chassis.messaging.parked.retries import Retries
 
 
 @pytest.fixture
@@ -184,19 +185,15 @@ async def test_an_event_that_arrives_during_the_last_replay_waits_and_is_handled
     await repair(sql, ids[0])
     replayed = asyncio.create_task(replaying.replay(database, listening.consumer))
     await eventually(lambda: _called(listening, "wait"))
-    arriving = asyncio.create_task(listening.process(database, said("arrived", subject=order)))
-    await eventually(lambda: _somebody_waits(sql))
+    await listening.process(database, said("arrived", subject=order))
     listening.go_on.set()
-    await asyncio.gather(replayed, arriving)
+    await replayed
+    assert await Retries(listening.consumer, database).step()
     assert await noted(sql) == ["repaired", "wait", "arrived"]
 
 
 async def _called(listening: Listening, word: str) -> bool:
     return listening.calls[word] > 0
-
-
-async def _somebody_waits(sql: Sql) -> bool:
-    return bool(await sql.fetchval("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"))
 
 
 async def test_what_is_dropped_is_never_handled_and_its_order_goes_on(
