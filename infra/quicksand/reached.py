@@ -19,7 +19,7 @@ from quicksand import remote
 from quicksand.bearer import ADMIN, Tokens
 from quicksand.failover import FailoverError, Node, switch_over
 from quicksand.services import SERVICES
-from quicksand.stack import DEFAULT_STACK, Component, Report, StackError
+from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal
 from quicksand.stack.addresses import URLS
 from quicksand.stack.ports import instance, split_instance
 
@@ -129,6 +129,10 @@ class Stack(remote.Stack):
 
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
         raise StackError(f"only the container engine can cut {instance} off: use the profile hands, or make")
+
+    def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
+        host = self._find(instance, _instances(split_instance(instance)[0]))
+        return internal.post(f"{host}:{INTERNAL_PORT}", path, token, body)
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
         raise StackError(f"{service} needs new containers for other settings: use make drill")

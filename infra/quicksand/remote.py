@@ -25,7 +25,7 @@ class Stack(stack.Stack):
 
     fitness = prepare = up = down = rotate_key = failover = execute = control = _refuse
     kill = lose = freeze = resume = stop = start = check = cut = start_extra = configured = _refuse
-    variables = show_log = tell_services = tell_servers = tell_exporters = _refuse
+    post_internal = variables = show_log = tell_services = tell_servers = tell_exporters = _refuse
     published = nodes = own_secrets = property(_refuse)
 
     @property

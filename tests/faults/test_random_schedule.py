@@ -13,7 +13,7 @@ from faults.clustered import clustered
 from faults.length import length
 from outside.books import open_books
 from quicksand.bearer import Tokens
-from quicksand.drill.chaos import Outcome, outcomes
+from quicksand.drill.chaos import Outcome, no_request_fails, outcomes
 from quicksand.drill.recovery import Recovery
 
 RECOVERED_SECONDS = 30.0
@@ -53,9 +53,11 @@ async def test_the_shop_recovers_from_every_random_fault_and_keeps_every_promise
                 seen.append(outcome)
                 if time.time() > over:
                     break
+            afterwards = await no_request_fails(system.told, seen[-1].undone)
         await system.verified()
     print(f"seed {seed}: slowest {max(outcome.slowest for outcome in seen):.1f} s")
     assert not (late := [str(outcome) for outcome in seen if outcome.slowest > bound(outcome)]), "\n".join(late)
+    assert afterwards.ok, f"{afterwards.name}: {afterwards.found}"
 
 
 def bound(outcome: Outcome) -> float:

@@ -1,4 +1,4 @@
-"""Faults over the network: administrators may kill and freeze a process in development, and nobody in production."""
+"""Faults over the network: administrators may kill, freeze or give a bug to a process in development only."""
 
 import asyncio
 import socket
@@ -8,6 +8,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.bearer import ADMIN, Tokens
+from quicksand.errors import StackError
 from quicksand.native import Stack, free_base
 
 pytestmark = pytest.mark.slow
@@ -29,7 +30,7 @@ async def status(session: aiohttp.ClientSession, url: str) -> int:
         return 0
 
 
-@pytest.mark.parametrize("action", ["kill", "freeze"])
+@pytest.mark.parametrize("action", ["kill", "freeze", "bug"])
 async def test_nobody_but_an_administrator_may(
     stack: Stack, session: aiohttp.ClientSession, tokens: Tokens, action: str
 ) -> None:
@@ -68,9 +69,23 @@ async def test_production_has_no_such_paths(stack: Stack, session: aiohttp.Clien
     try:
         url = f"http://127.0.0.1:{base + 1}"
         await eventually(lambda: status(session, f"{url}/healthz"), lambda seen: seen == 200)
-        for action in ("kill", "freeze"):
+        for action in ("kill", "freeze", "bug"):
             async with session.post(f"{url}/{action}", headers=tokens.header(ADMIN)) as answer:
                 assert answer.status == 404
         assert extra.runs()
     finally:
         await asyncio.to_thread(extra.end)
+
+
+@pytest.mark.parametrize(
+    ("body", "sentence"),
+    [
+        ('{"kind": "typo"}', "kind: Input should be 'error'"),
+        ('{"kind": "error", "seconds": 3600}', "seconds: Input should be less than or equal to 300"),
+        ('{"kind": "error", "type": "order.lost.v1"}', "notification has no handler for order.lost.v1: use one of"),
+        ("error", "body: Invalid JSON"),
+    ],
+)
+def test_a_wrong_bug_is_rejected_in_a_sentence(stack: Stack, tokens: Tokens, body: str, sentence: str) -> None:
+    with pytest.raises(StackError, match=f"responded 422.*{sentence}"):
+        stack.post_internal(VICTIM, "/bug", tokens.of(ADMIN, ADMIN), body)

@@ -1,5 +1,6 @@
 """What stacks of containers have in common, whoever has started these: Compose or Swarm."""
 
+import json
 from abc import abstractmethod
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
@@ -19,6 +20,16 @@ SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
 ARCHIVE = ("/opt/patroni/bin/python", "-m", "quicksand.archive")
 PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1")
 REDIS_CLI = r"""REDISCLI_AUTH=$(head -n 1 /run/secrets/redis | tr -d '\r\n') exec redis-cli -e "$@" """
+# A service's internal port is not published, and its image has no HTTP client but Python's.
+POST = """
+import http.client, json, sys
+path, token, body = json.load(sys.stdin)
+connection = http.client.HTTPConnection("127.0.0.1", 8081, timeout=5)
+connection.request("POST", path, body, {"Authorization": f"Bearer {token}"})
+response = connection.getresponse()
+text = response.read().decode()
+print(text) if response.status == 200 else sys.exit(f"{path} responded {response.status}: {text}")
+"""
 CLIENTS = {"rabbitmq": ("rabbitmqctl",), "redis": ("sh", "-c", REDIS_CLI, "redis-cli")}
 
 
@@ -81,6 +92,9 @@ class Stack(stack.Stack):
         return self.server(server).execute(
             *CLIENTS[server], *quiet, *words, stdin=stdin, timeout_seconds=CLIENT_SECONDS
         )
+
+    def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
+        return self.find(instance).execute("python", "-c", POST, stdin=json.dumps([path, token, body]))
 
     def server(self, name: str) -> Container:
         """The container of `rabbitmq` or `redis`; of a cluster, one that is ready."""

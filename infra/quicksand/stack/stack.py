@@ -14,7 +14,7 @@ from typing import IO, ClassVar, Protocol, TypeVar
 
 from quicksand.errors import StackError
 from quicksand.services import SERVICES
-from quicksand.stack import addresses, passwords
+from quicksand.stack import addresses, internal, passwords
 from quicksand.stack.ports import HOST
 from quicksand.stack.waiting import until
 
@@ -171,6 +171,10 @@ class Stack(Protocol):
 
         Where that cannot be, this raises at once.
         """
+
+    def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
+        """POST to the internal port of a service's instance. Returns the response's body, or raises `StackError`."""
+        return internal.post(self.places[f"{instance} (internal)"], path, token, body)
 
     def start_extra(self, service: str, http_port: int, internal_port: int, settings: Mapping[str, str]) -> Extra:
         """Start one more instance, with settings of its own. Does not wait for it."""

@@ -10,16 +10,18 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import groupby
+from typing import get_args
 
 from quicksand.command import Parser, positive, sentences
-from quicksand.drill import pictures
-from quicksand.drill.chaos import chaos
+from quicksand.drill import isolation, pictures
+from quicksand.drill.chaos import Faults, chaos
 from quicksand.drill.comparison import compare
 from quicksand.drill.declared import Drill, Fault, chosen, drills
+from quicksand.drill.measuring import MIX, RATE, Measuring
 from quicksand.drill.session import Session
 from quicksand.errors import StackError
 from quicksand.load.arrivals import Phase
-from quicksand.load.profiles import PROFILES, Profile
+from quicksand.load.profiles import PROFILES, Mix, Profile
 from quicksand.load.report import page
 from quicksand.load.run import Act, Wish, run
 from quicksand.load.runs import RUNS, alone, new_directory
@@ -116,8 +118,18 @@ async def _broken(fault: Fault, stack: Stack, seconds: float) -> None:
 
 def _chaos(arguments: argparse.Namespace) -> int:
     target = Target.find(arguments.stack)
-    act = partial(chaos, target, int(arguments.orders))
+    act = partial(chaos, target, int(arguments.orders), faults=arguments.faults)
     return EXIT[_loaded(arguments, target, "chaos", CHAOS_LOAD, act).outcome]
+
+
+def _isolation(arguments: argparse.Namespace) -> int:
+    rows = isolation.chosen(arguments.rows)
+    target = Target.find(arguments.stack)
+    measuring, arguments.rate = Measuring(target, rows), arguments.rate or RATE
+    verdict = _loaded(arguments, target, "isolation", CHAOS_LOAD, measuring.act, mix=MIX)
+    measuring.conclude(verdict)
+    print(f"results: {isolation.RESULTS}; make generate writes docs/isolation.md from them")
+    return EXIT[verdict.outcome]
 
 
 def _pictures(arguments: argparse.Namespace) -> int:
@@ -127,10 +139,17 @@ def _pictures(arguments: argparse.Namespace) -> int:
 
 
 def _loaded(
-    arguments: argparse.Namespace, target: Target, name: str, load: float, act: Act, *, panels: Sequence[Panel] = ()
+    arguments: argparse.Namespace,
+    target: Target,
+    name: str,
+    load: float,
+    act: Act,
+    *,
+    panels: Sequence[Panel] = (),
+    mix: Mix | None = None,
 ) -> Verdict:
     """Act beside a load of this share of the capacity, say what failed, and write the report."""
-    profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), gates=GATES)
+    profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), mix or Mix(), gates=GATES)
     directory = new_directory(arguments.id, name)
     with alone(target.stack.name):
         wish = Wish(profile, directory, arguments.rate, seconds=None, seed=arguments.seed)
@@ -166,6 +185,11 @@ def _parser() -> argparse.ArgumentParser:
     fault.add_argument("--seconds", type=positive, default=60.0, help="how long, where it lasts at all (60)")
     orders = command("chaos", _chaos, "random faults while so many orders flow", shared)
     orders.add_argument("--orders", type=positive, default=10_000, help="how many are to be accepted (10000)")
+    orders.add_argument(
+        "--faults", choices=get_args(Faults), default="all", help="gray: only stalls, locks and buggy handlers (all)"
+    )
+    rows = command("isolation", _isolation, "measure the table of docs/isolation.md, or some of its rows", shared)
+    rows.add_argument("rows", nargs="*")
     command("pictures", _pictures, "those of docs/drills.md, from a run of the drills").add_argument("id")
     return parser
 

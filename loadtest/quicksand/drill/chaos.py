@@ -1,17 +1,23 @@
 """Random faults, one or two at a time, while customers order: which ones, and how soon the shop worked again.
 
-They are drawn from a seed, so that a run can be repeated.
+They are drawn from a seed, so that a run can be repeated. A *crash* takes a component away. In a *gray failure* every
+component stays up, and something is slow, locked or wrong.
 """
 
 import asyncio
 import random
 import time
+from collections import Counter
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import isfinite
+from pathlib import Path
+from typing import Literal
 
 from quicksand.drill.faults import Action, Broken
-from quicksand.drill.recovery import PATIENCE_SECONDS, Recovery
+from quicksand.drill.gray import Buggy
+from quicksand.drill.mistakes import Locked
+from quicksand.drill.recovery import PATIENCE_SECONDS, Recovery, requests_since
 from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.target import Target
@@ -23,6 +29,11 @@ from quicksand.verify.client_record import record_fault
 PAIRED_SHARE = 0.5
 QUIET_SECONDS = 3.0  # between two strikes
 OTHERS = ("rabbitmq", "redis", "edge", "provider", "mailsink")
+STALL_SECONDS, BUG_SECONDS = (1.0, 12.0), (5.0, 15.0)
+GRACE_SECONDS = 15.0  # after the last fault; from then on no request may fail
+PROBE_SECONDS = 30.0  # a connection that a stall has spoiled may be used only 40 s later
+
+Faults = Literal["all", "crash", "gray"]
 
 
 @dataclass(frozen=True)
@@ -30,19 +41,25 @@ class Kind:
     """What can happen. `seconds` is the range of how long it lasts; a kill has none, its supervisor starts it again.
 
     `stand_in` says that others do its work meanwhile: then the recovery counts from the fault's beginning, too.
+    `action` is done to the components, or is a fault that says itself what it hits.
     """
 
-    action: Action
+    action: Action | Locked | Buggy
     components: tuple[str, ...]
     group: str
     seconds: tuple[float, float] = (0.0, 0.0)
     stand_in: bool = False
 
+    def fault(self, seconds: float) -> Broken | Locked | Buggy:
+        if isinstance(self.action, str):
+            return Broken(action=self.action, targets=self.components, seconds=seconds)
+        return self.action.model_copy(update={"seconds": seconds})
+
 
 @dataclass(frozen=True)
 class Strike:
     kind: Kind
-    fault: Broken
+    fault: Broken | Locked | Buggy
 
     def __str__(self) -> str:
         return f"{self.fault} for {self.fault.seconds:.0f} s" if self.fault.seconds else str(self.fault)
@@ -78,6 +95,31 @@ _DATABASE = (
 )
 
 
+_NEWEST = "FROM orders ORDER BY id DESC LIMIT 1"
+_LOCKS = (
+    Locked(service="order", lock=f"SELECT FROM stock WHERE sku = (SELECT items->0->>'sku' {_NEWEST}) FOR UPDATE"),
+    Locked(service="order", lock="SELECT FROM orders WHERE status = 'pending' FOR UPDATE SKIP LOCKED"),
+    Locked(service="order", lock="LOCK TABLE orders IN ACCESS EXCLUSIVE MODE"),
+    Locked(service="payment", lock="LOCK TABLE payments IN ACCESS EXCLUSIVE MODE"),
+)
+_BUGS = (
+    Buggy(service="payment", bug="error", event="order.placed.v1", one_in=8),
+    Buggy(service="order", bug="sql", event="payment.captured.v1", one_in=8),
+    Buggy(service="notification", bug="hang", one_in=50),
+    Buggy(service="payment", bug="cpu", event="order.placed.v1", one_in=50),
+)
+
+
+def gray_kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list[Kind]:
+    """Stalls of the servers, row and table locks, and buggy handlers."""
+    stalls = [Kind("freeze", (node,), "database", STALL_SECONDS) for node in ("leader", "standby")]
+    stalls += [Kind("freeze", (name,), name, STALL_SECONDS) for name in ("rabbitmq", "redis") if name in others]
+    # A lock needs the primary, and a bug its service: so each is in that group, and never drawn beside its crash.
+    locks = [Kind(lock, (), "database", STALL_SECONDS) for lock in _LOCKS if lock.service in instances]
+    bugs = [Kind(bug, (), bug.service, BUG_SECONDS) for bug in _BUGS if bug.service in instances]
+    return [*stalls, *locks, *bugs]
+
+
 def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[Strike, ...]]:
     """Without end: every kind once in a random order, half of them beside another one, then all of them again."""
     choose = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
@@ -86,19 +128,20 @@ def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[Strike, ...]]:
             struck = [kind]
             if choose.random() < PAIRED_SHARE:
                 struck.append(choose.choice([other for other in known if other.group != kind.group]))
-            yield tuple(
-                Strike(each, Broken(action=each.action, targets=each.components, seconds=choose.uniform(*each.seconds)))
-                for each in struck
-            )
+            yield tuple(Strike(each, each.fault(choose.uniform(*each.seconds))) for each in struck)
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """How long after a strike's begin (where there is a stand-in) and after its end the shop worked again."""
+    """How long after a strike's begin (where there is a stand-in) and after its end the shop worked again.
+
+    `undone`: the UNIX time at which all of it was undone, and what was killed served again.
+    """
 
     strikes: Sequence[Strike]
     after_begin: float | None
     after_end: float
+    undone: float
 
     @property
     def slowest(self) -> float:
@@ -109,11 +152,13 @@ class Outcome:
         return f"{begin} {self.after_end:6.1f} s  {'; '.join(map(str, self.strikes))}"
 
 
-async def outcomes(stack: Stack, recovery: Recovery, seed: str) -> AsyncIterator[Outcome]:
+async def outcomes(stack: Stack, recovery: Recovery, seed: str, faults: Faults = "all") -> AsyncIterator[Outcome]:
     """Strike, measure the recovery, strike again, without end."""
     there = {component.name for component in await asyncio.to_thread(stack.components)}
     instances = {service: stack.instances(service) for service in SERVICES}
-    for strikes in schedule(seed, kinds(instances, [name for name in OTHERS if name in there])):
+    others = [name for name in OTHERS if name in there]
+    crashes, gray = kinds(instances, others), gray_kinds(instances, others)
+    for strikes in schedule(seed, {"all": [*crashes, *gray], "crash": crashes, "gray": gray}[faults]):
         yield await _struck(stack, recovery, strikes)
         await asyncio.sleep(QUIET_SECONDS)
         for component in there:  # a database without its standby would be lost with the next one
@@ -127,32 +172,50 @@ async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -
     try:
         if all(strike.kind.stand_in for strike in strikes):
             after_begin = await recovery.since(begun)
-        over = max(await striking)
+        over, undone = map(max, zip(*await striking, strict=True))
     finally:
         striking.cancel()
         await asyncio.gather(striking, return_exceptions=True)  # until all is undone
-    return Outcome(strikes, after_begin, await recovery.since(over))
+    return Outcome(strikes, after_begin, await recovery.since(over), undone)
 
 
-async def _strike(stack: Stack, strike: Strike) -> float:
-    """Break the components for the strike's time. Returns when it was over; the killed serve again by now."""
-    begun = time.time()
+async def _strike(stack: Stack, strike: Strike) -> tuple[float, float]:
+    """Inject it for its time. Returns when it was over and when it was undone; the killed serve again by now."""
+    over = time.time()
     async with strike.fault.at_work(stack):
         if strike.fault.lasts:
             await asyncio.sleep(strike.fault.seconds)
-            return time.time()
-    return begun
+            over = time.time()
+    return over, time.time()
 
 
-async def chaos(target: Target, orders: int, plan: Plan) -> list[Check]:
-    """Strike beside a load until so many orders were accepted. Every strike is a check: the shop has to recover."""
+async def no_request_fails(told: Path, undone: float) -> Check:
+    """The invariant after the last fault, which was undone at this UNIX time. Waits until the probe is over.
+
+    It is about the requests in the client history that were sent `GRACE_SECONDS` after that or later, and have ended
+    within the next `PROBE_SECONDS`. One fails with 5xx, with 429, or without a response. There must be requests.
+    """
+    since = undone + GRACE_SECONDS
+    await asyncio.sleep(since + PROBE_SECONDS - time.time())
+    statuses = [line.status for line in await asyncio.to_thread(requests_since, told, since)]
+    failed = Counter(status for status in statuses if status == "timeout" or status == 429 or status >= 500)  # noqa: PLR1714  narrows the type
+    details = "".join(f", {count} with {status}" for status, count in failed.items())
+    found = f"{failed.total()} of {len(statuses)}{details}"
+    return Check(f"failed requests {GRACE_SECONDS:g} s after the last fault", "0", found, bool(statuses) and not failed)
+
+
+async def chaos(target: Target, orders: int, plan: Plan, *, faults: Faults = "all") -> list[Check]:
+    """Strike beside a load until so many orders were accepted. Every strike is a check: the shop has to recover.
+
+    The last check is `no_request_fails`.
+    """
     told = plan.directory / TOLD
     recovery = Recovery(told, target.edge, target.tokens)
     record_fault(told, f"chaos, seed {plan.seed}")
     print(f"seed {plan.seed}; recovered after the fault's begin and end:", flush=True)
     checks = []
     async with recovery.watching():
-        async for outcome in outcomes(target.stack, recovery, plan.seed):
+        async for outcome in outcomes(target.stack, recovery, plan.seed, faults):
             print(f"{len(recovery.accepted):7} orders {outcome}", flush=True)
             ok = isfinite(outcome.slowest)
             found = f"after {outcome.slowest:.1f} s" if ok else "never"
@@ -160,4 +223,6 @@ async def chaos(target: Target, orders: int, plan: Plan) -> list[Check]:
             checks.append(Check("; ".join(map(str, outcome.strikes)), wanted, found, ok))
             if len(recovery.accepted) >= orders:
                 break
-    return checks
+    last = await no_request_fails(told, outcome.undone)
+    print(f"{last.name}: {last.found}", flush=True)
+    return [*checks, last]

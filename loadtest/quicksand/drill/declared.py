@@ -9,7 +9,8 @@ from pydantic import Field, ValidationError
 
 from quicksand.checkout import CHECKOUT
 from quicksand.drill.broker import Closed, Unbound, Wiped
-from quicksand.drill.faults import Broken, Cut, Declared, Lasting, Starved
+from quicksand.drill.faults import Broken, Cut, Declared, Lasting, Premature, Starved
+from quicksand.drill.gray import Buggy, Customer
 from quicksand.drill.mistakes import Commanded, Locked, Misconfigured, Misdated
 from quicksand.drill.simulated import Simulated
 from quicksand.errors import StackError
@@ -42,6 +43,9 @@ Fault = (
     Broken
     | Starved
     | Cut
+    | Premature
+    | Buggy
+    | Customer
     | Misdated
     | Simulated
     | Commanded

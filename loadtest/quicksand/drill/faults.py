@@ -133,6 +133,35 @@ class Cut(Lasting):
                 await asyncio.to_thread(cuts.close)
 
 
+class Premature(Lasting):
+    """A service's instance starts before it can reach these servers. Native runtime only."""
+
+    start: str
+    without: tuple[str, ...] = Field(min_length=1)
+
+    def __str__(self) -> str:
+        return f"start {self.start} without {' and '.join(self.without)}"
+
+    def check(self, stack: Stack) -> None:
+        if stack.runtime != "native":
+            raise StackError("a container cannot be cut off before it starts: use RUNTIME=native")
+        self._cut.check(stack)
+
+    @property
+    def _cut(self) -> Cut:
+        return Cut(cut=(self.start,), servers=self.without)
+
+    @asynccontextmanager
+    async def at_work(self, stack: Stack) -> AsyncIterator[None]:
+        try:
+            await each(stack.stop, [self.start])
+            async with self._cut.at_work(stack):
+                await each(stack.launch, [self.start])
+                yield
+        finally:
+            await each(stack.start, [self.start])
+
+
 def gateway(stack: Stack) -> str:
     """Where a fault is told to Prometheus, if anywhere."""
     return stack.addresses.get("PUSHGATEWAY_URL", "")

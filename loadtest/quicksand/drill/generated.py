@@ -1,4 +1,4 @@
-"""docs/drills.md: what each drill breaks, what is seen of it, and why nothing is lost."""
+"""docs/drills.md: what each drill breaks, what is seen of it, and why nothing is lost. And docs/isolation.md."""
 
 import re
 from collections.abc import Iterable
@@ -7,11 +7,12 @@ from textwrap import fill
 
 from jinja2 import Template
 
-from quicksand.drill import pictures
+from quicksand.drill import isolation, pictures
 from quicksand.drill.declared import drills
 
-PATTERNS = ["docs/drills.md"]
+PATTERNS = ["docs/drills.md", "docs/isolation.md"]
 PAGE = Path(__file__).with_name("drills.md.jinja")
+ISOLATION = PAGE.with_name("isolation.md.jinja")
 WIDTH = 120
 ALERT = re.compile(r"([A-Z]\w+)(?: \(lab\))?")
 
@@ -20,7 +21,20 @@ def files() -> dict[str, str]:
     page = Template(PAGE.read_text(), trim_blocks=True, keep_trailing_newline=True)
     pictured = {file.stem for file in pictures.DIRECTORY.glob("*.png")}  # a drill that is new has no picture
     known = drills().values()
-    return {PATTERNS[0]: page.render(drills=known, pictured=pictured, anchor=_anchor, linked=_linked, wrapped=_wrapped)}
+    return {
+        PATTERNS[0]: page.render(drills=known, pictured=pictured, anchor=_anchor, linked=_linked, wrapped=_wrapped),
+        PATTERNS[1]: _isolation(),
+    }
+
+
+def _isolation() -> str:
+    page = Template(ISOLATION.read_text(), trim_blocks=True, keep_trailing_newline=True)
+    rows, results = isolation.rows().values(), isolation.results()
+    measured = [(row, results[row.name]) for row in rows if row.name in results]
+    runs: dict[str, list[str]] = {}
+    for row, result in measured:
+        runs.setdefault(result.run, []).append(row.name)
+    return str(page.render(rows=rows, measured=measured, runs=runs, linked=_linked, wrapped=_wrapped))
 
 
 def _anchor(heading: str) -> str:

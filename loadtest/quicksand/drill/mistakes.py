@@ -136,7 +136,7 @@ class Locked(Lasting):
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         dsn = await asyncio.to_thread(stack.dsn, f"{self.service}_owner", SERVICES[self.service].database)
-        forgotten = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0"}
+        forgotten = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
         connection = await asyncpg.connect(dsn, server_settings=forgotten)
         try:
             async with connection.transaction():

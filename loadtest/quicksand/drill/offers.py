@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from quicksand.drill.broker import Closed, Unbound, Wiped
 from quicksand.drill.declared import Drill, Fault, Together, drills
-from quicksand.drill.faults import Action, Broken, Cut, Starved
+from quicksand.drill.faults import Action, Broken, Cut, Premature, Starved
 from quicksand.drill.mistakes import Commanded
 from quicksand.drill.simulated import Simulated
 from quicksand.services import SERVICES
@@ -137,7 +137,7 @@ def _parts(fault: Fault) -> list[str]:
             return [_part(name) for name in (*fault.cut, *fault.servers)]
         case Closed() | Unbound() | Wiped():
             return ["broker"]
-        case Simulated(simulator=name) | Commanded(server=name):
+        case Simulated(simulator=name) | Commanded(server=name) | Premature(start=name):
             return [_part(name)]
         case _:
             return [fault.service]

@@ -15,7 +15,7 @@ from pathlib import Path
 import aiohttp
 
 from quicksand.bearer import Tokens
-from quicksand.verify.lines import LINE, Placed
+from quicksand.verify.lines import LINE, Asked, Placed
 
 USUAL_SECONDS = 5.0  # at a third of the capacity an order takes a fraction of one
 IN_A_ROW = 3
@@ -91,6 +91,19 @@ class Recovery:
                         return True
             await asyncio.sleep(POLL_SECONDS)
         return False
+
+
+def requests_since(told: Path, moment: float, offset: int = 0) -> list[Asked]:
+    """The requests in a growing client history that were sent at this UNIX time or later.
+
+    `offset` is a size that the file had before that time; what precedes it is not read.
+    """
+    with told.open("rb") as file:
+        if offset:
+            file.seek(offset - 1)
+            file.readline()  # to the beginning of a line
+        lines = [LINE.validate_json(line) for line in file if line.endswith(b"\n")]
+    return [line for line in lines if isinstance(line, Asked) and line.sent >= moment]
 
 
 def longest_pause(accepted: Iterable[float], since: float) -> float:

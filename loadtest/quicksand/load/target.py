@@ -31,7 +31,11 @@ class Target:
     @classmethod
     def find(cls, name: str | None) -> "Target":
         """The stack of this name, or what EDGE_URL says. Raises `StackError` where none runs."""
-        stack = runtime.running(name)
+        return cls.of(runtime.running(name))
+
+    @classmethod
+    def of(cls, stack: Stack) -> "Target":
+        """This stack, or what EDGE_URL says."""
         own = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
         addresses = stack.addresses | own
         return cls(stack, addresses["EDGE_URL"], addresses["PROMETHEUS_URL"], Tokens.load(stack.name))

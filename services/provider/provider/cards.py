@@ -5,7 +5,9 @@ from collections.abc import Mapping
 TOK_SLOW = "tok_slow"
 TOK_DOWN_ONCE = "tok_down_once"
 TOK_ANSWER_LOST = "tok_answer_lost"
+TOK_HANGS = "tok_hangs"
 SLOW_SECONDS = 3.0  # longer than the 2 s a caller waits
+HANG_SECONDS = 10.0
 
 DECLINE_REASONS: Mapping[str, str | None] = {
     "tok_ok": None,

@@ -12,7 +12,7 @@ from typing import Annotated
 from prometheus_client import CollectorRegistry, Gauge
 from pydantic import BaseModel, ConfigDict, Field
 
-from provider.cards import SLOW_SECONDS, TOK_ANSWER_LOST, TOK_DOWN_ONCE, TOK_SLOW
+from provider.cards import HANG_SECONDS, SLOW_SECONDS, TOK_ANSWER_LOST, TOK_DOWN_ONCE, TOK_HANGS, TOK_SLOW
 from provider.problems import Problem
 
 Delay = Annotated[int, Field(ge=0, le=60_000)]
@@ -72,7 +72,10 @@ class Mishaps:
             raise Mishap("error_rate", 500, "the provider failed before any money moved: a fault was asked for")
 
     async def before_charge(self, payment_token: str, key: str) -> None:
-        """What two of the test tokens do to a charge the first time it is tried."""
+        """What test tokens do to a charge: one to every attempt, two to the first."""
+        if payment_token == TOK_HANGS:
+            await self._delay(HANG_SECONDS)
+            raise Mishap(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")
         if payment_token not in (TOK_SLOW, TOK_DOWN_ONCE) or (payment_token, key) in self._met:
             return
         self._met.add((payment_token, key))

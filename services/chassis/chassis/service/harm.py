@@ -1,4 +1,4 @@
-"""Faults over the network: in development a process kills or freezes itself when an administrator asks it to.
+"""Faults over the network: in development an administrator may kill or freeze a process, or give its handlers a bug.
 
 So drills need no access to the machine or to its container engine. In production these paths do not exist.
 """
@@ -8,6 +8,7 @@ import socket
 from contextlib import suppress
 from typing import NoReturn
 
+from pydantic import ValidationError
 from starlette.background import BackgroundTask
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
@@ -16,18 +17,22 @@ from chassis.data import DomainError
 from chassis.http.authentication import ADMIN, HEADER, Authenticator
 from chassis.http.keys import TokenSettings
 from chassis.http.problems import problem
+from chassis.messaging import Consumer
 from chassis.runtime import Part, Shared, Stage
 from chassis.runtime.health import Health
+from chassis.service.bugs import Bug, Bugs
 
 KILLED = 137  # the exit status of a process that SIGKILL has ended
 LONGEST_FREEZE_SECONDS = 300.0
 
 
 class Harm(Part):
-    """`POST /kill` and `POST /freeze` on the internal port, for tokens with the scope `admin`.
+    """`POST /kill`, `POST /freeze` and `POST /bug` on the internal port, for tokens with the scope `admin`.
 
     A frozen process is alive, keeps its connections, and does nothing. The response has the port on which any
     connection ends that; it ends by itself after five minutes.
+
+    The body of `/bug` is a `Bug`; an empty one removes it. The response lists the subjects that it has hit so far.
     """
 
     stage = Stage.CONNECTIONS
@@ -38,6 +43,9 @@ class Harm(Part):
         self._callers = Authenticator(shared.get(TokenSettings), production=False)
         health.serve("/kill", self._kill)
         health.serve("/freeze", self._freeze)
+        health.serve("/bug", self._bug)
+        consumer = shared.find(Consumer)
+        self._bugs = Bugs(consumer) if consumer else None
 
     async def _kill(self, request: Request) -> Response:
         return self._refusal(request) or JSONResponse({}, background=BackgroundTask(_end))
@@ -47,6 +55,23 @@ class Harm(Part):
             return refusal
         thaw = socket.create_server((self._host, 0))
         return JSONResponse({"port": thaw.getsockname()[1]}, background=BackgroundTask(_hang, thaw))
+
+    async def _bug(self, request: Request) -> Response:
+        if refusal := self._refusal(request):
+            return refusal
+        if self._bugs is None:
+            return problem(409, "this service has no event handlers: inject the bug into another one")
+        try:
+            if body := await request.body():
+                self._bugs.inject(Bug.model_validate_json(body))
+            else:
+                self._bugs.remove()
+        except ValidationError as error:
+            first = error.errors()[0]
+            return problem(422, f"{'.'.join(map(str, first['loc'])) or 'body'}: {first['msg']}")
+        except ValueError as error:
+            return problem(422, str(error))
+        return JSONResponse({"victims": sorted(map(str, self._bugs.victims))})
 
     def _refusal(self, request: Request) -> Response | None:
         try:

@@ -1,0 +1,53 @@
+# The rows of docs/isolation.md, in the order in which they run; isolation.py explains the fields.
+# Rows with the same alert are not neighbours, and outages come last, because their alerts outlast them.
+event-poisoned:
+  title: One event reaches SQL that fails (42883)
+  fault: {service: payment, bug: sql, event: order.placed.v1, single: true}
+customer-noisy:
+  title: One customer sends half of all requests
+  fault: {customer: noisy, orders: 20, reads: 4}
+  seconds: 45
+handler-buggy:
+  title: The handler of one event type raises, for about one order in eight
+  fault: {service: payment, bug: error, event: order.cancelled.v1}
+charge-hangs:
+  title: An effect hangs for one customer
+  fault: {customer: hanging, orders: 1, card: tok_hangs}
+  seconds: 45
+event-oversized:
+  title: One handler emits an oversized event
+  fault: {service: payment, bug: oversize, event: order.placed.v1, single: true}
+instance-early:
+  title: An instance starts before its database and broker
+  fault: {start: payment-2, without: [leader, standby, rabbitmq]}
+  seconds: 45
+handler-hangs:
+  title: A handler hangs for one order
+  fault: {service: payment, bug: hang, event: order.placed.v1, single: true}
+stock-locked:
+  title: One stock row is locked
+  fault: {service: order, lock: SELECT FROM stock WHERE sku = 'load-5' FOR UPDATE}
+  sku: load-5
+handler-busy:
+  title: A handler burns CPU for a second, for one order in a hundred
+  fault: {service: payment, bug: cpu, event: order.placed.v1, one_in: 100}
+  seconds: 45
+primary-stalled:
+  title: The primary stalls for 6.5 s
+  fault: {action: freeze, targets: [leader]}
+  seconds: 6.5
+  afterwards: 45
+instance-stopped:
+  title: An instance stops while requests wait for the database
+  fault:
+    together:
+      - {service: order, lock: LOCK TABLE orders IN ACCESS EXCLUSIVE MODE}
+      - {action: stop, targets: [order-2]}
+  seconds: 3
+  afterwards: 30
+broker-wiped:
+  title: The broker loses its data
+  fault: broker-wiped
+  seconds: 3
+  afterwards: 45
+  doctor: 12

@@ -1,0 +1,112 @@
+"""Fault injection into event handlers: a bug that an administrator turns on in a running development process."""
+
+import asyncio
+import hashlib
+import time
+from typing import Literal
+from uuid import UUID
+
+from pydantic import BaseModel, ConfigDict, Field
+from sqlalchemy import text
+
+from chassis.data import Transaction
+from chassis.messaging import Consumer, Envelope, Event, emit
+from chassis.messaging.publishing import outbox
+from chassis.service import metrics
+
+LONGEST_SECONDS = 300.0
+BURN_SECONDS = 1.0
+LOOK_SECONDS = 0.1
+WRONG_SQL = text("SELECT gen_random_uuid() = CAST('' AS text)")  # 42883: there is no such operator
+
+
+class Bug(BaseModel):
+    """What handlers do wrong, for which events, and for how many seconds.
+
+    `type`, `one_in` and `subject` each narrow the events. `one_in` chooses the same subjects in every process. With
+    `first`, the first event that matches decides the `subject`.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    kind: Literal["error", "sql", "hang", "cpu", "oversize"]
+    type: str | None = None
+    one_in: int = Field(default=1, ge=1)
+    subject: UUID | None = None
+    first: bool = False
+    seconds: float = Field(default=60.0, gt=0, le=LONGEST_SECONDS)
+
+    def matches(self, envelope: Envelope) -> bool:
+        if self.type not in (None, envelope.type) or self.subject not in (None, envelope.subject):
+            return False
+        # A hash of its own: the id's bits, or the hash that chooses partitions, could put all victims into one.
+        return int.from_bytes(hashlib.blake2b(envelope.subject.bytes, digest_size=8).digest()) % self.one_in == 0
+
+
+class InjectedError(Exception):
+    """Raised by a handler with a bug of the kind `error`."""
+
+
+class Oversized(Event, type="bug.oversized.v1"):
+    padding: str
+
+
+class Bugs:
+    """Wraps a consumer's handlers, and runs the current bug before them. `victims` are the subjects that it has hit."""
+
+    def __init__(self, consumer: Consumer) -> None:
+        self.victims: set[UUID] = set()
+        self._bug: Bug | None = None
+        self._expiry: asyncio.TimerHandle | None = None
+        self._consumer, self._handler = consumer, consumer.call
+        consumer.call = self._call  # type: ignore[method-assign]  # so that production code has no hook for it
+
+    def inject(self, bug: Bug) -> None:
+        """Replace the current bug, or renew it. Raises `ValueError` for a type that the service does not consume."""
+        contract = self._consumer.contract
+        if bug.type is not None and bug.type not in contract.homes:
+            raise ValueError(
+                f"{contract.service} has no handler for {bug.type}: use one of {', '.join(contract.homes)}"
+            )
+        if self._bug is None:
+            self.victims = set()
+        self.remove()
+        self._bug = bug
+        self._expiry = asyncio.get_running_loop().call_later(bug.seconds, self.remove)
+        metrics.FAULTS_ACTIVE.labels(f"bug: {bug.kind}", contract.service).set(1)
+
+    def remove(self) -> None:
+        """End the current bug, if there is one. Handlers that hang continue."""
+        if self._bug and self._expiry:
+            self._expiry.cancel()
+            metrics.FAULTS_ACTIVE.remove(f"bug: {self._bug.kind}", self._consumer.contract.service)
+        self._bug = None
+
+    def _hits(self, envelope: Envelope) -> Bug | None:
+        bug = self._bug
+        if bug is None or not bug.matches(envelope):
+            return None
+        return None if bug.first and self.victims and envelope.subject not in self.victims else bug
+
+    async def _call(self, envelope: Envelope, session: Transaction) -> None:
+        if bug := self._hits(envelope):
+            self.victims.add(envelope.subject)
+            await self._misbehave(bug, envelope, session)
+        await self._handler(envelope, session)
+
+    async def _misbehave(self, bug: Bug, envelope: Envelope, session: Transaction) -> None:
+        match bug.kind:
+            case "error":
+                raise InjectedError("this bug was injected")
+            case "sql":
+                await session.execute(WRONG_SQL)
+            case "hang":
+                while self._hits(envelope):  # noqa: ASYNC110  a renewal replaces the bug, and must not end the wait
+                    await asyncio.sleep(LOOK_SECONDS)
+            case "cpu":
+                end = time.monotonic() + BURN_SECONDS
+                while time.monotonic() < end:
+                    pass
+            case "oversize":
+                event = Oversized(subject=envelope.subject, padding="x" * outbox.MAX_EVENT_BYTES)
+                emit(session, self._consumer.aggregate(), event)
