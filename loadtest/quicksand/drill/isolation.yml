@@ -2,28 +2,28 @@
 # Rows with the same alert are not neighbours, and outages come last, because their alerts outlast them.
 event-poisoned:
   title: One event reaches SQL that fails (42883)
-  fault: {service: payment, bug: sql, event: order.placed.v1, single: true}
+  fault: event-poisoned
 customer-noisy:
   title: One customer sends half of all requests
   fault: {customer: noisy, orders: 20, reads: 4}
   seconds: 45
 handler-buggy:
   title: The handler of one event type raises, for about one order in eight
-  fault: {service: payment, bug: error, event: order.cancelled.v1}
+  fault: handler-buggy
 charge-hangs:
   title: An effect hangs for one customer
-  fault: {customer: hanging, orders: 1, card: tok_hangs}
+  fault: charge-hangs
   seconds: 45
 event-oversized:
   title: One handler emits an oversized event
-  fault: {service: payment, bug: oversize, event: order.placed.v1, single: true}
+  fault: event-oversized
 instance-early:
   title: An instance starts before its database and broker
   fault: {start: payment-2, without: [leader, standby, rabbitmq]}
   seconds: 45
 handler-hangs:
   title: A handler hangs for one order
-  fault: {service: payment, bug: hang, event: order.placed.v1, single: true}
+  fault: handler-hangs
 stock-locked:
   title: One stock row is locked
   fault: {service: order, lock: SELECT FROM stock WHERE sku = 'load-5' FOR UPDATE}
