@@ -6,9 +6,11 @@ from uuid import uuid4
 
 import pytest
 
+from quicksand.doctor.examination import Report
+from quicksand.doctor.findings import warning
 from quicksand.drill import chaos, generated, isolation
 from quicksand.drill.isolation import Result
-from quicksand.drill.measuring import End, latencies
+from quicksand.drill.measuring import End, first_line, latencies
 from quicksand.drill.recovery import requests_since
 from quicksand.services import SERVICES
 from quicksand.stack import StackError
@@ -121,6 +123,12 @@ def test_the_page_marks_a_miss_and_a_row_is_measured_again_alone(tmp_path, monke
     ]
     assert "- Measured on another day: stock-locked." in page
     assert "- **One stock row is locked.** " in page
+
+
+def test_a_warning_that_an_earlier_row_has_left_is_not_the_first_line():
+    before, left = Report([warning("payment", "failed (9)")], {}), warning("payment", "failed (12)")
+    assert first_line(Report([left, warning("order", "is slow")], {}), before) == "warning order: is slow"
+    assert first_line(Report([left], {}), before) == "nothing was found to be broken"
 
 
 def test_an_unknown_row_is_rejected():

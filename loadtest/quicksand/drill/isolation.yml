@@ -32,6 +32,9 @@ handler-busy:
   title: A handler burns CPU for a second, for one order in a hundred
   fault: {service: payment, bug: cpu, event: order.placed.v1, one_in: 100}
   seconds: 45
+  reason: >-
+    An instance has one event loop. A handler that computes without awaiting cannot be cancelled, and all other work of
+    that instance waits for it.
 primary-stalled:
   title: The primary stalls for 6.5 s
   fault: {action: freeze, targets: [leader]}
@@ -43,11 +46,11 @@ instance-stopped:
     together:
       - {service: order, lock: LOCK TABLE orders IN ACCESS EXCLUSIVE MODE}
       - {action: stop, targets: [order-2]}
-  seconds: 3
+  seconds: 1
   afterwards: 30
 broker-wiped:
   title: The broker loses its data
   fault: broker-wiped
   seconds: 3
   afterwards: 45
-  doctor: 12
+  doctor: 25  # when the notification service, which the drill stops, is back

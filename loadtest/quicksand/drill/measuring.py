@@ -2,10 +2,11 @@
 
 import asyncio
 import json
+import re
 import time
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import inf
 from pathlib import Path
 from typing import NamedTuple
@@ -15,7 +16,8 @@ import asyncpg
 
 from quicksand.bench.watch import Reading
 from quicksand.doctor.__main__ import lines
-from quicksand.doctor.examination import Patient, examine
+from quicksand.doctor.examination import Patient, Report, examine
+from quicksand.doctor.findings import Finding, Severity
 from quicksand.drill import isolation
 from quicksand.drill.faults import whole
 from quicksand.drill.gray import Buggy, Customer
@@ -92,6 +94,17 @@ def latencies(placed: Iterable[Placed], ends: dict[UUID, End]) -> list[float]:
     return found
 
 
+def first_line(report: Report, before: Report) -> str:
+    """Of `doctor`, without the warnings that an earlier row has left: it reads two minutes of logs and metrics."""
+
+    def gist(finding: Finding) -> tuple[str, str]:
+        return finding.where, re.sub(r"[\d.]+", "", finding.what)
+
+    old = {gist(finding) for finding in before.findings if finding.severity is Severity.WARNING}
+    new = replace(report, findings=[finding for finding in report.findings if gist(finding) not in old])
+    return " ".join(next(lines(new, everything=True)).split())
+
+
 @dataclass
 class Injection:
     """One fault's course, in UNIX times. Orders that are sent during `healthy` are healthy, except for victims."""
@@ -119,6 +132,7 @@ class Measuring:
                     f"{row.name} cannot be measured (the table needs make up REPLICAS=2): {error}"
                 ) from None
         self._target, self._rows = target, rows
+        self._patient = Patient.load(target.stack.name)
         self._prometheus = Prometheus(target.prometheus)
         self._failures = Failures()
         self._results: dict[str, Result] = {}
@@ -166,13 +180,14 @@ class Measuring:
 
     async def _measure(self, row: Row, calm: float) -> Result:
         await self._quiet()
+        before = await examine(self._patient)
         record_fault(self._told, row.name)
         offset = self._told.stat().st_size
         await asyncio.sleep(IN_FLIGHT_SECONDS)
         alerts: set[str] = set()
         collecting = asyncio.create_task(self._collect(alerts, await asyncio.to_thread(self._firing)))
         try:
-            course = await self._inject(row)
+            course = await self._inject(row, before)
             hit = self._placed(offset, course.begun - IN_FLIGHT_SECONDS, course.over)
             recovery = await self._recovered(course.over, _ids(hit) | course.victims)
             await asyncio.sleep(course.healthy[1] + IN_FLIGHT_SECONDS - time.time())
@@ -201,12 +216,12 @@ class Measuring:
             run=self._run,
         )
 
-    async def _inject(self, row: Row) -> Injection:
+    async def _inject(self, row: Row, before: Report) -> Injection:
         course, stack = Injection(time.time()), self._target.stack
         async with row.injected.at_work(stack) as victims:
             active = time.time()
             course.victims = set() if victims is None else victims
-            doctor = asyncio.create_task(self._doctor(row.doctor if row.afterwards else row.seconds))
+            doctor = asyncio.create_task(self._doctor(row.doctor if row.afterwards else row.seconds, before))
             pids = asyncio.create_task(asyncio.to_thread(self._pids))  # it must not prolong a short stall
             await asyncio.sleep(active + row.seconds - time.time())
             course.healthy = active, time.time()
@@ -219,10 +234,9 @@ class Measuring:
         course.doctor, course.pids = await doctor, await pids
         return course
 
-    async def _doctor(self, after: float) -> str:
-        patient = await asyncio.to_thread(Patient.load, self._target.stack.name)
+    async def _doctor(self, after: float, before: Report) -> str:
         await asyncio.sleep(after)
-        return " ".join(next(lines(await examine(patient), everything=True)).split())
+        return first_line(await examine(self._patient), before)
 
     async def _recovered(self, over: float, orders: set[UUID]) -> float | None:
         """Seconds until these orders were settled, every component served, and new orders completed as usual."""
