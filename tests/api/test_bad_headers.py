@@ -12,12 +12,10 @@ from outside.shop import Shop, email_of, fresh
 from quicksand.native import Stack
 
 KEYS = {"missing": None, "empty": "", "too long": "k" * 256}
-WITH_NUL = {
-    "in the correlation id": b"X-Correlation-Id: some\0thing\r\n",
-    "in the key": b"Idempotency-Key: k\0\r\n",
-    "in the type": b"Content-Type: application/json\0\r\n",
-}
 BROKEN = {
+    "a NUL in the correlation id": b"X-Correlation-Id: some\0thing\r\n",
+    "a NUL in the key": b"Idempotency-Key: k\0\r\n",
+    "a NUL in the type": b"Content-Type: application/json\0\r\n",
     "a bare carriage return": b"Idempotency-Key: k\rX-Correlation-Id: c\r\n",
     "a header without a colon": b"Idempotency-Key\r\n",
     "a space in a header's name": b"Idempotency Key: k\r\n",
@@ -72,16 +70,6 @@ async def post_raw(stack: Stack, shop: Shop, customer: str, sku: str, lines: byt
     head += f"Authorization: Bearer {shop.tokens.of(customer)}\r\n"
     length = b"" if b"Content-Length" in lines else f"Content-Length: {len(content)}\r\n".encode()
     return await shop.raw(stack.ports["edge"], head.encode() + length + lines + b"\r\n" + content)
-
-
-@pytest.mark.parametrize("name", WITH_NUL)
-async def test_a_header_with_a_nul_is_refused_as_a_problem(
-    *, name: str, stack: Stack, shop: Shop, books: Books, customer: str, sku: str
-) -> None:
-    async with nothing_written(books, shop, customer, sku):
-        answer = await post_raw(stack, shop, customer, sku, WITH_NUL[name])
-
-    assert_refused(answer, 400)
 
 
 @pytest.mark.parametrize("name", BROKEN)
