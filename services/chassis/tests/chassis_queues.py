@@ -30,10 +30,13 @@ class Process:
 
     async def die(self) -> None:
         """In the middle of whatever it does, and its connections with it."""
+        crashed = self.running.done() and not self._dead
         self._dead = True
         self.running.cancel()
         await self._receiver.pause()
-        await asyncio.gather(self.running, return_exceptions=True)
+        (ending,) = await asyncio.gather(self.running, return_exceptions=True)
+        if crashed and isinstance(ending, Exception):
+            raise ending  # else a test would only say that it has waited in vain
 
     async def end(self) -> None:
         """Stop, unless it is dead already."""
