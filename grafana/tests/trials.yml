@@ -76,6 +76,13 @@ InstanceGone:
 BackendWithoutServer:
   fires: {'haproxy_backend_active_servers{proxy="order"}': 0}
   silent: {'haproxy_backend_active_servers{proxy="order"}': 1, 'haproxy_backend_active_servers{proxy="order_load"}': 0}
+InstanceFailing:
+  fires: {'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': 1}
+  silent: {'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': 0}
+  fires while the edge tries it again:
+    'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': "0x36 1 1 1 0 1 1 1 0 1 1 1 0"
+  silent at 3m35s after one burst:
+    'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': "0x34 1 1 1 0x20"
 EventLoopLagHigh:
   fires:
     'event_loop_lag_seconds_bucket{instance="order",le="0.25"}': "0+1"

@@ -106,6 +106,15 @@ groups:
           summary: the edge has no ready instance of {{ $labels.proxy }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BackendWithoutServer"
           dashboard_url: http://127.0.0.1:8094/d/services
+      # The gauge drops while the edge tries the instance again. One burst of errors holds it for 15 s, and does not page.
+      - alert: InstanceFailing
+        expr: max by (service, instance, route, method) (max_over_time(http_route_failing[15s])) > 0
+        for: 40s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} responds 500 to {{ $labels.method }} {{ $labels.route }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InstanceFailing"
+          dashboard_url: http://127.0.0.1:8094/d/services
       - alert: EventLoopLagHigh
         expr: >-
           histogram_quantile(0.9, sum by (service, instance, le) (rate(event_loop_lag_seconds_bucket[1m])))

@@ -79,6 +79,13 @@ SIGNS = (
     ),
     Sign(
         broken,
+        "max by (instance, route, method) (max_over_time(http_route_failing[10s])) > 0",
+        "{instance}",
+        "responds 500 to {method} {route}: its log has the traceback",
+        "InstanceFailing",
+    ),
+    Sign(
+        broken,
         'count by (service, check) (health_check_passing{needed="yes",check!="running"} == 0)',
         "{service}",
         "its health check '{check}' fails in {value:.0f} of its instances, which get no requests",

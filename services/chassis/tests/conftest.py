@@ -8,6 +8,7 @@ from typing import Any
 
 import asyncpg
 import pytest
+import structlog
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from chassis_broker import SECRET, SERVICE, Broker, own_broker
@@ -29,6 +30,8 @@ from quicksand.bearer import Tokens
 from quicksand.native import Stack, passwords
 
 NAME = f"alone_chassis_{os.getpid()}"
+# The default renders all local variables of a traceback, which takes minutes for an error of SQLAlchemy.
+structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback
 
 
 @pytest.fixture(scope="session")

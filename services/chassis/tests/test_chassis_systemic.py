@@ -170,6 +170,9 @@ async def test_a_request_is_told_to_try_again_and_succeeds_after_the_repair(
         for answer in (await shop.make(), await shop.ask("GET", "/things")):
             assert (answer.status, answer.headers["retry-after"]) == (503, "2")
             assert "things" not in answer.body["detail"]
+        assert await has(database, "http", None)
+        for _ in range(4):
+            await shop.ask("GET", "/things")
         assert await has(database, "http", "schema")
     assert (await shop.make()).status == 201
     database.faults["http"].end()
@@ -182,8 +185,8 @@ async def test_a_request_does_not_wait_for_a_read_only_server_as_long_as_for_a_f
         await transaction.execute(text("SET TRANSACTION READ ONLY"))
 
     database.systemic_seconds = 0
-    shop.plan(database, read_only)
-    assert (await shop.make(path=ALONE)).status == 503
+    shop.plan(database, *[read_only] * 5)
+    assert [(await shop.make(key, path=ALONE)).status for key in "abcde"] == [503] * 5
     assert await has(database, "http", "read_only")
     database.faults["http"].report(SystemicError("again"), seconds=0)
     await eventually(partial(has, database, "http", None))

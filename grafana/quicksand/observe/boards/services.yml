@@ -82,6 +82,10 @@ panels:
     normal: 0. Without its database or its relay an instance is unready; without the broker it is only degraded.
     unit: none
     queries: sum by (check) (1 - health_check_passing{job="services",service=~"$service"})
+  - title: Routes that respond 500
+    normal: 0. With five such responses in a row on one route, the edge ejects the instance if enough others serve.
+    unit: none
+    queries: sum by (instance) (http_route_failing{job="services",service=~"$service"})
   - title: Instances that answer Prometheus
     normal: All up, all the time.
     unit: none

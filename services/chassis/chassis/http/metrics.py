@@ -13,6 +13,11 @@ HTTP_DURATION = Histogram(
     buckets=HTTP_BUCKETS,
 )
 HTTP_ACTIVE = Gauge("http_server_active_requests", "Requests that are being processed.")
+ROUTE_FAILING = Gauge(
+    "http_route_failing",
+    "1 for 15 s after five or more requests in a row to a route have got 500.",
+    ("route", "method"),
+)
 TRANSACTION_RETRIES = Counter(
     "transaction_retries_total",
     "Transactions repeated after a lost connection or a conflict, by boundary; for HTTP, counted for each command.",

@@ -16,6 +16,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.data.ids import uuid7
 from chassis.http import metrics
+from chassis.http.failures import Failures
 from chassis.http.problems import LATER, of_bug, problem
 from chassis.telemetry import bound, get_logger, tracing
 
@@ -30,8 +31,9 @@ STOPPING = "this instance is stopping; try again"
 class Telemetry:
     """Binds the correlation id (from the request, if it is a UUID), and measures durations by route template."""
 
-    def __init__(self, app: ASGIApp) -> None:
+    def __init__(self, app: ASGIApp, failures: Failures) -> None:
         self._app = app
+        self._failures = failures
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         correlation_id = _correlation_id(scope)
@@ -76,6 +78,7 @@ class Telemetry:
                     get_logger().info("the client disconnected before its request was complete")
                 route = getattr(scope.get("route"), "path", "unmatched")
                 metrics.HTTP_DURATION.labels(route, method, status).observe(time.perf_counter() - started)
+                self._failures.record(scope, route, method, status)
                 found = {"http.route": route, "http.response.status_code": status}
                 failure = f"answered {status}" if status >= 500 else None
                 tracing.annotate(found, name=f"{method} {route}", error=failure)

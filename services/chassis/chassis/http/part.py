@@ -12,9 +12,11 @@ from chassis.http import metrics, problems
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator
 from chassis.http.commands import Commands
+from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
 from chassis.http.middleware import BodyLimit, Telemetry
 from chassis.runtime import BaseProcessSettings, Part, Server, Shared, Stage
+from chassis.runtime.health import Health
 
 REFUSED = (429, 500, 503)  # for each route a metric starts at 0 for these and for the status of success
 
@@ -51,13 +53,16 @@ class Http(Part):
 
 def create_api(shared: Shared, routers: Sequence[APIRouter]) -> FastAPI:
     """The public application, with problem documents, limited bodies and correlation ids."""
+    failures = Failures(shared)
+    if health := shared.find(Health):
+        health.reports("requests", failures.describe, ejects=True)
     api = FastAPI(
         docs_url=None,
         redoc_url=None,
         openapi_url=None,
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # chassis.http.middleware does this
-        middleware=[Middleware(Telemetry), *shared.get(Admission).middleware, Middleware(BodyLimit)],
+        middleware=[Middleware(Telemetry, failures), *shared.get(Admission).middleware, Middleware(BodyLimit)],
     )
     for router in routers:
         api.include_router(router)
@@ -75,3 +80,4 @@ def _preset(routers: Sequence[APIRouter]) -> None:
                 methods = (route.methods or set()) - {"HEAD"}  # too rare for 16 series each
                 for method, status in product(methods, (route.status_code or 200, *REFUSED)):
                     metrics.HTTP_DURATION.labels(route.path, method, status)
+                    metrics.ROUTE_FAILING.labels(route.path, method)

@@ -11,14 +11,14 @@ from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
 
-from chassis.data import Database, DomainError
+from chassis.data import DomainError
 from chassis.data.database import transient
 from chassis.data.systemic import systemic
 from chassis.telemetry import get_logger
 
 MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
-FAULT_SECONDS = 15.0  # how long the edge avoids this instance after a systemic error; then requests try it again
+SYSTEMIC_ERROR = "systemic_error"  # where a request's state holds it, for `chassis.http.failures`
 JSON = "application/json"
 MAX_MISTAKES = 20  # that a response names
 MAX_MESSAGE = 500  # characters
@@ -133,7 +133,7 @@ async def of_bug(request: Request, error: Exception) -> JSONResponse:
 
 
 def _of_systemic(request: Request, error: Exception) -> JSONResponse:
-    request.app.state.shared.get(Database).faults["http"].report(error, FAULT_SECONDS)
+    request.scope.setdefault("state", {})[SYSTEMIC_ERROR] = error
     return _unavailable()
 
 

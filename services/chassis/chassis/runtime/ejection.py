@@ -1,8 +1,8 @@
 """Lets the edge prefer instances that are well, without ever leaving it with none.
 
-HAProxy says in each health check how many instances it uses (`http-check send-state`). An instance whose requests meet
-a systemic fault fails that check, but only while enough others serve. If all have the fault, some stay and answer what
-they can. After the *outlier detection* of Envoy, with its limit of ejected hosts.
+HAProxy says in each health check how many instances it uses (`http-check send-state`). An instance whose requests keep
+failing (`http.failures`) fails that check, but only while enough others serve. If all have the fault, some stay and
+answer what they can. After the *outlier detection* of Envoy, with its limit of ejected hosts.
 """
 
 import re

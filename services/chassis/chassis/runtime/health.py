@@ -3,7 +3,7 @@
 `/healthz` answers as long as the event loop runs. The edge sends requests only to instances whose `/readyz` succeeds.
 It fails while something is missing that every request needs. What a service can do without for a while is only listed
 under `degraded`. Otherwise all instances would be unready at once, and the edge would refuse requests that can wait.
-Systemic faults are listed under `faults`. With one that fails requests, the edge prefers other instances (`ejection`).
+Lasting faults are listed under `faults`. With one that fails requests, the edge prefers other instances (`ejection`).
 While the service starts, `/readyz` fails, and says under `waiting` what it waits for.
 """
 
