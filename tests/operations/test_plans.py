@@ -35,7 +35,6 @@ READ_ALL = {
     "SAMPLE": "counts what is pending",
     "MARKED": "looks at what is parked",
     "BOOKED": "a whole day",
-    "DROP_EFFECTS": "once an hour",
     "DROP_SUSPECTS": "once an hour",
 }
 

@@ -26,6 +26,11 @@ GAUGES = (
 )
 
 
+def id_of(hours: int) -> UUID:
+    """An id that was made so many hours ago."""
+    return UUID(int=uuid7().int - (hours * 3_600_000 << 80))
+
+
 def shown() -> dict[str, float]:
     return {name: REGISTRY.get_sample_value(name) or 0 for name in GAUGES}
 
@@ -164,7 +169,7 @@ ROWS = {
 @pytest.mark.parametrize("table", ROWS)
 async def test_what_is_old_enough_is_forgotten_and_not_earlier(database: Database, sql: Sql, table: str) -> None:
     days, columns, values = ROWS[table]
-    ages = {hours: uuid7() for hours in (24 * days - 1, 24 * days + 1)}
+    ages = {hours: id_of(hours) for hours in (24 * days - 1, 24 * days + 1)}
     for hours, id_ in ages.items():
         statement = f"INSERT INTO {table} {columns} VALUES ({values}, now() - make_interval(hours => $2))"  # noqa: S608
         await sql.execute(statement, id_, hours)
@@ -174,9 +179,34 @@ async def test_what_is_old_enough_is_forgotten_and_not_earlier(database: Databas
     assert left == [ages[24 * days - 1]]
 
 
+@pytest.mark.parametrize("table", ROWS)
+async def test_old_rows_are_deleted_in_batches(
+    lone: Database, lone_sql: Sql, table: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("chassis.schema.deleting.BATCH", 2)
+    _, columns, values = ROWS[table]
+    old = f"INSERT INTO {table} {columns} VALUES ({values}, '2001-01-01')"  # noqa: S608
+    await lone_sql.executemany(old, [(id_of(10_000 - number),) for number in range(5)])
+    count = f"SELECT count(*) FROM {table}"  # noqa: S608
+    async with lone_sql.transaction():
+        await lone_sql.execute(f"SELECT FROM {table} ORDER BY ctid DESC LIMIT 1 FOR UPDATE")
+        keeping = asyncio.create_task(maintenance_of(lone)._maintain())
+        await eventually(lambda: _waits_for_a_row(lone_sql))
+        assert await lone_sql.fetchval(count) == 1
+    await keeping
+    assert await lone_sql.fetchval(count) == 0
+
+
+async def test_an_old_effect_that_was_done_lately_is_kept(lone: Database, lone_sql: Sql) -> None:
+    _, columns, values = ROWS["effects"]
+    await lone_sql.execute(f"INSERT INTO effects {columns} VALUES ({values}, now())", id_of(10_000))  # noqa: S608
+    await maintenance_of(lone)._maintain()
+    assert await lone_sql.fetchval("SELECT count(*) FROM effects") == 1
+
+
 async def test_an_effect_that_is_not_done_is_never_forgotten(database: Database, sql: Sql) -> None:
     await ask(database)
-    await sql.execute("UPDATE effects SET created_at = now() - interval '1 year', due_at = now() - interval '1 year'")
+    await sql.execute("UPDATE effects SET id = $1, created_at = now() - interval '1 year'", id_of(24 * 365))
     await maintenance_of(database)._maintain()
     assert await sql.fetchval("SELECT count(*) FROM effects") == 1
 
@@ -184,6 +214,7 @@ async def test_an_effect_that_is_not_done_is_never_forgotten(database: Database,
 async def test_an_effect_that_is_parked_is_kept_for_its_replay(database: Database, sql: Sql) -> None:
     await ask(database, count=2)
     await sql.execute("UPDATE effects SET done_at = now() - interval '1 year', outcome = 'parked'")
+    await sql.execute("UPDATE effects SET id = CAST('0000' || substr(CAST(id AS text), 5) AS uuid)")
     waiting = await sql.fetchval("SELECT id FROM effects LIMIT 1")
     await sql.execute(
         "INSERT INTO parked (id, source, type, body, reason) VALUES ($1, 'effect', 'call', '', 'refused')", waiting

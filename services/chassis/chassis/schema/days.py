@@ -13,6 +13,7 @@ from tenacity import retry, retry_if_exception, stop_after_attempt, wait_random
 
 from chassis.data import Database
 from chassis.data.database import transient
+from chassis.schema.deleting import delete_all, deletion
 from chassis.telemetry import get_logger
 
 DAYS_AHEAD = 8
@@ -93,12 +94,10 @@ OLD = text("""
 MAKE_DAY = text("SELECT make_day(:parent, :day)")
 DROP_DAY = text("SELECT drop_day(:parent, :day)")
 # What fell into the default partitions because its day was missing.
+OF_AN_OLD_DAY = "id < day_floor(CAST(current_date - CAST(:days AS int) AS date))"
 DROP_STRAYS = (
-    text("""
-        DELETE FROM outbox_default WHERE published_at IS NOT NULL
-          AND id < day_floor(CAST(current_date - CAST(:outbox AS int) AS date))
-    """),
-    text("DELETE FROM inbox_default WHERE id < day_floor(CAST(current_date - CAST(:inbox AS int) AS date))"),
+    deletion("outbox_default", f"published_at IS NOT NULL AND {OF_AN_OLD_DAY}"),
+    deletion("inbox_default", OF_AN_OLD_DAY),
 )
 
 
@@ -112,8 +111,7 @@ async def keep_days(database: Database, *, outbox: int, inbox: int) -> None:
     await _each(database, MISSING, {"days": DAYS_AHEAD}, MAKE_DAY, "made a day")
     await _each(database, OLD, ages, DROP_DAY, "dropped an old day")
     for statement, table in zip(DROP_STRAYS, ages, strict=True):
-        async with database.transaction("maintenance") as transaction:
-            await transaction.execute(statement, {table: ages[table]})
+        await delete_all(database, statement, ages[table])
 
 
 async def _each(database: Database, which: TextClause, values: dict[str, int], do: TextClause, done: str) -> None:

@@ -10,6 +10,7 @@ from chassis.runtime import Loop, Looping, Shared
 from chassis.runtime.health import Health
 from chassis.schema import metrics
 from chassis.schema.days import keep_days
+from chassis.schema.deleting import delete_all, deletion
 from chassis.schema.tables import INBOX_RETENTION_DAYS, NEEDS_NO_PERSON, OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
@@ -39,14 +40,17 @@ END_FROZEN = text("""
     WHERE usename = current_user AND datname = current_database() AND state = 'active' AND wait_event = 'ClientRead'
       AND state_change < clock_timestamp() - make_interval(secs => :seconds)
 """)
-DROP_KEYS = text("DELETE FROM idempotency WHERE created_at < now() - make_interval(days => :days)")
-DROP_SUSPECTS = text("DELETE FROM suspects WHERE tried_at < now() - make_interval(days => :days)")
-DROP_MEMBERS = text("DELETE FROM members WHERE expires_at < now() - make_interval(days => :days)")
+OLD = "now() - make_interval(days => :days)"
+OLD_ID = f"CAST(rpad(lpad(to_hex(CAST(extract(epoch FROM {OLD}) * 1000 AS bigint)), 12, '0'), 32, '0') AS uuid)"
+DROP_KEYS = deletion("idempotency", f"created_at < {OLD}")
+DROP_SUSPECTS = deletion("suspects", f"tried_at < {OLD}")
+DROP_MEMBERS = deletion("members", f"expires_at < {OLD}")
+# `done_at` has no index. But an effect's UUIDv7 is older than its end, so the primary key finds the candidates.
 # The effects of parked rows are kept, because a replay needs them.
-DROP_EFFECTS = text("""
-    DELETE FROM effects WHERE done_at < now() - make_interval(days => :days)
-      AND NOT EXISTS (SELECT FROM parked WHERE parked.id = effects.id)
-""")
+DROP_EFFECTS = deletion(
+    "effects",
+    f"id < {OLD_ID} AND done_at < {OLD} AND NOT EXISTS (SELECT FROM parked WHERE parked.id = effects.id)",
+)
 DROPPED_AFTER_DAYS = {DROP_KEYS: 7, DROP_SUSPECTS: 1, DROP_MEMBERS: 1, DROP_EFFECTS: 30}
 
 
@@ -96,5 +100,4 @@ class Maintenance(Looping):
         """Every instance does this: each statement is idempotent, in its own transaction."""
         await keep_days(self._database, outbox=OUTBOX_RETENTION_DAYS, inbox=INBOX_RETENTION_DAYS)
         for statement, days in DROPPED_AFTER_DAYS.items():
-            async with self._database.transaction("maintenance") as transaction:
-                await transaction.execute(statement, {"days": days})
+            await delete_all(self._database, statement, days)
