@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from typing import Any
 
 import pytest
@@ -49,18 +49,18 @@ async def test_only_the_subject_of_an_event_over_the_brokers_limit_waits(
     relay = Relay(contract_of(broker.name), database, publisher)
     relay.block_seconds = 60
     async with database.command() as transaction:
-        oversized = make(transaction, "before", "x" * 17_000_000, "behind").id
-        others = [make(transaction, "x" * 200_000, "second", "third").id for _ in range(90)]  # 18 MB together
+        oversized = make(transaction, "before", "x" * 5 * MIB, "behind").id
+        others = [make(transaction, "x" * 200_000, "second", "third").id for _ in range(30)]  # 6 MB together
         others.append(make(transaction, "x" * 2 * MIB, "second", "third").id)
     relay.batch_per_partition = 300
-    async with max_message_size(stack, publisher, 16 * MIB):  # the default of RabbitMQ 4
+    async with max_message_size(stack, publisher, 4 * MIB):
         await publish_all(relay)
     taken = await broker.take(queue)
     sequences = {id_: [each.sequence for each in taken if each.subject == id_] for id_ in (oversized, *others)}
     assert sequences == {oversized: [1]} | {id_: [1, 2, 3] for id_ in others}
     (blocked,) = await sql.fetch("SELECT subject, reason FROM outbox_blocked")
     assert blocked["subject"] == oversized
-    assert "larger than configured max size 16777216" in blocked["reason"]
+    assert "larger than configured max size 4194304" in blocked["reason"]
 
     await sql.execute("UPDATE outbox_blocked SET next_attempt_at = now()")  # the limit has been raised
     await publish_all(relay)
@@ -118,10 +118,30 @@ async def test_a_large_event_without_a_confirm_holds_up_only_its_subject(
     assert await lone_sql.fetchval("SELECT attempts FROM outbox_blocked") == earlier_attempts + 1
 
 
-def test_emit_rejects_an_event_over_the_limit_and_changes_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("word", ["x" * 17_000_000, "\N{EURO SIGN}" * 6_000_000], ids=["ASCII", "three bytes each"])
+def test_emit_rejects_an_event_over_the_limit_and_changes_nothing(word: str) -> None:
     changes = Changes()
-    thing = make(changes, "x" * 17_000_000)  # RabbitMQ 3 delivers it
-    monkeypatch.setattr("chassis.messaging.publishing.outbox.MAX_EVENT_BYTES", MIB)
-    with pytest.raises(ValueError, match=rf"thing.noted.v1 of {thing.id} has 12000\d\d bytes.* at most {MIB}"):
-        emit(changes, thing, Noted(subject=thing.id, word="\N{EURO SIGN}" * 400_000))
+    thing = make(changes, "small")
+    with pytest.raises(ValueError, match=rf"thing.noted.v1 of {thing.id} needs 1\d{{7}} bytes.* at most {16 * MIB}"):
+        emit(changes, thing, Noted(subject=thing.id, word=word))
     assert (thing.version, len(emitted(changes))) == (1, 1)
+
+
+class Counted(Noted, type="thing.counted.v1"):
+    numbers: list[int]
+
+
+async def test_the_largest_event_that_emit_accepts_fits_into_a_message(
+    lone: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Postgres returns JSON with a space after each comma and colon."""
+    monkeypatch.setattr("chassis.messaging.publishing.outbox.MAX_EVENT_BYTES", 30_000)
+    publisher: Any = Recording()
+    async with lone.command() as transaction:
+        thing = make(transaction, "small")
+        for count in range(15_000, 0, -100):
+            with suppress(ValueError):
+                emit(transaction, thing, Counted(subject=thing.id, word="", numbers=[1] * count))
+                break
+    await publish_all(Relay(contract_of("alone"), lone, publisher))
+    assert 28_000 < max(publisher.sizes) <= 30_000

@@ -15,10 +15,10 @@ from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
 from chassis.data.ids import uuid7
 from chassis.messaging.events import Event
-from chassis.messaging.publishing.message import size_bytes
+from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, size_bytes
 from chassis.telemetry import tracing
 
-MAX_EVENT_BYTES = 128 * 2**20  # the highest default of `max_message_size` among the supported RabbitMQ versions (3.x)
+MAX_EVENT_BYTES = 16 * 2**20  # the lowest default of `max_message_size` among the supported RabbitMQ versions (4.x)
 
 INSERT = """
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
@@ -76,12 +76,13 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
     The row is locked or new. If it was only read, and another transaction is faster, this one is repeated. A row that
     the transaction does not write raises `LookupError` before the commit.
 
-    Raises `ValueError`, and changes nothing, if the event's JSON has more than 128 MiB.
+    Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB.
     """
     data = event.model_dump_json()
-    if (size := size_bytes(data)) > MAX_EVENT_BYTES:
+    spaces = data.count(",") + data.count(":")  # at most so many are added by Postgres' `jsonb`
+    if (size := size_bytes(data) + spaces + ATTRIBUTES_BYTES) > MAX_EVENT_BYTES:
         raise ValueError(
-            f"{event.type} of {event.subject} has {size} bytes, and an event may have at most {MAX_EVENT_BYTES}:"
+            f"{event.type} of {event.subject} needs {size} bytes, and a message may have at most {MAX_EVENT_BYTES}:"
             " store the content elsewhere, and emit a reference to it"
         )
     aggregate.version = (aggregate.version or 0) + 1
