@@ -10,6 +10,7 @@ from uuid import uuid4
 import aiohttp
 import pytest
 
+from provider.faults import Mishap, Mishaps
 from provider.testing import RunningProvider
 
 NO_FAULTS = {
@@ -158,6 +159,17 @@ async def test_a_charge_whose_client_has_gone_is_completed(
 
 async def test_tok_down_once_fails_the_first_attempt_only(client: aiohttp.ClientSession, key: str) -> None:
     assert [(await charge(client, key, "tok_down_once"))[0] for _ in range(3)] == [503, 201, 200]
+
+
+async def test_tok_hangs_hangs_at_every_attempt_and_then_fails() -> None:
+    mishaps = Mishaps()
+    attempts = [asyncio.create_task(mishaps.before_charge("tok_hangs", "key")) for _ in range(2)]
+    done, _ = await asyncio.wait(attempts, timeout=0.05)
+    assert not done
+    mishaps.hurry()
+    for attempt in attempts:
+        with pytest.raises(Mishap):
+            await attempt
 
 
 async def test_tok_answer_lost_pays_and_loses_the_first_answer_only(client: aiohttp.ClientSession, key: str) -> None:
