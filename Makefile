@@ -64,8 +64,8 @@ fault: tools  ## only break what a drill breaks, for so long: make fault NAME=br
 	@$(Q) fault $(call needed,NAME,which one? make fault NAME=broker-cut; make drill-list has them all) $(call option,--seconds,SECONDS)
 drill-list: tools  ## which drills there are
 	@$(Q) drill list
-chaos: tools  ## random faults while orders flow, then verify: make chaos SEED=7 ORDERS=10000 (RATE=)
-	@$(Q) chaos $(call option,--seed,SEED) $(call option,--orders,ORDERS) $(call option,--rate,RATE)
+chaos: tools  ## random faults while orders flow, then verify: make chaos SEED=7 ORDERS=10000 (RATE=, FAULTS=gray|crash)
+	@$(Q) chaos $(call option,--seed,SEED) $(call option,--orders,ORDERS) $(call option,--rate,RATE) $(call option,--faults,FAULTS)
 kill lose freeze resume restart stop start:  ## break one component, shown on the dashboards: make kill C=payment
 	@$(Q) $@ $(call needed,C,which component? make $@ C=payment; make status lists them)
 swarm: dev  ## three machines on this one, with Docker Swarm, and the stack on them (docs/swarm.md)

@@ -13,8 +13,7 @@ from quicksand.topology.files import is_marker
 from quicksand.verify.broker import declared
 
 # What a subscriber handled after the moment is in no queue any more, and no longer in its inbox. So the relay publishes
-# it again. Events from before the subscriber's first migration were never meant for it. The relay also
-# forgets its marker, or it would take a new stack's broker for one that has lost its data, and republish everything.
+# it again. Events from before the subscriber's first migration were never meant for it.
 UNPUBLISH = r"""
 SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{theirs}') \gset
 \if :both
@@ -27,10 +26,18 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     UPDATE outbox SET published_at = NULL
     WHERE type = ANY('{{{types}}}') AND published_at IS NOT NULL AND created_at >= :'since'
       AND NOT EXISTS (SELECT FROM handled WHERE handled.id = outbox.id);
-    DELETE FROM idempotency WHERE route = 'relay';
     \connect postgres
 \endif
 """  # noqa: E501  psql's \copy is one line
+# Otherwise the relay would take a new stack's broker for one that has lost its data, and republish everything.
+FORGET_MARKER = r"""
+SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
+\if :found
+    \connect {ours}
+    DELETE FROM idempotency WHERE route = 'relay';
+    \connect postgres
+\endif
+"""
 
 
 def beside(stack: Stack, copy: Stack, moment: datetime | None, report: Report) -> None:
@@ -95,6 +102,7 @@ def _recover(stack: Stack, moment: datetime | None, report: Report) -> str:
 
 
 def _unpublishing() -> Iterator[str]:
+    yield from (FORGET_MARKER.format(ours=service.database) for service in SERVICES.values())
     for publisher, listeners in declared().items():
         for subscriber, service in SERVICES.items():
             if types := sorted(type_ for type_, names in listeners.items() if subscriber in names):

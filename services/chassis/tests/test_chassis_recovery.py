@@ -134,6 +134,36 @@ async def test_a_queue_that_counts_no_marker_during_an_election_is_no_loss(
     await eventually(lambda: site.broker.holds(MARKER, 1))
 
 
+async def test_a_marker_that_another_instance_holds_for_its_check_is_no_loss(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await emitting(site.database, 1)
+    await finish(await site.started())
+    held = await (await site.broker.channel.get_queue(MARKER)).get()
+    exists = Marker.exists
+
+    async def returned_after_the_first_look(marker: Marker) -> bool:
+        found = await exists(marker)
+        if not held.processed:
+            assert not found
+            await held.reject(requeue=True)
+            await eventually(lambda: site.broker.holds(MARKER, 1))
+        return found
+
+    monkeypatch.setattr(Marker, "exists", returned_after_the_first_look)
+    await finish(await site.started())
+    assert len(await site.subjects()) == 1
+
+
+async def test_events_that_an_inbox_may_have_forgotten_are_not_republished(site: Site, sql: Sql) -> None:
+    old, recent = await emitting(site.database, 2)
+    await finish(await site.started())
+    await sql.execute("UPDATE outbox SET created_at = now() - interval '30 days' WHERE subject = $1", old)
+    await site.wipe()
+    await finish(await site.started())
+    assert await site.subjects() == [recent]
+
+
 async def test_a_broker_whose_topology_has_no_marker_queue_yet_is_used(site: Site) -> None:
     await site.broker.channel.queue_delete(MARKER)
     subjects = await emitting(site.database, 1)

@@ -58,6 +58,7 @@ class Bugs:
         self.victims: set[UUID] = set()
         self._bug: Bug | None = None
         self._expiry: asyncio.TimerHandle | None = None
+        self._deadline = 0.0  # the timer cannot run while handlers compute
         self._consumer, self._handler = consumer, consumer.call
         consumer.call = self._call  # type: ignore[method-assign]  # so that production code has no hook for it
 
@@ -71,7 +72,7 @@ class Bugs:
         if self._bug is None:
             self.victims = set()
         self.remove()
-        self._bug = bug
+        self._bug, self._deadline = bug, time.monotonic() + bug.seconds
         self._expiry = asyncio.get_running_loop().call_later(bug.seconds, self.remove)
         metrics.FAULTS_ACTIVE.labels(f"bug: {bug.kind}", contract.service).set(1)
 
@@ -84,7 +85,7 @@ class Bugs:
 
     def _hits(self, envelope: Envelope) -> Bug | None:
         bug = self._bug
-        if bug is None or not bug.matches(envelope):
+        if bug is None or time.monotonic() > self._deadline or not bug.matches(envelope):
             return None
         return None if bug.first and self.victims and envelope.subject not in self.victims else bug
 

@@ -28,6 +28,7 @@ from chassis.data import Database
 from chassis.messaging.broker import MissingError
 from chassis.messaging.events import Contract
 from chassis.messaging.publishing.marker import Marker
+from chassis.schema.tables import INBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
 LOCK_CLASS = 0x0B0B  # the namespace of the relay's advisory locks: one for each partition, and `BATCH_LOCK`
@@ -57,7 +58,9 @@ ADVANCE = text(f"""
 """)  # noqa: S608  a constant of this module
 LOCK_BATCH = text(f"SELECT pg_try_advisory_xact_lock({LOCK_CLASS}, {BATCH_LOCK})")
 # Types that the contract no longer has are left out: the broker would close the channel.
-STALE = "published_at < :lost_at AND type = ANY(CAST(:types AS text[]))"
+# So are events that an inbox may have forgotten: an outbox keeps a whole day while one of its events is unpublished.
+STALE = f"""published_at < :lost_at AND type = ANY(CAST(:types AS text[]))
+    AND created_at > now() - interval '{INBOX_RETENTION_DAYS - 2} days'"""
 NEWEST = text(f"SELECT id, subject FROM outbox WHERE id <= :cursor AND {STALE} ORDER BY id DESC LIMIT :batch")  # noqa: S608  a constant of this module
 # The relay has turned sorting off. Compiling the plan for every daily partition would take longer than running it.
 ALLOW_SORTING = text("SELECT set_config('enable_sort', 'on', true), set_config('jit', 'off', true)")
@@ -145,7 +148,11 @@ class Recovery:
         return state
 
     async def _keep_marker(self, *, known: bool) -> None:
-        if not await self._marker.exists():
+        exists = await self._marker.exists()
+        if known and not exists:  # another instance may hold the message for its own check
+            await asyncio.sleep(self.settle_seconds)
+            exists = await self._marker.exists()
+        if not exists:
             if known:  # committed first: with the new marker, nothing else would tell of the loss
                 async with self._engine.begin() as connection:
                     await connection.execute(AWAIT_PASSES)
@@ -160,14 +167,13 @@ class Recovery:
         if time.monotonic() < self._due or not await connection.scalar(LOCK_BATCH):
             return []
         self._due = time.monotonic() + self.interval_seconds
-        newest: Sequence[Row[Any]] = []
-        if (state := (await connection.execute(STATE)).one_or_none()) and state.cursor:
-            self._lost_at = state.lost_at
-            asked = {"cursor": state.cursor, "batch": self.batch, **self._stale}
-            newest = (await connection.execute(NEWEST, asked)).all()
-            # The cursor stays at the start of this batch, so that the next one repeats what is not confirmed now.
-            await connection.execute(ADVANCE, {"cursor": newest[0].id if newest else None})
-        if not newest:
+        state = (await connection.execute(STATE)).one_or_none()
+        if state is None or state.cursor is None:  # only now, because the pass that clears the cursor may roll back
             get_logger().info("the outbox is republished")
             self._lost_at = None
+            return []
+        self._lost_at = state.lost_at
+        newest = (await connection.execute(NEWEST, {"cursor": state.cursor, "batch": self.batch, **self._stale})).all()
+        # The cursor stays at the start of this batch, so that the next one repeats what is not confirmed now.
+        await connection.execute(ADVANCE, {"cursor": newest[0].id if newest else None})
         return [row.subject for row in newest]
