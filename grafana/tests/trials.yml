@@ -197,6 +197,9 @@ ReplicaLagHigh:
 ReplicaUnusable:
   fires: {'replica_usable{service="order"}': 0}
   silent: {'replica_usable{service="order"}': 1}
+RowLocked:
+  fires: {'database_row_locked_total{service="order",table="stock"}': "0+1"}
+  silent: {'database_row_locked_total{service="order",table="stock"}': 7}
 PoolExhausted:
   fires:
     'database_pool_in_use_connections{service="order",instance="order",pool="api"}': 10

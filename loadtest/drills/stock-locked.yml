@@ -5,8 +5,9 @@ fault:
   service: order
   lock: SELECT FROM stock WHERE sku = (SELECT items->0->>'sku' FROM orders ORDER BY id DESC LIMIT 1) FOR UPDATE
 symptom:
-  query: sum(rate(http_server_request_duration_seconds_count{service="order",status="503"}[1m])) > 0
-  panel: Answers of the edge
+  query: sum(rate(database_row_locked_total{service="order"}[30s])) > 0
+  panel: Pool and lock timeouts
+alerts: [RowLocked]
 recovery: 30
 holds: >-
   A shared transaction waits for a stock row only briefly. After that the instance skips the row while it is locked, and

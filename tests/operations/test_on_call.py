@@ -11,7 +11,7 @@ import pytest
 
 from outside.books import Books
 from outside.meters import Meters
-from outside.shop import Shop
+from outside.shop import Shop, fresh
 from outside.waiting import eventually
 from quicksand.checkout import PYTHON
 from quicksand.doctor import database, signals
@@ -19,6 +19,7 @@ from quicksand.doctor.__main__ import lines
 from quicksand.doctor.examination import Patient, Report, arranged, examine
 from quicksand.doctor.findings import broken, warning
 from quicksand.doctor.overdue import Overdue
+from quicksand.drill.mistakes import Locked
 from quicksand.native import Stack
 from quicksand.observe.runbooks import DIRECTORY
 from quicksand.story import logs
@@ -52,6 +53,36 @@ async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_a
     assert "broken   order: order_app lacks DELETE on alembic_version (docs/runbooks/SystemicFault.md)" in said
     assert "broken   payment: payment_app may open 61 connections, and its pools need " in said
     assert said.endswith("overdue orders have something outstanding\n")
+
+
+async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_throttle_others(
+    stack: Stack, shop: Shop, sku: str
+) -> None:
+    locked, rejected = await shop.stock_up(), 0
+
+    async def insisting() -> None:
+        nonlocal rejected
+        while True:
+            answer = await shop.place(fresh("customer"), {locked: 1})
+            assert answer.status == 503
+            rejected += 1
+
+    async with Locked(service="order", lock=f"SELECT FROM stock WHERE sku = '{locked}' FOR UPDATE").at_work(stack):
+        crowd = [asyncio.create_task(insisting()) for _ in range(4)]
+        try:
+            await eventually(lambda: asyncio.sleep(0, rejected), lambda count: count > 100)
+            statuses = [(await shop.place(fresh("customer"), {sku: 1})).status for _ in range(30)]
+            await eventually(
+                lambda: examine(Patient.load(stack.name)),
+                lambda report: any("forgotten) keeps rows of stock locked" in one.what for one in report.findings),
+            )
+        finally:
+            for task in crowd:
+                task.cancel()
+            endings = await asyncio.gather(*crowd, return_exceptions=True)
+    assert statuses == [202] * 30
+    assert all(isinstance(ending, asyncio.CancelledError) for ending in endings)
+    await shop.placed(fresh("customer"), {locked: 1})
 
 
 async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) -> None:

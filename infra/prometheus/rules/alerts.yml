@@ -351,6 +351,14 @@ groups:
           summary: "{{ $labels.service }} reads from the primary, because the replica is away, failing or behind"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaUnusable"
           dashboard_url: http://127.0.0.1:8094/d/data
+      - alert: RowLocked
+        expr: sum by (service, table) (increase(database_row_locked_total[30s])) > 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} rejects requests, because a row of {{ $labels.table }} stays locked"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RowLocked"
+          dashboard_url: http://127.0.0.1:8094/d/data
       - alert: PoolExhausted
         expr: >-
           max by (service, instance, pool) (

@@ -2,6 +2,8 @@
 
 from collections.abc import AsyncIterator
 
+import asyncpg
+
 from quicksand.doctor.findings import Finding, broken
 from quicksand.verify.database import Connection
 
@@ -33,6 +35,15 @@ HOLDERS = """
         UNION SELECT pid FROM pg_locks WHERE granted AND locktype = 'relation' AND mode = 'AccessExclusiveLock'
     ) AND pg_blocking_pids(pid) = '{}'
 """
+# Services do not wait long for a row, so its holder may block nobody just now. The transaction's age is counted in
+# later transactions, because this role cannot see when another session's has begun.
+ROW_HOLDERS = """
+    SELECT pid, usename, application_name, string_agg(DISTINCT relname, ', ') AS tables
+    FROM pg_stat_activity JOIN pg_locks USING (pid) JOIN pg_class ON pg_class.oid = relation
+    WHERE datname = current_database() AND usename <> $1 AND age(backend_xid) > 500
+      AND mode IN ('RowShareLock', 'RowExclusiveLock') AND relkind = 'r' AND relnamespace = 'public'::regnamespace
+    GROUP BY pid, usename, application_name
+"""
 RETRYING = "retrying: "  # how the chassis begins the reason of an event that it retries
 # A retry after a short conflict is no finding.
 FAILING = """
@@ -60,8 +71,13 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
         words = f"{name} may open {role['connections']} connections, and its pools need {needed}"
         yield broken(service, words, "ConnectionLimitLow")
     for holder in await connection.fetch(HOLDERS, name):
-        who = ", ".join(filter(None, (holder["usename"], holder["application_name"])))
-        yield broken(service, f"session {holder['pid']} ({who}) holds a lock in its database", "PoolExhausted")
+        yield broken(service, f"{_session(holder)} holds a lock in its database", "PoolExhausted")
+    for holder in await connection.fetch(ROW_HOLDERS, name):
+        yield broken(service, f"{_session(holder)} keeps rows of {holder['tables']} locked", "RowLocked")
+
+
+def _session(row: asyncpg.Record) -> str:
+    return f"session {row['pid']} ({', '.join(filter(None, (row['usename'], row['application_name'])))})"
 
 
 async def failing_events(service: str, connection: Connection) -> AsyncIterator[Finding]:

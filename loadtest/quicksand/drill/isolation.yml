@@ -7,6 +7,9 @@ customer-noisy:
   title: One customer sends half of all requests
   fault: {customer: noisy, orders: 20, reads: 4}
   seconds: 45
+  reason: >-
+    The customer stays within the rate limit, so the load doubles, and the CPUs are nearly saturated in the calm phase
+    already. Requests within the limit are served in order of arrival, not in fair shares.
 handler-buggy:
   title: The handler of one event type raises, for about one order in eight
   fault: handler-buggy
@@ -48,9 +51,15 @@ instance-stopped:
       - {action: stop, targets: [order-2]}
   seconds: 1
   afterwards: 30
+  reason: >-
+    The locked table fails all orders until the instance has stopped, so the edge throttles. It needs about 3 s to open
+    again, and rejects some orders meanwhile.
 broker-wiped:
   title: The broker loses its data
   fault: broker-wiped
   seconds: 3
   afterwards: 45
   doctor: 25  # when the notification service, which the drill stops, is back
+  reason: >-
+    The first orders after the outage wait while the services reconnect, check their markers and send the backlog. The
+    republishing of the whole outbox then shares the CPUs with new orders.

@@ -74,10 +74,12 @@ panels:
     queries: >-
       histogram_quantile(0.95, sum by (service, pool, le)
       (rate(database_pool_wait_seconds_bucket{service=~"$service"}[$__rate_interval])))
-  - title: Waits for a connection that were given up
-    normal: 0. Each was somebody's error.
+  - title: Pool and lock timeouts
+    normal: 0. Each is a failed request, because a pool had no connection or a row stayed locked.
     unit: suffix:/s
-    queries: sum by (service, pool) (rate(database_pool_timeouts_total{service=~"$service"}[$__rate_interval]))
+    queries:
+      "{{service}} {{pool}}": sum by (service, pool) (rate(database_pool_timeouts_total{service=~"$service"}[$__rate_interval]))
+      "{{service}} locked {{table}}": sum by (service, table) (rate(database_row_locked_total{service=~"$service"}[$__rate_interval]))
   - title: Connections left because their node hangs
     normal: "0. A burst when the leading node hangs and another one leads: the services have gone over to it."
     unit: suffix:/s

@@ -84,7 +84,7 @@ class RowLockedError(DomainError):
     """Another transaction holds a row that this work needs (`HotRows`). It is transient, unless it is `lasting`."""
 
     status = 503
-    headers = MappingProxyType({"Retry-After": "2"})
+    headers = MappingProxyType({"Retry-After": "2", "X-Unavailable": "row"})  # else the edge would assume overload
 
     def __init__(self, detail: str, *, lasting: bool) -> None:
         super().__init__(detail)

@@ -14,6 +14,7 @@ from typing import Any
 from sqlalchemy import Row
 from sqlalchemy.exc import DBAPIError
 
+from chassis.data import metrics
 from chassis.data.aggregate import Base
 from chassis.data.errors import RowLockedError, lock_timed_out
 from chassis.data.rows import LOCK_SECONDS, lock_free, lock_plain
@@ -36,6 +37,7 @@ class HotRows:
 
     def __init__(self, model: type[Base]) -> None:
         self._model = model
+        self._rejections = metrics.ROW_LOCKED_TOTAL.labels(model.__tablename__)
         self._suspects: dict[Any, Suspicion] = {}
 
     def suspects_any(self, keys: Collection[Any]) -> bool:
@@ -80,4 +82,6 @@ class HotRows:
 
     def _error(self, key: Any, row: Row[Any]) -> RowLockedError:
         detail = f"{self._model.__tablename__} of {key} is locked by another transaction; try again"
-        return RowLockedError(detail, lasting=self._note(key, row) >= self.retry_seconds)
+        if lasting := self._note(key, row) >= self.retry_seconds:
+            self._rejections.inc()
+        return RowLockedError(detail, lasting=lasting)

@@ -26,6 +26,11 @@ CONNECTIONS_LEFT_TOTAL = Counter(
 POOL_TIMEOUTS_TOTAL = Counter(
     "database_pool_timeouts_total", "Requests for a connection that timed out, by pool.", ("pool",)
 )
+ROW_LOCKED_TOTAL = Counter(
+    "database_row_locked_total",
+    "Transactions that found a hot row locked for more than 5 s, and rejected the work that needs it, by table.",
+    ("table",),
+)
 SYSTEMIC_FAULT = Gauge(
     "systemic_fault",
     "1 while an activity (consumer, effects, relay, http) fails because its environment is broken, by cause (rights,"
