@@ -2,6 +2,7 @@
 
 import pytest
 
+from outside.measured import measured
 from quicksand.native import plan as plans
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
@@ -77,3 +78,8 @@ def test_a_damaged_plan_is_named(layout: Layout) -> None:
     (layout.root / "stack.json").write_text("{")
     with pytest.raises(StackError, match=r"stack\.json is damaged"):
         plans.read(layout)
+
+
+def test_the_variables_of_a_coverage_run_reach_the_services(monkeypatch):
+    monkeypatch.setenv("COVERAGE_PROCESS_START", "pyproject.toml")
+    assert Plan(8080, 1, measured({})).settings["order"]["COVERAGE_PROCESS_START"] == "pyproject.toml"

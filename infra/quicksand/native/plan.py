@@ -77,7 +77,7 @@ def is_complete(layout: Layout) -> bool:
 
 
 def _check(service: str, name: str, value: str) -> None:
-    if not name.startswith("QS_") and name != "ENVIRONMENT":
+    if not name.startswith(("QS_", "COVERAGE_")) and name != "ENVIRONMENT":  # coverage.py is configured only this way
         raise StackError(f"{service}.{name} is no setting: their names begin with QS_")
     if any(character in value for character in '"\\\n'):
         raise StackError(
