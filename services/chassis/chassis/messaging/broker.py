@@ -16,7 +16,7 @@ from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity
 from aiormq.exceptions import ChannelAccessRefused, InvalidFrameError
 
 from chassis.messaging import metrics
-from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded
+from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded, naming_closure
 from chassis.messaging.publishing.message import Message
 from chassis.runtime import NotYetError, TlsError, crash_points
 from chassis.runtime.loop import cancellation_is_ours
@@ -147,7 +147,8 @@ class Publisher:
             wait=False,
         )
         try:
-            await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)
+            with naming_closure():
+                await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)
         except asyncio.CancelledError:
             if cancellation_is_ours():
                 raise

@@ -9,7 +9,7 @@ import asyncio
 import contextlib
 import logging
 import ssl
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Iterator
 from functools import partial
 from typing import Any, ClassVar, Self, TypeVar
 
@@ -205,7 +205,19 @@ async def bounded(seconds: float, action: Coroutine[Any, Any, T]) -> T:
         raise TimeoutError(f"the broker did not answer within {seconds:g} s")
     if task.cancelled():
         raise ConnectionError("the connection was stuck")
-    return task.result()
+    with naming_closure():
+        return task.result()
+
+
+@contextlib.contextmanager
+def naming_closure() -> Iterator[None]:
+    """Raise `ConnectionError` for the bare `Exception` with which the library ends calls on a closed connection."""
+    try:
+        yield
+    except Exception as error:
+        if type(error) is Exception:
+            raise ConnectionError("the connection was closed") from error
+        raise
 
 
 async def _ended(seconds: float, *actions: Coroutine[Any, Any, Any]) -> list[bool]:
