@@ -33,7 +33,6 @@ READ_ALL = {
     "MAKE_DUE": "once, when a dependency has recovered",
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
-    "MARKED": "looks at what is parked",
     "BOOKED": "a whole day",
     "DROP_SUSPECTS": "once an hour",
 }
@@ -74,6 +73,9 @@ NAMED = {
     "room": 32,
     "batch": 100,
     "last": 20,
+    "retried": "",
+    "window": 20,
+    "lost_at": datetime(2999, 1, 1, tzinfo=UTC),
     "parent": "outbox",
 }
 DIALECT: Any = asyncpg.dialect()  # type: ignore[no-untyped-call]

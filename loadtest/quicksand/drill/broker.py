@@ -8,7 +8,6 @@ from typing import ClassVar, Literal
 from quicksand.drill.faults import Lasting, each, marked, named
 from quicksand.services import SERVICES
 from quicksand.stack import Stack, StackError
-from quicksand.topology import apply
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import as_grown
@@ -92,6 +91,8 @@ class Wiped(Lasting):
 
 
 def _wipe(api: Management) -> None:
+    from quicksand.topology import apply  # noqa: PLC0415  it imports the chassis, which does not load on Windows
+
     definitions = as_grown(read_definitions(), api)
     try:
         for service in SERVICES.values():

@@ -17,7 +17,7 @@ from chassis.service import metrics
 LONGEST_SECONDS = 300.0
 BURN_SECONDS = 1.0
 LOOK_SECONDS = 0.1
-WRONG_SQL = text("SELECT gen_random_uuid() = CAST('' AS text)")  # 42883: there is no such operator
+WRONG_SQL = "SELECT gen_random_uuid() = CAST('' AS text)"  # 42883: there is no such operator
 
 
 class Bug(BaseModel):
@@ -100,7 +100,7 @@ class Bugs:
             case "error":
                 raise InjectedError("this bug was injected")
             case "sql":
-                await session.execute(WRONG_SQL)
+                await session.execute(text(WRONG_SQL))
             case "hang":
                 while self._hits(envelope):  # noqa: ASYNC110  a renewal replaces the bug, and must not end the wait
                     await asyncio.sleep(LOOK_SECONDS)
