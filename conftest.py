@@ -54,6 +54,8 @@ def stack() -> Iterator[Stack]:
         try:
             _verify(stack)
         finally:
+            if "COVERAGE_PROCESS_START" in os.environ:
+                stack.down()  # a process writes its coverage at its exit, and `volumes` kills it
             if not keep:
                 stack.down(volumes=True)
 
