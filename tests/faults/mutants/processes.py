@@ -50,12 +50,12 @@ def flag_before_confirm() -> None:
     """Flag as published what is only about to be sent. `relay.after_fetch` is passed again after the flag."""
     send = Relay._send
 
-    async def flagged_first(self: Relay, rows: Sequence[Any]) -> Any:
+    async def flagged_first(self: Relay, rows: Sequence[Any], *more: Any) -> Any:
         if rows:
             async with self._engine.begin() as connection:
                 await connection.execute(FLAGGED, {"ids": [row.id for row in rows]})
             crash_points.reach("relay.after_fetch")
-        return await send(self, rows)
+        return await send(self, rows, *more)
 
     Relay._send = flagged_first  # type: ignore[method-assign]
 
