@@ -54,11 +54,11 @@ def _handled(
     """Handle the events of a victim's order otherwise."""
 
     def listening(handle: Handle) -> Handle:
-        async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
+        async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
             if hits.order(envelope.subject):
-                await handle_instead(handle, consumer, transaction, envelope, position)
+                await handle_instead(handle, consumer, transaction, envelope)
             else:
-                await handle(consumer, transaction, envelope, position)
+                await handle(consumer, transaction, envelope)
 
         return handled
 
@@ -67,11 +67,9 @@ def _handled(
 
 @SINGLES.add("payment", "paid", "is never charged: the event is in the inbox, and was not handled", 10)
 def remembered_only(hits: Hits) -> None:
-    async def nothing(
-        handle: Handle, consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int
-    ) -> None:
+    async def nothing(handle: Handle, consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
         if envelope.type != "order.placed.v1":
-            await handle(consumer, transaction, envelope, position)
+            await handle(consumer, transaction, envelope)
 
     _handled(hits, nothing)
 

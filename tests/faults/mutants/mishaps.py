@@ -57,9 +57,9 @@ def _learn_from_placing() -> None:
 
 
 def _learning(handle: Callable[..., Awaitable[None]]) -> Any:
-    async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
+    async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
         remember(envelope.subject, envelope.data.get("customer"))
-        await handle(consumer, transaction, envelope, position)
+        await handle(consumer, transaction, envelope)
 
     return handled
 
@@ -105,8 +105,8 @@ def _keep_waiting(scenario: ScenarioOf) -> None:
     heard: set[UUID] = set()
 
     def listening(handle: Callable[..., Awaitable[None]]) -> Any:
-        async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope, position: int) -> None:
-            await handle(consumer, transaction, envelope, position)
+        async def handled(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
+            await handle(consumer, transaction, envelope)
             if envelope.type == CANCELLED:
                 heard.add(envelope.subject)
 
