@@ -20,7 +20,7 @@ from faults.mutants.victims import Hits
 SINGLES = Singles()
 PARTITIONS = 4
 FORGET = text("DELETE FROM inbox WHERE subject = :subject")
-Handle = Callable[[Consumer, Transaction, Envelope, int], Awaitable[None]]
+Handle = Callable[[Consumer, Transaction, Envelope], Awaitable[None]]
 
 
 @SINGLES.add("order", "paid", "is never charged: the event counts as published, and was not", 10)
@@ -48,9 +48,7 @@ def acknowledged_only(hits: Hits) -> None:
     around(Processor, "process", processing)
 
 
-def _handled(
-    hits: Hits, handle_instead: Callable[[Handle, Consumer, Transaction, Envelope, int], Awaitable[None]]
-) -> None:
+def _handled(hits: Hits, handle_instead: Callable[[Handle, Consumer, Transaction, Envelope], Awaitable[None]]) -> None:
     """Handle the events of a victim's order otherwise."""
 
     def listening(handle: Handle) -> Handle:
@@ -76,10 +74,8 @@ def remembered_only(hits: Hits) -> None:
 
 @SINGLES.add("notification", "paid", "a repeated event would be handled again: the inbox forgets", 10)
 def inbox_forgets(hits: Hits) -> None:
-    async def forgotten(
-        handle: Handle, consumer: Consumer, transaction: Transaction, envelope: Envelope, at: int
-    ) -> None:
-        await handle(consumer, transaction, envelope, at)
+    async def forgotten(handle: Handle, consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
+        await handle(consumer, transaction, envelope)
         await transaction.execute(FORGET, {"subject": envelope.subject})
 
     _handled(hits, forgotten)
