@@ -43,7 +43,7 @@ class Result(Declared):
     """What was measured for a row. Times are seconds.
 
     `p99` is `None` if no healthy order completed, `recovery` if the shop did not recover, and `verified` if `verify`
-    did not run. `errors`: responses with status 500. `exits`: instances that ended unasked. `run`: when, on what, how.
+    did not run. `errors`: responses with status 500. `exits`: unexpected exits. `run`: when, on what, how.
     """
 
     victims: int
