@@ -2,8 +2,8 @@
 
 import os
 from collections.abc import Mapping
-from pathlib import Path
 
+from quicksand import env_file
 from quicksand.errors import StackError
 
 DIRECTORY = "OWN_SERVERS"
@@ -20,22 +20,17 @@ def variables(service: str | None = None, given: Mapping[str, str] = os.environ)
     """The environment, overruled by servers.env, overruled by the service's own file. Raises `StackError`."""
     if not given.get(DIRECTORY):
         return dict(given)
-    directory = Path(given[DIRECTORY]).expanduser()
-    found = {**given, **_read(directory / "servers.env")}
-    if service and (file := directory / f"{service}.env").exists():
-        found |= _read(file)
+    directory = env_file.path(given[DIRECTORY])
+    files = [directory / "servers.env"]
+    if service and (own := directory / f"{service}.env").exists():
+        files.append(own)
+    try:
+        found = {**given, **env_file.read(*files, shell=given)}
+    except StackError as error:
+        if files[0].is_file():
+            raise
+        raise StackError(f"{error}: correct {DIRECTORY}, or the file") from None
     for name, value in found.items():
         if name.endswith("_FILE") and value.startswith(CERTIFICATES):
             found[name] = f"{directory}{value}"
     return found
-
-
-def _read(file: Path) -> dict[str, str]:
-    from dotenv import dotenv_values  # noqa: PLC0415  only these servers need it; pydantic-settings brings it
-
-    try:
-        with file.open(encoding="utf-8") as stream:
-            return {name: value for name, value in dotenv_values(stream=stream).items() if value is not None}
-    except (OSError, UnicodeError) as error:
-        reason = getattr(error, "strerror", error)
-        raise StackError(f"{file} cannot be read ({reason}): correct {DIRECTORY}, or the file") from None

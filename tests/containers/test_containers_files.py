@@ -4,6 +4,7 @@ import re
 import subprocess
 from pathlib import Path
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT, INFRA
 from quicksand.compose import images, ports
 from quicksand.compose.preflight import ETCD, SECRETS, SIGNING_KEY
@@ -31,7 +32,7 @@ def test_every_committed_secret_is_marked_and_none_is_used_twice() -> None:
 
 
 def test_the_default_ports_are_the_native_block() -> None:
-    values = images.variables(images.OFFICIAL)
+    values = env_file.read(images.OFFICIAL)
     assert {name: value for name, value in values.items() if name.endswith("_PORT")} == ports.block(DEFAULT_BASE)
 
 
@@ -46,10 +47,12 @@ def test_a_first_up_takes_the_ports_of_the_environment_file_and_a_second_one_kee
 
 
 def test_each_image_has_one_official_and_one_offline_name_unless_debian_has_none() -> None:
-    official, offline = images.variables(images.OFFICIAL), images.variables(images.OFFLINE)
+    official, offline = env_file.read(images.OFFICIAL), env_file.read(images.OFFLINE)
     names = {name for name in official if name.startswith("IMAGE_")}
     assert names - set(offline) == set(images.OPTIONAL)
-    assert offline["COMPOSE_PROFILES"] == "${ENVIRONMENT:-}"  # the control room's
+    assert (
+        env_file.read(images.OFFICIAL, images.OFFLINE, shell={})["COMPOSE_PROFILES"] == "development"
+    )  # the control room
 
 
 def test_prometheus_asks_the_same_jobs_as_often_and_at_the_same_paths_as_natively() -> None:

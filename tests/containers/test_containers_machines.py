@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from containers.conftest import Document, compose_config
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import docker, images, preflight, prepare
 from quicksand.compose.images import Images
@@ -146,7 +147,7 @@ def test_everything_that_is_mounted_has_the_line_ends_of_linux(services: dict[st
 
 
 def test_no_path_is_unix_only() -> None:
-    values = images.variables(images.OFFICIAL)
+    values = env_file.read(images.OFFICIAL)
     assert [name for name, value in values.items() if value.startswith("/")] == []
     for name in ("BUILD_CA", "BUILD_PIP_CONF"):
         assert (CHECKOUT / values[name]).read_bytes() == b""

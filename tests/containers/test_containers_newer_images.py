@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import images
 
@@ -51,7 +52,7 @@ def test_the_newest_fix_of_each_series_is_pinned_by_its_digest(skopeo: str, tmp_
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=True).stdout
 
     said = propose()
-    assert images.variables(file) == {
+    assert env_file.read(file) == {
         "IMAGE_REDIS": pinned("redis:8.2.11"),
         "IMAGE_PROMETHEUS": pinned("prom/prometheus:v3.5.10"),
         "IMAGE_PYTHON": pinned("python:3.13.15-slim-trixie"),
@@ -63,6 +64,6 @@ def test_the_newest_fix_of_each_series_is_pinned_by_its_digest(skopeo: str, tmp_
 
 
 def test_an_image_is_the_same_wherever_it_is_pinned() -> None:
-    postgres = images.variables(images.OFFICIAL)["IMAGE_POSTGRES"]
+    postgres = env_file.read(images.OFFICIAL)["IMAGE_POSTGRES"]
     for file in ("infra/postgres/Dockerfile", "infra/templates/repository/.github/workflows/checks.yml.jinja"):
         assert f"{postgres}\n" in (CHECKOUT / file).read_text(), file

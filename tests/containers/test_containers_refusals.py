@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from quicksand import env_file
 from quicksand.bearer import Tokens
 from quicksand.checkout import CHECKOUT, INFRA
 from quicksand.compose import Stack, containers, engine, images, preflight
@@ -57,7 +58,7 @@ def answers(place: Path, **texts: str) -> None:
 
 def everything(file: Path) -> str:
     """A set as `docker image ls` lists it."""
-    return "".join(listed(value) for name, value in images.variables(file).items() if name.startswith("IMAGE_"))
+    return "".join(listed(value) for name, value in env_file.read(file).items() if name.startswith("IMAGE_"))
 
 
 def listed(image: str) -> str:

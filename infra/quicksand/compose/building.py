@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import images
 from quicksand.stack import StackError
@@ -41,11 +42,11 @@ def refuse_unreadable() -> None:
 
 def _secrets() -> Iterator[tuple[str, Path]]:
     """Those of the shell, else those of .env. Without either, builds trust the CAs that the machine trusts."""
-    written = {name: value for name, value in images.variables(images.OFFICIAL).items() if value != EMPTY}
+    written = {name: value for name, value in env_file.read(images.OFFICIAL).items() if value != EMPTY}
     trusted = os.environ.get("PIP_CERT") or (SYSTEM_BUNDLE if SYSTEM_BUNDLE.is_file() else None)
     for name, default in (("BUILD_CA", trusted), ("BUILD_PIP_CONF", None)):
         if value := os.environ.get(name) or written.get(name) or default:
-            file = Path(value).expanduser()
+            file = env_file.path(str(value))
             yield name, (file if file.exists() else CHECKOUT / file).resolve()
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import docker
 from quicksand.services import SERVICES
@@ -28,7 +29,7 @@ class Images:
     @property
     def variables(self) -> dict[str, str]:
         """What the files say together."""
-        return {name: value for file in self.files for name, value in variables(file).items()}
+        return env_file.read(*self.files)
 
     @property
     def options(self) -> list[str]:
@@ -74,7 +75,7 @@ def in_use(running: Iterable[str]) -> Images | None:
     """The set that these are of, in whatever version, if they are of one: what was written with it stays with it."""
     here = {_repository(image) for image in running}
     for one in reversed(SETS.values()):  # each has images in its last file that those before it have not
-        last = variables(one.files[-1])
+        last = env_file.read(one.files[-1])
         if here & {_repository(image) for name, image in last.items() if name.startswith("IMAGE_")}:
             return replace(one, where=f"{one.where}, which it runs on already")
     return None
@@ -88,11 +89,6 @@ def remove_built(project: str) -> None:
         docker.run("image", "rm", "--force", *here)
 
 
-def variables(file: Path) -> dict[str, str]:
-    lines = [line for line in file.read_text().splitlines() if "=" in line and not line.startswith("#")]
-    return {name: value for name, _, value in (line.partition("=") for line in lines)}
-
-
 def _missing(one: Images) -> list[str]:
     """The images of a set that the engine does not have.
 
@@ -100,7 +96,7 @@ def _missing(one: Images) -> list[str]:
     for a base that is not in the list of images, however much of it is in the builder's cache.
     """
     values = one.variables
-    profiles = values["COMPOSE_PROFILES"].split(",")
+    profiles = values.get("COMPOSE_PROFILES", "").split(",")
     unwanted = {name for name, profile in OPTIONAL.items() if profile not in profiles}
     wanted = [value for name, value in values.items() if name.startswith("IMAGE_") and name not in unwanted]
     rows = docker.rows("image", "ls", "--digests")

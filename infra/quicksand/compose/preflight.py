@@ -6,6 +6,7 @@ import shlex
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose import building, containers, docker, images, ports
 from quicksand.compose.images import Images
@@ -19,7 +20,8 @@ TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json
 SECRETS = (*PASSWORDS, TOKEN_KEYS)  # tokens may be signed elsewhere
 ETCD = ETCD_KEY, ETCD_CERTIFICATE = "etcd/key.pem", "etcd/certificate.pem"  # needed where it is on several machines
 PRODUCTION = "production"
-ENVIRONMENTS = ("development", PRODUCTION)
+DEVELOPMENT = "development"
+ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
 NODES = {"postgres-1-data", "postgres-2-data"}
 
 
@@ -34,8 +36,10 @@ def refuse(project: str, variables: Mapping[str, str], chosen: Images) -> None:
 
 
 def secrets_directory() -> Path:
-    """Where the passwords are: SECRETS, from the top of the checkout."""
-    return CHECKOUT / (os.environ.get("SECRETS") or images.variables(images.OFFICIAL)["SECRETS"])
+    """Where the passwords are: SECRETS, from the top of the checkout. Raises `StackError` if it is not set."""
+    if not (value := os.environ.get("SECRETS") or _written("SECRETS")):
+        raise StackError(f"SECRETS is not set: put the line SECRETS=./infra/compose/secrets into {images.OFFICIAL}")
+    return CHECKOUT / env_file.path(value)
 
 
 def refuse_environment() -> None:
@@ -46,7 +50,11 @@ def refuse_environment() -> None:
 
 def environment() -> str:
     """What containers get as ENVIRONMENT: the shell's, else that of .env."""
-    return os.environ.get("ENVIRONMENT", images.variables(images.OFFICIAL)["ENVIRONMENT"])
+    return os.environ.get("ENVIRONMENT", _written("ENVIRONMENT"))
+
+
+def _written(name: str) -> str:
+    return env_file.read(images.OFFICIAL).get(name, "")
 
 
 def bind_sources(variables: Mapping[str, str], chosen: Images) -> list[Path]:
@@ -75,8 +83,14 @@ def refuse_closed(sources: Iterable[Path]) -> None:
 
 
 def refuse_to_delete(project: str, confirmed: str) -> None:
-    """Production's data goes only where its stack is named. Raises `StackError` otherwise."""
-    if confirmed != project and (environment() == PRODUCTION or containers.in_production(project)):
+    """Production's data goes only where its stack is named. Raises `StackError` otherwise.
+
+    A misspelt or missing ENVIRONMENT counts as production. A shell's value for another program is ignored.
+    """
+    if confirmed == project:
+        return
+    declared = environment() if environment() in ENVIRONMENTS else _written("ENVIRONMENT")
+    if declared != DEVELOPMENT or containers.in_production(project):
         raise StackError(
             f"'{project}' is in production: to delete its data, name it: make down VOLUMES=1 CONFIRM={project}"
         )
@@ -113,9 +127,15 @@ def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> 
     refuse_taken(
         (f"{service} ({variable})", port)
         for variable, service, _ in ports.PUBLISHED.values()
-        if service not in ports.OPTIONAL or service in wanted["COMPOSE_PROFILES"]
-        if (port := int(wanted[variable])) not in ours
+        if service not in ports.OPTIONAL or service in wanted.get("COMPOSE_PROFILES", "")
+        if (port := _port(variable, wanted.get(variable, ""))) not in ours
     )
+
+
+def _port(variable: str, value: str) -> int:
+    if not value.isdecimal():
+        raise StackError(f"{variable}={value} is not a port: set it to a number, in .env or in the shell")
+    return int(value)
 
 
 def refuse_half_a_cluster(project: str) -> None:

@@ -9,6 +9,7 @@ from pydantic import BaseModel
 from pydantic.fields import FieldInfo
 
 from chassis.runtime import SettingsGroup
+from quicksand import text
 from quicksand.checkout import CHECKOUT
 from quicksand.services import SERVICES
 
@@ -16,7 +17,7 @@ SIMULATORS = ("provider", "mailsink")
 PREFIX = "QS_"
 REQUIRED = "required"
 OWN = "its own"  # each service has another one
-LINE = re.compile(r"(?P<name>\w+)=(?P<value>.*)")
+LINE = re.compile(r"(?:export )?(?P<name>\w+)=(?P<value>.*)")
 
 
 @dataclass(frozen=True)
@@ -43,7 +44,7 @@ def of_processes() -> list[Setting]:
 def of_stack() -> list[Setting]:
     """Those of .env but for the images. The comment above a line says what it is for, or else its section's heading."""
     found, heading, meaning = [], "", ""
-    for line in (CHECKOUT / ".env").read_text().splitlines():
+    for line in text.read(CHECKOUT / ".env").splitlines():
         if line.startswith("# -- "):
             heading = line.removeprefix("# -- ")
         elif line.startswith("# "):

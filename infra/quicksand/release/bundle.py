@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+from quicksand import text
 from quicksand.checkout import CHECKOUT
 from quicksand.compose.images import OFFICIAL
 from quicksand.compose_files import merged
@@ -56,7 +57,7 @@ def released(document: Document, image: Callable[[str], str]) -> Document:
 
 def settings() -> str:
     """The paragraphs of .env that are not about images or this repository."""
-    _, *paragraphs = OFFICIAL.read_text().split("\n\n")
+    _, *paragraphs = text.read(OFFICIAL).split("\n\n")
     kept = [each for each in paragraphs if "\nIMAGE_" not in each and "\nBUILD_" not in each]
     return "\n\n".join(["# Every line can be overruled from the shell: EDGE_PORT=9080 docker compose up", *kept])
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
 from quicksand.compose_files import COMMON, HERE, ROOT, merged, texts
 from quicksand.topology.files import Definitions, Row
@@ -77,7 +78,7 @@ def needed(services: dict[str, Any], name: str) -> set[str]:
 def environment(text: str) -> str:
     """The lines of .env that these Compose files read."""
     read = set(re.findall(r"\$\{(\w+)\}", text))
-    lines = [line for line in (CHECKOUT / ".env").read_text().splitlines() if line.partition("=")[0] in read]
+    lines = [each[0].strip() for each in env_file.statements(CHECKOUT / ".env") if each["name"] in read]
     return ENVIRONMENT + "\n".join([*lines, "HTTP_PORT=8080\n"])
 
 

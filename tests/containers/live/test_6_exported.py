@@ -10,8 +10,9 @@ import pytest
 from containers.live.conftest import say
 from outside.checkout import run
 from outside.waiting import eventually
+from quicksand import env_file
 from quicksand.checkout import CHECKOUT
-from quicksand.compose import Stack, images, ports
+from quicksand.compose import Stack, ports
 from quicksand.native import free_base
 from simulator.testing import free_port
 
@@ -26,7 +27,7 @@ def shell(project: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> Ite
     repository = tmp_path / "payment"
     run(CHECKOUT, "make", "export-service", "NAME=payment", f"DEST={repository}")
     published = {**ports.block(free_base()), "HTTP_PORT": str(port := free_port())}
-    offline = {name: value for file in project.image_set.files[1:] for name, value in images.variables(file).items()}
+    offline = {name: value for file in project.image_set.files[1:] for name, value in env_file.read(file).items()}
     environment = {**offline, **project.environment(), **published, "COMPOSE_PROJECT_NAME": NAME}
 
     def shell(commands: str) -> str:
