@@ -18,7 +18,7 @@ EVERYBODY_RUNS, EVERYBODY_READS = 0o755, 0o644  # containers have users of their
 
 def main() -> None:
     # A shell asks for `completion` in whatever directory it starts, where nobody has meant to run anything.
-    checkout = None if sys.argv[1:2] == ["completion"] else clone_around(Path.cwd())
+    checkout = None if sys.argv[1:2] == ["completion"] else clone_around(_working_directory())
     if checkout is None:
         checkout = home()
         try:
@@ -30,6 +30,13 @@ def main() -> None:
     from quicksand.cli import program  # noqa: PLC0415  the checkout's
 
     program.main()
+
+
+def _working_directory() -> Path:
+    try:
+        return Path.cwd()
+    except FileNotFoundError:
+        sys.exit("the working directory has been deleted: change to another one")
 
 
 def clone_around(directory: Path) -> Path | None:
@@ -45,7 +52,10 @@ def clone_around(directory: Path) -> Path | None:
 def home() -> Path:
     """The same for all versions: a newer one finds the stacks, runs and overrides of the one before."""
     chosen = os.environ.get("XDG_DATA_HOME") or (os.environ.get("LOCALAPPDATA") if os.name == "nt" else None)
-    return (Path(chosen or Path.home() / ".local" / "share") / "quicksand").resolve()
+    try:
+        return (Path(chosen or Path.home() / ".local" / "share") / "quicksand").resolve()
+    except RuntimeError:
+        sys.exit("this user has no home directory: set XDG_DATA_HOME to a directory for the stack's files")
 
 
 def unpack(files: Path, record: list[str], checkout: Path) -> None:

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from quicksand import runtime
 from quicksand.command import Parser, sentences
-from quicksand.observe.boards import BOARDS
+from quicksand.observe.boards import boards as dashboards
 from quicksand.observe.boards.kit import Board, Panel
 from quicksand.observe.preview import words
 from quicksand.observe.prometheus import Prometheus
@@ -84,7 +84,7 @@ def _refresh(boards: Sequence[Board], prometheus: Prometheus) -> None:
 
 
 def main() -> None:
-    known = {board.uid: board for board in BOARDS}
+    known = {board.uid: board for board in dashboards()}
     parser = Parser(prog="python -m quicksand.watch", description=__doc__)
     parser.add_argument("boards", nargs="*", metavar="board", help=f"one or more of {', '.join(known)} (overview)")
     parser.add_argument("--once", action="store_true", help="print whole lines and end, as into a pipe or a file")

@@ -8,7 +8,7 @@ from grafana_foundation_sdk.models.dashboard import Dashboard
 
 from outside import rules
 from outside.promql import family, histograms, known, names
-from quicksand.observe.boards import BOARDS
+from quicksand.observe.boards import boards
 from quicksand.observe.boards.kit import TEMPLATE
 from quicksand.observe.declared import FOREIGN, declared
 from quicksand.observe.generated import files
@@ -18,7 +18,7 @@ RECORDED = {"queue:messages_ready:partition", "service:up:count"}
 
 def expressions() -> list[str]:
     """Everything that Prometheus is ever asked."""
-    panels = [expr for board in BOARDS for panel in board.panels for expr in panel.expressions.values()]
+    panels = [expr for board in boards() for panel in board.panels for expr in panel.expressions.values()]
     told = [str(rule["expr"]) for rule in rules.read()]
     annotations = [str(each["target"]["expr"]) for each in TEMPLATE["dashboard"]["annotations"]["list"]]
     return [*panels, *told, *annotations]

@@ -10,10 +10,10 @@ import pytest
 from outside import rules
 from outside.promql import STRINGS, family, histograms
 from quicksand.checkout import CHECKOUT
-from quicksand.observe.boards import BOARDS
+from quicksand.observe.boards import boards
 from quicksand.observe.boards.kit import COLUMNS, render
 
-DOCUMENTS = {board.uid: json.loads(render(board)) for board in BOARDS}
+DOCUMENTS = {board.uid: json.loads(render(board)) for board in boards()}
 PANELS = [(uid, panel) for uid, document in DOCUMENTS.items() for panel in document["panels"]]
 VIEWED = [pytest.param(panel, id=f"{uid}: {panel['title']}") for uid, panel in PANELS]
 RANGED = re.compile(r"(?:rate|increase)\s*\(([^()\[\]]*)\[([^\]]*)\]")

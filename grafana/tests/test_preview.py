@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from quicksand.observe.boards import BOARDS
+from quicksand.observe.boards import boards
 from quicksand.observe.boards.kit import render
 from quicksand.observe.preview import panels, words
 from quicksand.observe.preview.sheet import Sheet, save
@@ -35,7 +35,7 @@ class Canned(Prometheus):
         return [Series({"service": "order"}, [time], [1.0])] if self._values else []
 
 
-@pytest.mark.parametrize("board", [board.uid for board in BOARDS])
+@pytest.mark.parametrize("board", [board.uid for board in boards()])
 def test_every_dashboard_is_drawn(board: str, tmp_path: Path) -> None:
     sheet = Sheet(document(board), Canned(1.0, 0.0, 1.0), WINDOW)
     save(sheet.svg, tmp_path / "board.png")
@@ -87,5 +87,5 @@ def test_a_fault_is_a_band_from_its_first_to_its_last_value() -> None:
 
 def document(uid: str) -> dict[str, Any]:
     """A dashboard's JSON."""
-    found: dict[str, Any] = json.loads(render(next(board for board in BOARDS if board.uid == uid)))
+    found: dict[str, Any] = json.loads(render(next(board for board in boards() if board.uid == uid)))
     return found

@@ -12,7 +12,7 @@ from collections import ChainMap
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from quicksand import text
+from quicksand import home, text
 from quicksand.errors import StackError
 
 BLANKS = r"[^\S\n]*"
@@ -62,13 +62,8 @@ def statements(file: Path) -> Iterator[re.Match[str]]:
 
 
 def path(value: str) -> Path:
-    """A path as Compose resolves it: a leading `~` is the user's home, also in `~other`."""
-    if not value.startswith("~"):
-        return Path(value)
-    try:
-        return Path.home() / value[1:].lstrip("/\\")
-    except RuntimeError:
-        raise StackError(f"{value} is in a home directory, and this user has none: write the whole path") from None
+    """A path as Compose resolves it: a leading `~` is the user's home, also in `~other`. Raises `StackError`."""
+    return home.expanded("~") / value[1:].lstrip("/\\") if value.startswith("~") else Path(value)
 
 
 def _rejected(file: Path, content: str, position: int, reason: str) -> StackError:

@@ -3,3 +3,7 @@
 
 class StackError(Exception):
     """The stack cannot do what was asked. The message is for the person who asked; the command line exits with 1."""
+
+
+class DeclarationError(SystemExit):
+    """A service's declaration is wrong: printed as one sentence, with exit status 1, also during an import."""

@@ -13,6 +13,7 @@ from pathlib import Path
 import quicksand
 from quicksand.checkout import CHECKOUT
 from quicksand.cli.parser import Parser
+from quicksand.errors import StackError
 
 COMMAND = "make generate"
 SHOWN_LINES = 20
@@ -65,4 +66,7 @@ def _lines(content: bytes) -> list[str]:
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except StackError as error:
+        raise SystemExit(str(error)) from None

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 
 import asyncpg
 
+from quicksand.cli import output
 from quicksand.cli.parser import CANNOT, Parser
 from quicksand.errors import StackError
 from quicksand.topology.management import ManagementError
@@ -28,6 +29,8 @@ def sentences() -> Iterator[None]:
     except ManagementError as error:
         words = f"RabbitMQ's management API cannot be used: {error}; see make status"
     except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
+        if isinstance(error, BrokenPipeError) and output.is_closed():
+            raise
         words = f"the stack cannot be looked at: {str(error) or type(error).__name__}; see make status"
     except KeyboardInterrupt:
         words = "interrupted: faults are undone, and orders that were placed go on; see make verify"

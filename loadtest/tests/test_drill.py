@@ -21,7 +21,7 @@ from oncall.incidents import INCIDENTS
 from outside import promql, rules
 from quicksand import compose
 from quicksand.drill import declared, expectations, pictures
-from quicksand.drill.__main__ import GATES, main
+from quicksand.drill.__main__ import gates, main
 from quicksand.drill.chaos import OTHERS, kinds, schedule
 from quicksand.drill.declared import Drill, drills
 from quicksand.drill.expectations import Course
@@ -106,7 +106,7 @@ def judged(**seen: object) -> tuple[str, list[str]]:
     course = Course(drills()["provider-down"], **seen)  # type: ignore[arg-type]  # the cases' own
     calm = {"generator": {"dropped": 0}, "requests": 1, "alerts": [], "faults": [], "lost_reads": 0}
     rest = {"errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in course.checks]}
-    verdict = judge(GATES, calm | rest, {"invariants": []})
+    verdict = judge(gates(), calm | rest, {"invariants": []})
     return verdict.outcome, [f"{check.name}: {check.found}" for check in verdict.checks if not check.ok]
 
 

@@ -37,7 +37,7 @@ COMMAND = """
 from dataclasses import replace
 from quicksand.load.__main__ import main
 from quicksand.load.profiles import PROFILES, Gates
-PROFILES["smoke"] = replace(PROFILES["smoke"], gates=Gates(objectives=False, drops=True, place_p95=10, backlog=120))
+PROFILES._declared["smoke"]["gates"] = Gates(objectives=False, drops=True, place_p95=10, backlog=120)
 main()
 """
 Load = Callable[..., tuple[object, str]]

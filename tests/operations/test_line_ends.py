@@ -7,12 +7,21 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
 
+import jwt
 import pytest
 import yaml
 
+from chassis.http.keys import KeyFile
+from chassis.runtime.settings import SecretFile
 from quicksand import compose_files
+from quicksand.bearer import Tokens
 from quicksand.checkout import INFRA
+from quicksand.compose import preflight
+from quicksand.compose.production import make_secrets
+from quicksand.errors import StackError
 from quicksand.native import Stack, jobs, postgres
+from quicksand.stack import passwords
+from quicksand.topology.environment import read_secret
 
 SECRET = "it's \\my: own"
 
@@ -69,3 +78,51 @@ def test_no_container_reads_one_otherwise() -> None:
     assert "cat /run/secrets" not in text
     assert "__FILE: " not in text  # Grafana's own script, which takes a file as it is
     assert text.count("tr -d") >= 3
+
+
+MISREAD = [
+    b"pw \r\n",
+    b" pw\n",
+    b"\xef\xbb\xbfpw\n",
+    b"\npw\n",
+    b"pw\xc2\xa0\n",
+    b"p\rw\n",
+    b"p\xe4w\n",
+    "pw".encode("utf-16"),
+]
+
+
+@pytest.mark.parametrize("content", MISREAD)
+def test_a_password_that_scripts_and_services_would_read_differently_stops_the_start(tmp_path, content):
+    make_secrets(tmp_path)
+    (file := tmp_path / "postgres" / "order_app").write_bytes(content)
+    with pytest.raises(StackError, match=r"secret postgres/order_app (has|is not) .*: save "):
+        preflight.refuse_secrets(tmp_path)
+    with pytest.raises(SystemExit, match=r"secret order_app (has|is not) .*: save "):
+        read_secret(file)
+    with pytest.raises(StackError, match=r"secret postgres/order_app (has|is not) .*: save "):
+        passwords.read(tmp_path, "order_app")
+
+
+@pytest.mark.parametrize("content", ["p ä", "p ä\n", "p ä\r\n", "p ä\r\n\r\n \r\n", "p ä\nold\n"])
+def test_every_reader_agrees_on_any_other(tmp_path, content):
+    (file := tmp_path / "password").write_bytes(content.encode())
+    of_scripts = subprocess.check_output(["sh", "-c", r"head -n 1 password | tr -d '\r\n'"], cwd=tmp_path).decode()
+    assert of_scripts == read_secret(file) == SecretFile(file).get_secret_value() == "p ä"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_keys_are_read_in_any_unicode_encoding(tmp_path, encoding):
+    make_secrets(tmp_path)
+    private, public = tmp_path / preflight.SIGNING_KEY, tmp_path / preflight.TOKEN_KEYS
+    for file in (private, public):
+        file.write_text(f"\n{file.read_text()}", encoding=encoding)
+    preflight.refuse_secrets(tmp_path)
+    kid = jwt.get_unverified_header(Tokens(private).of("me"))["kid"]
+    assert KeyFile(public, production=True).find(kid)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_service_outside_the_stack_reads_its_password_in_any_unicode_encoding(tmp_path, encoding):
+    (file := tmp_path / "password").write_text("p ä\r\n", encoding=encoding)
+    assert SecretFile(file).get_secret_value() == "p ä"

@@ -15,7 +15,8 @@ from outside import examples
 from outside.checkout import copied, python, run
 from quicksand.checkout import CHECKOUT
 from quicksand.compose_files import below, merged
-from quicksand.services import DeclarationError, read
+from quicksand.errors import DeclarationError
+from quicksand.services import read
 
 ORDER = CHECKOUT / "services" / "order" / "service.toml"
 DECLARED = {  # instead of what the template says

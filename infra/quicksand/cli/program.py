@@ -5,12 +5,13 @@ import runpy
 import sys
 import tomllib
 from collections.abc import Sequence
+from pathlib import Path
 
 from quicksand.checkout import CHECKOUT
-from quicksand.cli import advice, commands, environment
+from quicksand.cli import advice, commands, environment, output
 from quicksand.cli.commands import COMMANDS, Command
 from quicksand.cli.parser import CANNOT, Parser
-from quicksand.errors import StackError
+from quicksand.errors import DeclarationError, StackError
 
 HELP = {"help", "--help", "-h"}
 COMPLETE = "__complete"  # what the shells' scripts call
@@ -19,23 +20,28 @@ BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets it: its user is advised to call 
 
 def main(*, in_container: bool = False) -> None:
     """The exit status is the command's; 2 where there is no such command, or it cannot run here."""
-    words = sys.argv[1:] or ["help"]
     try:
-        if words[0] in HELP and all(word.startswith("-") for word in words[1:]):
-            print(_help(everything="--all" in words, in_container=in_container))
-        elif words[0] == "--version":
-            print(_version())
-        elif words[0] == COMPLETE:
-            _complete(words[1:])
-        else:
-            _run([*words[1:], "--help"] if words[0] in HELP else words, in_container=in_container)
+        with output.may_close():
+            _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
     except StackError as error:
         print(error, file=sys.stderr)
         sys.exit(CANNOT)
 
 
+def _dispatch(words: Sequence[str], *, in_container: bool) -> None:
+    if words[0] in HELP and all(word.startswith("-") for word in words[1:]):
+        print(_help(everything="--all" in words, in_container=in_container))
+    elif words[0] == "--version":
+        print(_version())
+    elif words[0] == COMPLETE:
+        _complete(words[1:])
+    else:
+        _run([*words[1:], "--help"] if words[0] in HELP else words, in_container=in_container)
+
+
 def _run(words: Sequence[str], *, in_container: bool) -> None:
     command, rest = commands.find(words)
+    _refuse_deleted_directory()
     if not in_container:
         command.refuse_unfit()
         environment.enter(command.libraries)
@@ -46,7 +52,21 @@ def _run(words: Sequence[str], *, in_container: bool) -> None:
         sys.stderr = advice.Rewording(sys.stderr, in_container=in_container)
         if not command.verbatim or HELP & {*rest}:
             sys.stdout = advice.Rewording(sys.stdout, in_container=in_container)
-    run_module(command, rest, advice.CONTAINER if in_container else advice.PROGRAM)
+    program = advice.CONTAINER if in_container else advice.PROGRAM
+    try:
+        run_module(command, rest, program)
+    except (DeclarationError, StackError) as error:
+        if not {"--help", "-h"} & {*rest}:
+            raise
+        print(f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}")
+        print(f"the options cannot be listed: {error}", file=sys.stderr)
+
+
+def _refuse_deleted_directory() -> None:
+    try:
+        Path.cwd()
+    except FileNotFoundError:
+        raise StackError("the working directory has been deleted: change to another one") from None
 
 
 def run_module(command: Command, words: Sequence[str], program: str = advice.PROGRAM) -> None:

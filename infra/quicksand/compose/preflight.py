@@ -113,7 +113,7 @@ def refuse_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
             raise StackError(
                 f"{file} is closed to the containers' users: chmod 644 it, in a directory only you can enter"
             )
-        if reason := flaw(place, file.read_text(), production=production):
+        if reason := flaw(place, file.read_bytes(), production=production):
             raise StackError(reason)
     keys = (directory / TOKEN_KEYS).parent
     if keys.stat().st_mode & 0o005 != 0o005:

@@ -4,6 +4,7 @@ import os
 import re
 from pathlib import Path
 
+from quicksand import home
 from quicksand.checkout import CHECKOUT
 from quicksand.stack import StackError
 
@@ -71,5 +72,4 @@ def _states() -> Path:
         return Path(chosen).resolve()
     if os.geteuid() == 0:
         return Path("/var/lib/quicksand")
-    home = Path(os.environ.get("XDG_STATE_HOME") or Path.home() / ".local" / "state")
-    return home / "quicksand"
+    return home.expanded(os.environ.get("XDG_STATE_HOME") or "~/.local/state") / "quicksand"

@@ -20,6 +20,8 @@ def generate(layout: Layout) -> None:
         file = layout.secrets / place
         if not file.exists():
             write(file, secrets.token_urlsafe(24))
+    for user in FILES:  # rejects a file that servers and services would read differently
+        password(layout, user)
     hand_out(layout)
 
 

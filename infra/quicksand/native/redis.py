@@ -9,8 +9,8 @@ from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
 from quicksand.native.program import Program, installed
 from quicksand.services import SERVICES
+from quicksand.services.names import redis_user
 from quicksand.stack import StackError, probes
-from quicksand.stack.passwords import redis_user
 from quicksand.stack.ports import HOST
 
 # Reading and writing values, calling the functions that are there, and what a connection begins with; no scripts, no

@@ -32,7 +32,7 @@ def generate(layout: Layout) -> None:
         keys.write(public, keys.jwks(new))
         keys.write(signing_key(layout), new)
     for file in handed_out:
-        keys.write(file, json.loads(public.read_text()))
+        keys.write(file, json.loads(public.read_bytes()))
     if not visitor(layout).exists():
         _sign_visitor(layout)
 

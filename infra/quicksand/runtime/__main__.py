@@ -11,6 +11,8 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
+from quicksand import home
+from quicksand.cli import output
 from quicksand.cli.parser import Parser
 from quicksand.runtime import faults, starting
 from quicksand.runtime.choice import RUNTIMES, for_down, implementation, running
@@ -31,12 +33,10 @@ def main() -> None:
         if value := getattr(arguments, name, None):
             os.environ[name.upper()] = value
     try:
-        COMMANDS.get(arguments.command, _fault)(arguments)
+        with output.may_close():
+            COMMANDS.get(arguments.command, _fault)(arguments)
     except StackError as error:
         sys.exit(str(error))
-    except BrokenPipeError:  # whoever read our output has seen enough, as in `... | head`
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        sys.exit(1)
     except KeyboardInterrupt:
         sys.exit(starting.INTERRUPTED)
 
@@ -163,7 +163,7 @@ def _rotate(arguments: argparse.Namespace) -> None:
 def _secrets(arguments: argparse.Namespace) -> None:
     from quicksand.compose.production import make_secrets  # noqa: PLC0415  `status` starts without it
 
-    directory = arguments.directory.expanduser()  # not every shell does that in DIR=~/secrets
+    directory = home.expanded(arguments.directory)
     print(f"{make_secrets(directory)} secrets made in {directory}, which nobody else can enter; what was there stays")
 
 

@@ -3,6 +3,7 @@
 import sys
 from pathlib import Path
 
+from quicksand import home
 from quicksand.cli.parser import Parser
 from quicksand.errors import StackError
 from quicksand.runtime import running
@@ -21,7 +22,7 @@ def main() -> None:
             )
             commands.new(answers, dry_run=arguments.dry_run)
         elif arguments.command == "export":
-            commands.export(arguments.name, arguments.destination.expanduser().absolute(), arguments.chassis)
+            commands.export(arguments.name, home.expanded(arguments.destination).absolute(), arguments.chassis)
         elif arguments.command == "debug":
             debug(running(arguments.stack), arguments.name)
         elif arguments.command == "retire":

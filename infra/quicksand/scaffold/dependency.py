@@ -5,6 +5,7 @@ import subprocess
 import tomllib
 from pathlib import Path
 
+from quicksand import home
 from quicksand.checkout import CHECKOUT
 from quicksand.errors import StackError
 
@@ -62,7 +63,7 @@ def _url(repository: str) -> str:
         return f"ssh://{scp[1]}/{scp[2]}"
     if "://" in repository:
         return CREDENTIALS.sub("", repository.removeprefix("git+"))
-    if not (folder := Path(repository).expanduser()).is_dir():
+    if not (folder := home.expanded(repository)).is_dir():
         raise StackError(f"'{repository}' is no git address: write it as https://example.org/team/quicksand.git")
     return folder.resolve().as_uri().replace("file://", "file://localhost", 1)  # Debian 12's pip requires a host
 

@@ -3,25 +3,25 @@
 The declaration is TOML and not Python, because those who read it have none of the service's libraries.
 """
 
+import json
 import tomllib
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from quicksand import text
 from quicksand.checkout import CHECKOUT
+from quicksand.errors import DeclarationError, StackError
+from quicksand.services.names import conflict
+from quicksand.services.schema import FIELDS
 
 DECLARATION = "service.toml"
 UNIQUE = ("vhost", "database", "port_offset")
-PORT_OFFSETS = (20, 30, 40, 60, 70, 80, 90)  # of ten free ports each: quicksand.stack.ports
 # What `{host}` stands for, by runtime: the machine on which the stack was started.
 HOSTS = {"native": "127.0.0.1", "compose": "host.docker.internal", "swarm": "host.docker.internal"}
 COMPONENTS = ("edge", "provider", "mail")  # whose addresses a declaration may name
-
-
-class DeclarationError(SystemExit):
-    """A declaration is wrong: printed as one sentence, with exit status 1."""
 
 
 class Address(NamedTuple):
@@ -80,18 +80,23 @@ def read(directory: Path) -> dict[str, Service]:
 def _service(file: Path) -> Service:
     name = file.parent.name
     try:
-        declared: dict[str, Any] = tomllib.loads(file.read_text())
+        declared: dict[str, Any] = tomllib.loads(text.read(file))
+    except StackError as error:
+        raise DeclarationError(str(error)) from None
     except tomllib.TOMLDecodeError as error:
         raise DeclarationError(f"{file} is no TOML: {error}") from None
-    wanted = {field.name for field in fields(Service)} - {"name", "overrides"}
-    if wrong := wanted ^ set(declared):
+    if reason := conflict(name):
+        raise DeclarationError(f"{file}: {reason}: rename the service")
+    if wrong := FIELDS.keys() ^ declared.keys():
         raise DeclarationError(f"{file}: {', '.join(sorted(wrong))} is missing or unknown: compare with another one")
+    for field, rule in FIELDS.items():
+        if not rule.accepts(declared[field]):
+            found = json.dumps(declared[field], default=str, ensure_ascii=False)
+            raise DeclarationError(f"{file}: {field} must be {rule.expected}, not {found}")
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
     service = Service(name=name, overrides=overrides, **declared)
     _refuse_environment(file, service)
-    if service.port_offset not in PORT_OFFSETS:
-        raise DeclarationError(f"{file}: port_offset must be one of {', '.join(map(str, PORT_OFFSETS))}")
     return service
 
 

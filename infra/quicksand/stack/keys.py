@@ -33,7 +33,7 @@ def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], N
     these have changed, `tell_services` lets them. Interrupted, it has done no harm: what is signed with is always among
     the public keys.
     """
-    old, new = json.loads(private.read_text()), new_key()
+    old, new = json.loads(private.read_bytes()), new_key()
     for file in public:
         write(file, jwks(new, old))
     tell_services()

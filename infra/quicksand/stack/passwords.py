@@ -6,36 +6,17 @@ While a password is replaced (rotation.py), its file has the new one in the firs
 from pathlib import Path
 
 from quicksand.errors import StackError
-from quicksand.services import SERVICES
+from quicksand.services import SERVICES, names
+from quicksand.topology.environment import flaw
 
-POSTGRES_ROLES = (
-    *(f"{service}_{kind}" for service in SERVICES for kind in ("app", "owner")),
-    "verifier",
-    "replicator",
-    "rewinder",
-    "exporter",
-)
-RABBITMQ_USERS = (*SERVICES, "topology", "monitor")
-
-
-def redis_user(service: str) -> str:
-    """What a service's password for the cache is called; its user there has the service's own name."""
-    return f"{service}_redis"
+POSTGRES_ROLES = names.postgres_roles(SERVICES)
+RABBITMQ_USERS = names.broker_users(SERVICES)
+FILES = dict(names.password_files(SERVICES))
 
 
 def of_service(name: str) -> dict[str, str]:
     """Whose passwords a service is given, by the name of the file in which it finds each."""
-    return {"database_password": f"{name}_app", "broker_password": name, "redis_password": redis_user(name)}
-
-
-FILES = {
-    **{role: f"postgres/{role}" for role in POSTGRES_ROLES},
-    **{user: f"rabbitmq/{user}" for user in RABBITMQ_USERS},
-    "redis": "redis/default",
-    "redis_exporter": "redis/exporter",
-    **{redis_user(service): f"redis/{service}" for service in SERVICES},
-    "patroni": "patroni/api",
-}
+    return {"database_password": f"{name}_app", "broker_password": name, "redis_password": names.redis_user(name)}
 
 
 def read(directory: Path, user: str) -> str:
@@ -45,7 +26,10 @@ def read(directory: Path, user: str) -> str:
     file = directory / FILES[user]
     if not file.exists():
         raise StackError(f"there is no password for '{user}' yet: start the stack first (make up)")
-    return first(file.read_text())
+    content = file.read_bytes()
+    if reason := flaw(FILES[user], content, production=False):
+        raise StackError(reason)
+    return first(content.decode(errors="replace"))
 
 
 def first(text: str) -> str:

@@ -24,6 +24,7 @@ from quicksand.errors import StackError
 from quicksand.locks import try_lock
 from quicksand.stack.keys import SEEN_SECONDS
 from quicksand.stack.passwords import FILES
+from quicksand.stack.passwords import read as read_password
 from quicksand.stack.stack import Stack
 
 TOKENS, ROOM = "tokens", "room"
@@ -38,6 +39,8 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
     """
     directory = stack.own_secrets
     with _alone(directory):
+        for user in FILES:  # rejects a file that servers and services would read differently
+            read_password(directory, user)
         found = {place: read(directory / place) for place in FILES.values()}
         wanted = {*kinds, *(_kind(place) for place, lines in found.items() if len(lines) > 1)}
         old = {place: lines for place, lines in found.items() if _kind(place) in wanted}
@@ -77,7 +80,7 @@ def _alone(directory: Path) -> Iterator[None]:
 def read(file: Path) -> list[str]:
     """The password, and those that it replaces where a rotation was interrupted. Raises `StackError`."""
     try:
-        return [line.strip() for line in file.read_text().splitlines() if line.strip()]
+        return [line.strip() for line in file.read_text(encoding="utf-8").splitlines() if line.strip()]
     except OSError as error:
         raise StackError(f"{file} cannot be read ({error.strerror})") from None
 

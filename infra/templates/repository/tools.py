@@ -52,7 +52,7 @@ def main() -> None:
 
 
 def token(subject: str, scope: str) -> str:
-    key = json.loads(SIGNING_KEY.read_text())
+    key = json.loads(SIGNING_KEY.read_bytes())
     claims = {"sub": subject, "scope": scope, "aud": "quicksand", "exp": int(time.time()) + TOKEN_SECONDS}
     return jwt.encode(claims, jwt.PyJWK(key, "ES256"), "ES256", headers={"kid": key["kid"]})
 
@@ -60,7 +60,7 @@ def token(subject: str, scope: str) -> str:
 def sample(type_: str, subject: UUID) -> Envelope:
     """The sample as a new event: one with a known id would be a duplicate."""
     new = {"id": uuid7(), "subject": subject, "time": datetime.now(UTC), "correlationid": uuid7()}
-    return Envelope.parse(json.loads((SAMPLES / f"{type_}.json").read_text()) | new)
+    return Envelope.parse(json.loads((SAMPLES / f"{type_}.json").read_bytes()) | new)
 
 
 async def publish(event: Envelope) -> None:

@@ -24,7 +24,7 @@ class Tokens:
         import jwt  # noqa: PLC0415  `quicksand status` starts without it
 
         try:
-            key = json.loads(key_file.read_text())
+            key = json.loads(key_file.read_bytes())
             self._key, self._kid = jwt.PyJWK(key, ALGORITHM), key["kid"]
         except (OSError, ValueError, LookupError, jwt.PyJWTError) as error:
             raise StackError(

@@ -21,7 +21,7 @@ from quicksand.drill.measuring import MIX, RATE, Measuring
 from quicksand.drill.session import Session
 from quicksand.errors import StackError
 from quicksand.load.arrivals import Phase
-from quicksand.load.profiles import PROFILES, Mix, Profile
+from quicksand.load.profiles import PROFILES, Gates, Mix, Profile
 from quicksand.load.report import page
 from quicksand.load.run import Act, Wish, run
 from quicksand.load.runs import RUNS, alone, new_directory
@@ -32,8 +32,6 @@ from quicksand.stack import Stack
 
 LONGEST_SECONDS = 7200.0
 CHAOS_LOAD = 0.33
-# What is broken fails: only what a drill declares is judged, and every invariant.
-GATES = replace(PROFILES["ramp"].gates, rejected=None)
 
 
 def main() -> None:
@@ -43,9 +41,12 @@ def main() -> None:
 
 
 def _list(_: argparse.Namespace) -> int:
-    for name, drill in drills().items():
+    mistakes: list[StackError] = []
+    for name, drill in drills(mistakes.append).items():
         print(f"{name:<22}{'short  ' if drill.short else '       '}{drill.title}")
-    return 0
+    for mistake in mistakes:
+        print(mistake, file=sys.stderr)
+    return int(bool(mistakes))
 
 
 def _run(arguments: argparse.Namespace) -> int:
@@ -138,6 +139,11 @@ def _pictures(arguments: argparse.Namespace) -> int:
     return 0
 
 
+def gates() -> Gates:
+    """What is broken fails: only what a drill declares is judged, and every invariant."""
+    return replace(PROFILES["ramp"].gates, rejected=None)
+
+
 def _loaded(
     arguments: argparse.Namespace,
     target: Target,
@@ -149,7 +155,7 @@ def _loaded(
     mix: Mix | None = None,
 ) -> Verdict:
     """Act beside a load of this share of the capacity, say what failed, and write the report."""
-    profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), mix or Mix(), gates=GATES)
+    profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), mix or Mix(), gates=gates())
     directory = new_directory(arguments.id, name)
     with alone(target.stack.name):
         wish = Wish(profile, directory, arguments.rate, seconds=None, seed=arguments.seed)

@@ -1,12 +1,12 @@
 """Drills as they are declared: loadtest/drills/<name>.yml, each a sentence of what will happen."""
 
-from collections.abc import AsyncIterator, Collection, Iterable
+from collections.abc import AsyncIterator, Callable, Collection
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 
-import yaml
-from pydantic import Field, ValidationError
+from pydantic import Field
 
+from quicksand import declarations
 from quicksand.checkout import CHECKOUT
 from quicksand.drill.broker import Closed, Unbound, Wiped
 from quicksand.drill.faults import Broken, Cut, Declared, Lasting, Premature, Starved
@@ -14,7 +14,7 @@ from quicksand.drill.gray import Buggy, Customer
 from quicksand.drill.mistakes import Commanded, Locked, Misconfigured, Misdated
 from quicksand.drill.simulated import Simulated
 from quicksand.errors import StackError
-from quicksand.observe.boards import BOARDS
+from quicksand.observe.boards import boards
 from quicksand.observe.boards.kit import Board, Panel
 from quicksand.stack import Stack
 
@@ -66,7 +66,7 @@ class Symptom(Declared):
 
     def shown(self) -> tuple[Board, Panel]:
         """The panel, and the dashboard that has it. Raises `StackError` where no dashboard has it."""
-        for board in BOARDS:
+        for board in boards():
             for panel in board.panels:
                 if panel.title == self.panel:
                     return board, panel
@@ -134,22 +134,31 @@ class Drill(Declared):
 
 def read(file: Path) -> Drill:
     """Raises `StackError` naming what is wrong in the file."""
-    try:
-        return Drill(name=file.stem, **yaml.safe_load(file.read_text()))
-    except ValidationError as error:
-        first = error.errors(include_url=False)[0]
-        where = ".".join(map(str, first["loc"]))
-        raise StackError(f"{file.name} declares no drill: {where}: {first['msg']}") from None
+    return declarations.validated(Drill, declarations.load(file), file, name=file.stem)
 
 
-def drills() -> dict[str, Drill]:
-    return {file.stem: read(file) for file in sorted(DIRECTORY.glob("*.yml"))}
+def files() -> dict[str, Path]:
+    """By the drill's name."""
+    return {file.stem: file for file in sorted(DIRECTORY.glob("*.yml"))}
 
 
-def chosen(names: Iterable[str]) -> list[Drill]:
+def drills(rejected: Callable[[StackError], None] | None = None) -> dict[str, Drill]:
+    """All of them. A wrong file raises `StackError`; with `rejected` it is reported there and left out."""
+    found = {}
+    for name, file in files().items():
+        try:
+            found[name] = read(file)
+        except StackError as error:
+            if rejected is None:
+                raise
+            rejected(error)
+    return found
+
+
+def chosen(names: Collection[str]) -> list[Drill]:
     """Those of these names. Raises `StackError` naming those there are."""
-    known = drills()
+    known = files()
     for name in names:
         if name not in known:
             raise StackError(f"there is no drill '{name}': choose one of {', '.join(known)}")
-    return [known[name] for name in names]
+    return [read(known[name]) for name in names]

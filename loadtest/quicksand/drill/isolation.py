@@ -3,9 +3,9 @@
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-import yaml
 from pydantic import Field, TypeAdapter
 
+from quicksand import declarations
 from quicksand.drill import declared
 from quicksand.drill.declared import Fault
 from quicksand.drill.faults import Declared
@@ -91,7 +91,8 @@ _STORED = TypeAdapter(dict[str, Result])
 
 
 def rows() -> dict[str, Row]:
-    return {name: Row(name=name, **fields) for name, fields in yaml.safe_load(ROWS.read_text()).items()}
+    declared = declarations.validated(dict[str, object], declarations.load(ROWS), ROWS)
+    return {name: declarations.validated(Row, row, ROWS, within=name, name=name) for name, row in declared.items()}
 
 
 def chosen(names: Collection[str]) -> list[Row]:

@@ -1,18 +1,21 @@
 """The kinds of load, declared in profiles.yml. Rates are shares of what the stack was measured to carry just before."""
 
+from collections.abc import Iterator, Mapping
 from dataclasses import field, replace
+from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any
 
-import yaml
-from pydantic import ConfigDict
+from pydantic import ConfigDict, Field, NonNegativeFloat, NonNegativeInt, PositiveInt, field_validator
 from pydantic.dataclasses import dataclass
 
+from quicksand import declarations
 from quicksand.load.arrivals import Phase
 
 STRICT = ConfigDict(extra="forbid")
 PLENTY = 1_000_000_000
 TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}
+Share = Annotated[float, Field(ge=0, le=1)]
 
 
 @dataclass(frozen=True, config=STRICT)
@@ -22,11 +25,11 @@ class Mix:
     `cards`: payment tokens and how often each is used. `watched`: of the orders, those polled to their end.
     """
 
-    browses_per_order: float = 1.0
-    cards: dict[str, int] = field(default_factory=lambda: dict(TOKENS))
-    watched: float = 0.2
-    cancelled: float = 0.05
-    timelines: float = 0.05
+    browses_per_order: NonNegativeFloat = 1.0
+    cards: Annotated[dict[str, NonNegativeInt], Field(min_length=1)] = field(default_factory=lambda: dict(TOKENS))
+    watched: Share = 0.2
+    cancelled: Share = 0.05
+    timelines: Share = 0.05
 
     @property
     def looks_per_order(self) -> float:
@@ -41,10 +44,14 @@ class Shelf:
     `on_sale`: the hot one is new and has pieces for half of the visitors who want one.
     """
 
-    products: int = 20
-    hot: int = 2
-    hot_share: float = 0.2
+    products: PositiveInt = 20
+    hot: NonNegativeInt = 2
+    hot_share: Share = 0.2
     on_sale: bool = False
+
+    def __post_init__(self) -> None:
+        if self.hot > self.products:
+            raise ValueError(f"hot is {self.hot}, and there are only {self.products} products")
 
     def stock(self, run: str, expected_orders: float) -> dict[str, int]:
         """Pieces by product, the hot ones first. What is on sale is new in each run."""
@@ -69,9 +76,9 @@ class Gates:
     than it can do, the bounds for placing and completing stand in for them. `None`: not asked.
     """
 
-    errors: float = 0.0
-    refused: float | None = 0.0
-    rejected: float | None = 0.0
+    errors: Share = 0.0
+    refused: Share | None = 0.0
+    rejected: Share | None = 0.0
     objectives: bool = True
     place_p95: float | None = None
     place_p99: float | None = None
@@ -94,11 +101,40 @@ class Profile:
     gates: Gates = Gates()
     stops: bool = False
 
+    @field_validator("phases")
+    @classmethod
+    def _refuse_empty(cls, phases: tuple[Phase, ...]) -> tuple[Phase, ...]:
+        if not any(phase.per_second for phase in phases) or any(
+            one.per_second < 0 or one.seconds <= 0 for one in phases
+        ):
+            raise ValueError("write [[share, seconds], ..] with seconds above 0, and at least one share above 0")
+        return phases
 
-PROFILES = {
-    name: Profile(name=name, **declared)
-    for name, declared in yaml.safe_load(Path(__file__).with_suffix(".yml").read_text()).items()
-}
+
+class Profiles(Mapping[str, Profile]):
+    """Those of a file, by name. Each is validated when it is used, and raises `StackError` if it is wrong."""
+
+    def __init__(self, file: Path) -> None:
+        self._file = file
+
+    @cached_property
+    def _declared(self) -> dict[str, object]:
+        return declarations.validated(dict[str, object], declarations.load(self._file), self._file)
+
+    def __getitem__(self, name: str) -> Profile:
+        return declarations.validated(Profile, self._declared[name], self._file, within=name, name=name)
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._declared)
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._declared
+
+    def __len__(self) -> int:
+        return len(self._declared)
+
+
+PROFILES = Profiles(Path(__file__).with_suffix(".yml"))
 
 
 def capacity_for(profile: Profile, rate: float) -> float:

@@ -3,28 +3,33 @@
 A service may have panels of its own, in services/<name>/panels.yml. They come last on the dashboard "Services".
 """
 
+from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
-import yaml
-
+from quicksand import declarations
 from quicksand.checkout import CHECKOUT
 from quicksand.observe.boards.kit import Board, Panel
 from quicksand.observe.slos import ORDERS_LATENCY
 from quicksand.services import SERVICES
 
 VARIABLES = {"$BACKENDS": "|".join(SERVICES), "$ORDERS_LATENCY": str(ORDERS_LATENCY.seconds)}
-OWN_PANELS = sorted(CHECKOUT.glob("services/*/panels.yml"))
+
+
+@cache
+def boards() -> tuple[Board, ...]:
+    """All of them. Raises `StackError` naming the file and the field that is wrong."""
+    return tuple(map(_read, sorted(Path(__file__).parent.glob("*.yml"))))
+
+
+def own_panels(file: Path) -> list[Panel]:
+    """Those of a service. Raises `StackError`."""
+    return declarations.validated(list[Panel], declarations.load(file) or [], file)
 
 
 def _read(file: Path) -> Board:
-    text = file.read_text()
-    for name, value in VARIABLES.items():
-        text = text.replace(name, value)
-    document = yaml.safe_load(text)
-    panels = document.pop("panels")
-    if file.stem == "services":
-        panels += [panel for own in OWN_PANELS for panel in yaml.safe_load(own.read_text())]
-    return Board(uid=file.stem, panels=[Panel(**panel) for panel in panels], **document)
-
-
-BOARDS = tuple(map(_read, sorted(Path(__file__).parent.glob("*.yml"))))
+    board = declarations.validated(Board, declarations.load(file, VARIABLES), file, uid=file.stem)
+    if board.uid != "services":
+        return board
+    own = [panel for each in sorted(CHECKOUT.glob("services/*/panels.yml")) for panel in own_panels(each)]
+    return replace(board, panels=[*board.panels, *own])

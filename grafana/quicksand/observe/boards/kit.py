@@ -5,10 +5,14 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
+
+from pydantic import ConfigDict, with_config
 
 Json = dict[str, Any]
 COLUMNS = 24
+STRICT = ConfigDict(extra="forbid", coerce_numbers_to_str=True)
+Number = int | float  # as it is written: the generated JSON has 1, not 1.0
 GROUPING = re.compile(r"\bby \(([^)]*)\)")
 SOURCE = {"type": "prometheus", "uid": "${datasource}"}
 # Without lines: that of a series at zero would lie on top of the others.
@@ -16,6 +20,7 @@ STACKED = {"stacking": {"mode": "normal"}, "fillOpacity": 60, "lineWidth": 0}
 TEMPLATE = json.loads(Path(__file__).with_name("template.json").read_text())
 
 
+@with_config(STRICT)
 @dataclass(frozen=True)
 class Panel:
     """`normal` is the description: what the panel looks like on a good day, and what it means when it does not.
@@ -29,14 +34,18 @@ class Panel:
     normal: str
     unit: str
     queries: str | Mapping[str, str]
-    kind: str = "timeseries"
+    kind: Literal["timeseries", "stat", "table", "heatmap", "state-timeline"] = "timeseries"
     size: tuple[int, int] = (8, 8)
-    steps: Mapping[float | None, str] = field(default_factory=lambda: {None: "green"})
+    steps: Mapping[Number | None, str] = field(default_factory=lambda: {None: "green"})
     states: Mapping[int, tuple[str, str]] = field(default_factory=dict)
     stacked: bool = False
-    minimum: float | None = 0
-    maximum: float | None = None
+    minimum: Number | None = 0
+    maximum: Number | None = None
     needs: str = ""
+
+    def __post_init__(self) -> None:
+        if isinstance(self.queries, str) and self.kind != "table" and not GROUPING.search(self.queries):
+            raise ValueError("a query alone needs `by (label)` to name its series: or write queries as `legend: query`")
 
     @property
     def limited(self) -> bool:
@@ -54,6 +63,7 @@ class Panel:
         return {" ".join(f"{{{{{label}}}}}" for label in labels): self.queries}
 
 
+@with_config(STRICT)
 @dataclass(frozen=True)
 class Board:
     """One dashboard: what it is asked, and its panels in reading order, symptoms first."""

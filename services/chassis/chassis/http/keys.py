@@ -74,13 +74,13 @@ class KeyFile:
         return stat.st_mtime_ns, stat.st_size, stat.st_ino
 
     def _read(self) -> Keys:
-        keys = parse(self._path.read_text())
+        keys = parse(self._path.read_bytes())
         if self._production and any(kid.startswith(DEV_SECRET_MARK) for kid in keys):
             raise KeyFileError("holds a development key; use keys of your own in production")
         return keys
 
 
-def parse(text: str) -> Keys:
+def parse(text: str | bytes) -> Keys:
     """Parse a JWKS. Raises `KeyFileError`."""
     try:
         documents: list[dict[str, Any]] = json.loads(text)["keys"]

@@ -8,6 +8,7 @@ Settings stay what they are, except for a secret in a file: each new connection 
 replaced without a restart. Until the server has the new password, the file holds the old one in a second line.
 """
 
+import codecs
 import os
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
@@ -31,11 +32,18 @@ def secrets_directory() -> Path:
     return Path(os.environ.get(f"{PREFIX}SECRETS_DIR", "/run/secrets"))
 
 
+def _read_secret(path: Path) -> str:
+    """In UTF-8 whatever the locale is, or in UTF-16 with a byte order mark, which Windows PowerShell writes."""
+    content = path.read_bytes()
+    is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return content.decode("utf-16" if is_utf_16 else "utf-8-sig").strip()
+
+
 class SecretFile(SecretStr):
     """A secret that is read from its file each time. If the file is empty or unreadable, the secret stays the same."""
 
     def __init__(self, path: Path) -> None:
-        super().__init__(path.read_text().strip())
+        super().__init__(_read_secret(path))
         self._path = path
         self.accepted = ""  # the last one with which a server let somebody in
 
@@ -44,8 +52,8 @@ class SecretFile(SecretStr):
 
     @property
     def _lines(self) -> list[str]:
-        with suppress(OSError):
-            self._secret_value = self._path.read_text().strip() or self._secret_value
+        with suppress(OSError, UnicodeError):
+            self._secret_value = _read_secret(self._path) or self._secret_value
         return [line.strip() for line in self._secret_value.splitlines()] or [""]
 
     @property
@@ -167,7 +175,12 @@ def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
     for path, info in _fields(cls):
         file = directory / "_".join(path)
         if info.annotation is SecretStr and _variable(cls, path) not in os.environ and file.is_file():
-            secret = SecretFile(file)
+            try:
+                secret = SecretFile(file)
+            except OSError as error:
+                raise SettingsError(f"the secret {file} cannot be read ({error.strerror}): correct its mode") from None
+            except UnicodeError:
+                raise SettingsError(f"the secret {file} is not UTF-8: save it as UTF-8") from None
             if len(path) == 1:
                 found[path[0]] = secret
             else:

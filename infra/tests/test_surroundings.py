@@ -1,0 +1,49 @@
+"""A closed pipe, a deleted working directory or a user without a home is silence or one sentence."""
+
+import os
+import pwd
+import subprocess
+from pathlib import Path
+
+import pytest
+
+import launcher
+from quicksand import own_servers
+from quicksand.checkout import PYTHON
+from quicksand.errors import StackError
+from quicksand.native import layout
+
+
+@pytest.mark.parametrize("words", ["help", "up --help", "completion bash", "drill list"])
+@pytest.mark.parametrize("unbuffered", ["", "1"])
+def test_a_closed_pipe_is_silent(words, unbuffered):
+    reader, writer = os.pipe()
+    os.close(reader)
+    command, variables = [PYTHON, "-m", "quicksand", *words.split()], os.environ | {"PYTHONUNBUFFERED": unbuffered}
+    done = subprocess.run(command, stdout=writer, stderr=subprocess.PIPE, env=variables, text=True, check=False)
+    os.close(writer)
+    assert done.stderr == ""
+
+
+@pytest.mark.parametrize("program", [["-m", "quicksand"], [launcher.__file__]])
+def test_a_deleted_working_directory_is_one_sentence(tmp_path, program):
+    (gone := tmp_path / "gone").mkdir()
+    command = [PYTHON, *program, "secrets", "relative"]
+    done = subprocess.run(command, cwd=gone, preexec_fn=gone.rmdir, capture_output=True, text=True, check=False)
+    assert done.stderr == "the working directory has been deleted: change to another one\n"
+    assert done.returncode
+
+
+def test_a_user_without_a_home_is_told_what_to_set(monkeypatch):
+    for name in ("HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "QUICKSAND_STATE"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setattr(pwd, "getpwuid", {}.__getitem__)
+    monkeypatch.setattr(os, "geteuid", lambda: 4711)
+    with pytest.raises(SystemExit, match="no home directory: set XDG_DATA_HOME"):
+        launcher.home()
+    with pytest.raises(StackError, match="no home directory: set HOME"):
+        layout._states()
+    with pytest.raises(StackError, match="no home directory: set HOME"):
+        own_servers.variables(given={"OWN_SERVERS": "~/shop"})
+    monkeypatch.setenv("XDG_STATE_HOME", "/state")
+    assert layout._states() == Path("/state/quicksand")
