@@ -33,7 +33,7 @@ def secrets_directory() -> Path:
 
 
 def _read_secret(path: Path) -> str:
-    """In UTF-8 whatever the locale is, or in UTF-16 with a byte order mark, which Windows PowerShell writes."""
+    """In UTF-8 whatever the locale is, or in UTF-16 with a BOM, which Windows PowerShell writes."""
     content = path.read_bytes()
     is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     return content.decode("utf-16" if is_utf_16 else "utf-8-sig").strip()
