@@ -25,6 +25,8 @@ UNREADABLE = {
     "Latin-1": (400, {}, CAFE.encode("latin-1"), "the body is not in UTF-8: it has the byte 0xE9 at position 13"),
     "no text": (400, {}, b"\xff\xfe\x00", "the body is not in UTF-8"),
     "bottomless": (400, {}, b"[" * 50_000, "nested too deeply"),
+    "600 arrays deep": (400, {}, b"[" * 600 + b"]" * 600, "nested too deeply: at most 128 levels"),
+    "a level too deep": (400, {}, b'{"a":' * 128 + b"[]" + b"}" * 128, "nested too deeply: at most 128 levels"),
     "a declared charset": (
         415,
         {"Content-Type": f"{TYPE}; charset=ISO-8859-1"},
@@ -82,6 +84,11 @@ async def test_a_body_that_cannot_be_read_is_refused_by_its_cause(shop: Shop, sq
     assert (answer.status, answer.headers["content-type"]) == (status, "application/problem+json")
     assert why in answer.body["detail"]
     assert await sql.fetchval("SELECT count(*) FROM things") == 0
+
+
+@pytest.mark.parametrize("value", [b"[" * 127 + b"]" * 127, b"[%s]" % b",".join([b"[]"] * 200), b'"%s"' % (b"[" * 200)])
+async def test_a_body_within_the_depth_limit_reaches_its_model(shop: Shop, value: bytes) -> None:
+    assert (await post(shop, b'{"lines": %s}' % value)).status == 422
 
 
 @pytest.mark.parametrize("name", AMBIGUOUS)

@@ -16,6 +16,8 @@ from chassis.http.problems import shortened
 
 MAX_INTEGER = 2**53 - 1  # larger ones are rounded by readers that have only doubles (RFC 8259, section 6)
 SAFE_DIGITS = 16  # integers with fewer characters are within the limit, those with two more are not
+MAX_DEPTH = 128  # of arrays and objects; validation, the idempotency fingerprint and error responses all recurse
+TOO_DEEP = f"the body is nested too deeply: at most {MAX_DEPTH} levels of arrays and objects are accepted"
 NOWHERE = -1  # the position of an error whose position is unknown
 UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # and what a body is in that declares no charset
 
@@ -28,15 +30,18 @@ class JsonRequest(Request):
     """A request whose JSON is parsed once, after the rules above. `1.0` is an integer, as in JSON Schema."""
 
     async def json(self) -> Any:
-        """The body's content. Raises `json.JSONDecodeError`, or `UnreadableError` if it is no text."""
+        """The body's content. Raises `json.JSONDecodeError`, or `UnreadableError` if it is no text or too deep."""
         if not hasattr(self, "_json"):  # Starlette's name for it
             body = await self.body()
             try:
-                self._json = READER.decode(body.decode(json.detect_encoding(body), "surrogatepass"))
+                content = READER.decode(body.decode(json.detect_encoding(body), "surrogatepass"))
             except RecursionError:
-                raise UnreadableError(400, "the body is nested too deeply") from None
+                raise UnreadableError(400, TOO_DEEP) from None
             except ValueError as error:
                 raise self._cause(error) from None
+            if body.count(b"[") + body.count(b"{") > MAX_DEPTH and _depth(content) > MAX_DEPTH:
+                raise UnreadableError(400, TOO_DEEP)
+            self._json = content
         return self._json
 
     def keep(self, parameters: QueryParams) -> None:
@@ -87,6 +92,14 @@ def number(text: str) -> float | int:
 def constant(name: str) -> float:
     """`NaN`, `Infinity` and `-Infinity` are no JSON, though Python reads them."""
     raise _error(f"has {name}, which is not JSON")
+
+
+def _depth(content: Any) -> int:
+    depth, level = 0, [content]
+    while containers := [each for each in level if isinstance(each, dict | list)]:
+        depth += 1
+        level = [part for each in containers for part in (each.values() if isinstance(each, dict) else each)]
+    return depth
 
 
 def _error(what: str) -> json.JSONDecodeError:
