@@ -37,14 +37,15 @@ class Issued:
 class Authority:
     """`file` is its own certificate. All files are in `directory`, and readable for whoever may enter that."""
 
-    def __init__(self, directory: Path) -> None:
+    def __init__(self, directory: Path, *, key_usage: bool = True) -> None:
         self._directory = directory
         self._key = ec.generate_private_key(ec.SECP256R1())
         self._name = _name()
         self.file = directory / f"ca-{uuid4().hex}.pem"
         own = self._builder(self._name, self._key, (-30, 30))
         own = own.add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
-        own = own.add_extension(x509.KeyUsage(*[False] * 5, *[True] * 2, *[False] * 2), critical=True)  # it signs
+        if key_usage:  # it signs
+            own = own.add_extension(x509.KeyUsage(*[False] * 5, *[True] * 2, *[False] * 2), critical=True)
         self.file.write_bytes(own.sign(self._key, hashes.SHA256()).public_bytes(PEM))
 
     def issue(self, address: str = HOST, *, days: tuple[int, int] = (-1, 1)) -> Issued:

@@ -158,7 +158,7 @@ class CacheReader:
         if reading.served_by == "primary":
             # A commit that waits for the standby is in the log but not yet visible, and its token may have this
             # position.
-            position = Position(position.timeline, position.lsn - 1)
+            position = Position(position.timeline, max(0, position.lsn - 1))
         return Entry(row.version, position, row.body) if row else Entry(0, position), reading.served_by
 
     async def _fill(self) -> None:

@@ -1,6 +1,6 @@
 """`python -m chassis check SERVICE`: tries what a service needs of its servers, with its own settings and rights.
 
-It changes nothing. What it prints is a shell script: findings are comments, and the commands make what is missing.
+It changes no data. What it prints is a shell script: findings are comments, and the commands make what is missing.
 A service that needs more has a module `needs` with `async def check(settings) -> list[Finding]`.
 """
 

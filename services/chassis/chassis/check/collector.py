@@ -1,19 +1,19 @@
-"""Whether an OTLP collector takes an export that is empty, with the files and headers of OpenTelemetry's variables."""
+"""Whether an OTLP collector accepts an empty export from the service's own exporter."""
 
 import asyncio
 import os
-import urllib.error
-import urllib.request
-from http.client import HTTPException
-from typing import ClassVar
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Any, ClassVar
 
-import certifi
-from opentelemetry.util.re import parse_env_headers
+import requests
 from pydantic import ValidationError
 
-from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.check.findings import Finding, how, unreachable
 from chassis.runtime.tls import TlsSettings, Variables
+from chassis.telemetry import log_export, tracing
 
+EXPORTERS: dict[str, Callable[[str, requests.Session], Any]] = {"traces": tracing.exporter, "logs": log_export.exporter}
 PREFIX = "OTEL_EXPORTER_OTLP"
 FILES = {"ca_file": "CERTIFICATE", "certificate_file": "CLIENT_CERTIFICATE", "key_file": "CLIENT_KEY"}
 OVERRIDING = ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")  # the exporter's library prefers them to OpenTelemetry's own
@@ -25,6 +25,27 @@ class _Settings(TlsSettings):
     )
 
 
+class _StatusError(Exception):
+    """The collector has responded with this status."""
+
+
+class _Session(requests.Session):
+    """Keeps the cause of a failure. The exporter only logs it, after retrying until its timeout."""
+
+    failure: Exception | None = None
+
+    def request(self, *args: Any, **options: Any) -> requests.Response:
+        try:
+            response = super().request(*args, **options)
+        except (OSError, ValueError) as error:
+            self.failure = error
+        else:
+            if response.status_code < HTTPStatus.MULTIPLE_CHOICES:  # the exporter follows no redirect
+                return response
+            self.failure = _StatusError(response.status_code)
+        raise RuntimeError("the export has failed")  # no connection error, so it is not retried
+
+
 async def check(signal: str, endpoint: str) -> list[Finding]:
     """`signal` is `traces` or `logs`."""
     server = f"the collector of {signal} at {endpoint}"
@@ -33,7 +54,6 @@ async def check(signal: str, endpoint: str) -> list[Finding]:
     overriding = next(filter(os.environ.get, OVERRIDING), None)
     if secure and overriding and files["ca_file"]:
         return [Finding(ok=False, sentence=f"{overriding} hides {PREFIX}_CERTIFICATE from the exporter: unset it")]
-    files["ca_file"] = os.environ[overriding] if overriding else files["ca_file"] or certifi.where()  # as it does
     try:
         settings = _Settings(tls=True, **files) if secure else _Settings()
     except ValidationError as error:
@@ -41,23 +61,19 @@ async def check(signal: str, endpoint: str) -> list[Finding]:
         return [Finding(ok=False, sentence=f"a variable {PREFIX}_* {said}")]
     try:
         with settings.explaining_tls(server):
-            await asyncio.to_thread(_export_nothing, signal, endpoint, settings)
-    except urllib.error.HTTPError as error:
-        error.close()
-        return [Finding(ok=False, sentence=f"{server} answers {error.code}: check its URL, and {PREFIX}_HEADERS")]
-    except (OSError, HTTPException) as error:
+            await asyncio.to_thread(_export_nothing, signal, endpoint)
+    except _StatusError as error:
+        return [Finding(ok=False, sentence=f"{server} answers {error}: check its URL, and {PREFIX}_HEADERS")]
+    except (OSError, ValueError) as error:
         return [unreachable(server, settings, error)]
     return [Finding(ok=True, sentence=f"{server} answers {how(settings)}")]
 
 
-def _export_nothing(signal: str, endpoint: str, settings: TlsSettings) -> None:
-    headers = {
-        **parse_env_headers(_variable(signal, "HEADERS"), liberal=True),
-        "Content-Type": "application/x-protobuf",
-    }
-    url = f"{endpoint.rstrip('/')}/v1/{signal}"
-    request = urllib.request.Request(url, b"", headers)  # noqa: S310  the settings allow only http and https
-    urllib.request.urlopen(request, timeout=ANSWER_SECONDS, context=settings.tls_context()).close()  # noqa: S310  likewise
+def _export_nothing(signal: str, endpoint: str) -> None:
+    with _Session() as session:
+        EXPORTERS[signal](endpoint, session).export([])
+    if session.failure:
+        raise session.failure
 
 
 def _variable(signal: str, name: str) -> str:

@@ -15,7 +15,8 @@ from chassis.service import ServiceSettings
 def run(service: str, definitions: str | None = None) -> int:
     """Returns the exit status: 1 if something is missing. `definitions` is the command that prints the broker's."""
     settings = importlib.import_module(f"{service}.settings").Settings.load()
-    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # it logs each refusal that is a finding, too
+    for library in ("aiormq", "opentelemetry"):  # they log each refusal that is a finding, too
+        logging.getLogger(library).setLevel(logging.CRITICAL)
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         findings = runner.run(_findings(service, settings, definitions or broker.DEFINITIONS))
     print("\n".join(lines(service, findings)))

@@ -11,6 +11,7 @@ from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
 from chassis.data import DatabaseSettings
 from chassis.data.cluster import STATE, Cluster
 from chassis.data.connect import DENIALS, PLANNER, Connector, Node, role_of
+from chassis.data.consistency import written
 from chassis.data.database import POOLS
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.schema import migrations
@@ -31,6 +32,9 @@ LACKS = """
     SELECT format('%s may not connect, or not create tables in schema public', $1) FROM owner, public
     WHERE NOT (has_database_privilege(owner.oid, current_database(), 'CONNECT')
                AND has_schema_privilege(owner.oid, public.oid, 'CREATE'))
+    UNION ALL
+    SELECT format('every role may connect to %s', datname) FROM pg_database, owner
+    WHERE datname = current_database() AND datdba = owner.oid AND has_database_privilege('public', datname, 'CONNECT')
     UNION ALL
     SELECT format('%s may not use schema public', current_user)
     WHERE NOT EXISTS (SELECT FROM public WHERE has_schema_privilege(oid, 'USAGE'))
@@ -57,6 +61,9 @@ LACKS = """
 READER_LACKS = """
     SELECT format('%s may not use schema public', current_user) WHERE NOT has_schema_privilege('public', 'USAGE')
     UNION ALL
+    SELECT format('%s does not find the stand-ins for the WAL functions', current_user)
+    WHERE to_regnamespace('no_wal_positions') IS NOT NULL AND NOT 'no_wal_positions' = ANY (current_schemas(false))
+    UNION ALL
     SELECT format('%s may not read the tables that migrations will make', current_user)
     WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'pg_read_all_data' AND pg_has_role(oid, 'USAGE'))
       AND NOT EXISTS (
@@ -71,11 +78,23 @@ READER_LACKS = """
       AND NOT has_table_privilege(pg_class.oid, 'SELECT')
     HAVING count(*) > 0
 """
+DATABASE_OWNER = "(SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database())"
 CONNECTION_LIMIT = """
     SELECT least((SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
                  CAST(current_setting('max_connections') AS integer))
 """
+REPLAYED = "SELECT pg_last_wal_replay_lsn() - '0/0'"  # the service's own statement needs the migrated schema
+WITHOUT_POSITIONS = "reads after a write go to the primary"
+# Amazon Aurora rejects the WAL functions. These stand in for them: position 0 gives no consistency token, and the
+# timeline is always 1. They are found by the search path, because released migrations call the functions, too.
+NO_WAL = "no_wal_positions"
+STAND_INS = {
+    "pg_current_wal_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
+    "pg_last_wal_replay_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
+    "pg_walfile_name(pg_lsn) RETURNS text": "'000000010000000000000000'",
+}
+SEARCH_PATH = f"SET search_path = public, {NO_WAL}, pg_catalog"
 # What a pooler that shares sessions makes of a prepared statement, or of a transaction.
 SHARED = (asyncpg.DuplicatePreparedStatementError, asyncpg.InvalidSQLStatementNameError, asyncpg.ProtocolViolationError)
 
@@ -148,11 +167,8 @@ class _Check:
         yield Finding(
             ok=True, sentence=f"{self._server}, a {role}, lets {self._settings.user} in {how(self._settings)}"
         )
-        try:
-            await session.fetchrow(STATE)
-        except (asyncpg.InsufficientPrivilegeError, asyncpg.FeatureNotSupportedError) as error:
-            advice = "have its operator allow that function, with which a replaced primary is found"
-            yield Finding(ok=False, sentence=f"{self._server} does not tell its timeline ({error}): {advice}")
+        if finding := await self._positions(session):
+            yield finding
         if not self.primary:
             return
         needed = len(POOLS) * self._settings.pool_size + 1
@@ -166,6 +182,22 @@ class _Check:
             yield self._made_by_sql(lack)
         if not lacks:
             yield await self._schema(session)
+
+    async def _positions(self, session: Session) -> Finding | None:
+        """Asks for the timeline and the WAL position, as the service does after it connects and after each command."""
+        try:
+            await session.fetchrow(STATE)
+            lsn = (await written(session)).lsn if self.primary else await session.fetchval(REPLAYED)
+        except asyncpg.InsufficientPrivilegeError as error:
+            advice = "have its operator allow that function, with which a replaced primary is found"
+            return Finding(ok=False, sentence=f"{self._server} does not tell its timeline ({error}): {advice}")
+        except (asyncpg.ObjectNotInPrerequisiteStateError, asyncpg.FeatureNotSupportedError) as error:
+            advice = f"run the SQL below, and {WITHOUT_POSITIONS}"
+            sentence = f"{self._server} does not report WAL positions ({error.message}): {advice}"
+            return Finding(ok=False, sentence=sentence, repair=_without_positions(self._service, self._settings))
+        if lsn == 0:
+            return Finding(ok=True, sentence=f"{self._server} is used without WAL positions: {WITHOUT_POSITIONS}")
+        return None
 
     async def _shares_sessions(self, session: Session) -> bool:
         """Whether a second client gets this client's server process, or this one another while the second is busy."""
@@ -237,6 +269,10 @@ class _ReaderCheck(_Check):
             f"GRANT USAGE ON SCHEMA public TO {reader};",
             f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT SELECT ON TABLES TO {reader};",
             f"GRANT SELECT ON ALL TABLES IN SCHEMA public TO {reader};",
+            _unless(
+                f"to_regnamespace('{NO_WAL}') IS NULL",
+                f"ALTER ROLE {reader} IN DATABASE {database} {SEARCH_PATH}",
+            ),
         ]
         return _psql([self._file], statements)
 
@@ -261,6 +297,11 @@ def repair(service: str, settings: DatabaseSettings) -> str:
         ),
         f"\\connect {database}",
         f"GRANT CONNECT ON DATABASE {database} TO {owner}, {app};",
+        # A database of another owner may have other users, who would be locked out.
+        _unless(
+            f"{DATABASE_OWNER} <> {_text(roles['owner'])}",
+            f"REVOKE ALL ON DATABASE {database} FROM PUBLIC",
+        ),
         f"GRANT USAGE, CREATE ON SCHEMA public TO {owner};",
         f"GRANT USAGE ON SCHEMA public TO {app};",
     ]
@@ -275,6 +316,23 @@ def repair(service: str, settings: DatabaseSettings) -> str:
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
     return _psql(files.values(), statements)
+
+
+def _without_positions(service: str, settings: DatabaseSettings) -> str:
+    """A call of psql that gives both roles the stand-ins for the WAL functions."""
+    database, roles = _name(settings.name), (settings.owner_of(service), settings.user)
+    statements = [
+        f"\\connect {database}",
+        f"SELECT 'CREATE SCHEMA {NO_WAL}' WHERE to_regnamespace('{NO_WAL}') IS NULL \\gexec",
+        *(
+            f"CREATE OR REPLACE FUNCTION {NO_WAL}.{signature} LANGUAGE sql RETURN {value};"
+            for signature, value in STAND_INS.items()
+        ),
+        f"GRANT USAGE ON SCHEMA {NO_WAL} TO PUBLIC;",
+        f"GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA {NO_WAL} TO PUBLIC;",
+        *(f"ALTER ROLE {_name(role)} IN DATABASE {database} {SEARCH_PATH};" for role in roles),
+    ]
+    return _psql([], statements)
 
 
 def _login(role: str, file: str) -> list[str]:
@@ -310,7 +368,7 @@ def _needs_file(path: str) -> str:
 
 
 def _unless(condition: str, statement: str) -> str:
-    return f"SELECT {_text(statement)} WHERE NOT {condition} \\gexec"
+    return f"SELECT {_text(statement)} WHERE NOT ({condition}) \\gexec"
 
 
 def _name(name: str) -> str:

@@ -5,15 +5,23 @@ import shlex
 from contextlib import suppress
 from uuid import uuid4
 
-from redis.exceptions import AuthenticationError, NoPermissionError
+from redis.exceptions import (
+    AskError,
+    AuthenticationError,
+    ClusterCrossSlotError,
+    ClusterDownError,
+    NoPermissionError,
+    ResponseError,
+)
 
 from chassis.cache.redis import Redis, RedisAwayError, RedisSettings
 from chassis.check.findings import Finding, how, unreachable
-from chassis.overload.rate_limit import TAKE
+from chassis.overload.rate_limit import take_shared
 from chassis.runtime import tls
 
 # Those of the stack's own Redis, and scripts as text, because another Redis lacks our functions.
 RIGHTS = "+@read +@write +fcall +@connection +time -@dangerous -scan -randomkey +eval +evalsha"
+CLUSTERED = (ClusterCrossSlotError, ClusterDownError, AskError)  # MOVED is a kind of ASK
 PATIENCE_SECONDS = 3.0
 TRIES = 5  # within the service's deadline: this process may be slow itself
 
@@ -23,14 +31,7 @@ async def check(service: str, settings: RedisSettings) -> list[Finding]:
     try:
         await _try(settings.model_copy(update={"timeout_seconds": max(PATIENCE_SECONDS, settings.timeout_seconds)}))
     except RedisAwayError as error:
-        cause = error.__cause__ or error
-        if isinstance(cause, AuthenticationError | NoPermissionError):
-            sentence = f"{server} refuses user {settings.user} ({cause}): make the user as below"
-            return [Finding(ok=False, sentence=sentence, repair=repair(service, settings))]
-        if settings.tls and isinstance(cause, TimeoutError) and await _listens(settings):
-            # Without TLS, Redis takes the handshake for the beginning of a command, and waits for the rest.
-            return [Finding(ok=False, sentence=f"{server} {tls.plain(settings.variables)}")]
-        return [unreachable(server, settings, cause)]
+        return [await _failure(service, server, settings, error.__cause__ or error)]
     for _ in range(TRIES):
         with suppress(RedisAwayError):
             await _try(settings)
@@ -39,13 +40,29 @@ async def check(service: str, settings: RedisSettings) -> list[Finding]:
     return [Finding(ok=False, sentence=f"{server} {slow}: raise QS_REDIS_TIMEOUT_SECONDS")]
 
 
+async def _failure(service: str, server: str, settings: RedisSettings, cause: BaseException) -> Finding:
+    if isinstance(cause, AuthenticationError | NoPermissionError):
+        sentence = f"{server} refuses user {settings.user} ({cause}): make the user as below"
+        return Finding(ok=False, sentence=sentence, repair=repair(service, settings))
+    if isinstance(cause, CLUSTERED):
+        advice = "the rate limiter updates many keys in one script, so use a Redis without cluster mode"
+        return Finding(ok=False, sentence=f"{server} is a Redis Cluster ({cause}): {advice}")
+    if isinstance(cause, ResponseError):
+        advice = "it must be a primary that has free memory or evicts keys, of version 7 or newer"
+        return Finding(ok=False, sentence=f"{server} rejects a command of the service ({cause}): {advice}")
+    if settings.tls and isinstance(cause, TimeoutError) and await _listens(settings):
+        # Without TLS, Redis takes the handshake for the beginning of a command, and waits for the rest.
+        return Finding(ok=False, sentence=f"{server} {tls.plain(settings.variables)}")
+    return unreachable(server, settings, cause)
+
+
 async def _try(settings: RedisSettings) -> None:
-    """The key does not exist, and the script is given none, so nothing changes."""
-    redis, key = Redis(settings), f"{settings.user}:check:{uuid4()}"
+    """Reads as the cache does, and writes as the rate limiter does. Its two buckets expire after a second."""
+    redis, caller = Redis(settings), f"check-{uuid4()}"
     try:
-        await redis.call(lambda client: client.get(key))
-        await redis.call(lambda client: client.pexpire(key, 1))
-        await redis.run(TAKE, [], [1, 1])
+        await redis.call(lambda client: client.get(f"{redis.prefix}:{caller}"))
+        # Names that differ in one character are never in the same hash slot of a cluster.
+        await take_shared(redis, 1, 1, {f"{caller}-a": 0, f"{caller}-b": 0})
     finally:
         with suppress(OSError):
             await redis.close()

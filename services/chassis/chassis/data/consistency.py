@@ -43,7 +43,9 @@ REPLAYED = f"""
 
 
 def token_of(cluster: int | None, position: Position | None) -> str:
-    return UNKNOWN if cluster is None or position is None else f"{cluster:x}-{position.timeline:x}-{position.lsn:x}"
+    if cluster is None or position is None or position.lsn == 0:  # 0: a server without positions (`check/database.py`)
+        return UNKNOWN
+    return f"{cluster:x}-{position.timeline:x}-{position.lsn:x}"
 
 
 def needed(token: str | None, cluster: int | None) -> Position:

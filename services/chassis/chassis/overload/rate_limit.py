@@ -9,7 +9,7 @@ caller's limit is multiplied by the number of instances at most.
 import asyncio
 import time
 from collections import Counter, OrderedDict
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextvars import Context
 from dataclasses import dataclass
 
@@ -37,6 +37,12 @@ for n, key in ipairs(KEYS) do
 end
 return left
 """)
+
+
+async def take_shared(redis: Redis, rate: float, burst: float, used: Mapping[str, int]) -> list[float]:
+    """Take each caller's used tokens out of its bucket in Redis, and return what is left. Raises `RedisAwayError`."""
+    keys = [f"{redis.prefix}:bucket:{caller}" for caller in used]
+    return [*map(float, await redis.run(TAKE, keys, [rate, burst, *used.values()]))]
 
 
 @dataclass
@@ -101,11 +107,10 @@ class RateLimiter:
         while self._used:
             await asyncio.sleep(SHARE_SECONDS)
             used, self._used = self._used, Counter()
-            keys = [f"{self._redis.prefix}:bucket:{caller}" for caller in used]
             try:
-                left = await self._redis.run(TAKE, keys, [self._rate, self._burst, *used.values()])
+                left = await take_shared(self._redis, self._rate, self._burst, used)
             except RedisAwayError:
                 metrics.THROTTLED_LOCALLY_TOTAL.inc(used.total())
                 continue
             for caller, tokens in zip(used, left, strict=True):
-                self._buckets.put(caller, float(tokens) - self._used[caller])
+                self._buckets.put(caller, tokens - self._used[caller])

@@ -136,7 +136,8 @@ def _causes(error: BaseException | None) -> Iterator[BaseException]:
     while error is not None and id(error) not in seen:
         seen.add(id(error))
         yield error
-        error = error.__cause__ or error.__context__
+        wrapped = (each for each in error.args if isinstance(each, BaseException))  # as urllib3 keeps a cause
+        error = error.__cause__ or error.__context__ or next(wrapped, None)
 
 
 def _reason(error: BaseException, variables: Variables) -> str | None:
@@ -159,7 +160,7 @@ def _untrusted(error: ssl.SSLCertVerificationError, variables: Variables) -> str
         return "has a certificate for another name: connect by a name that is in the certificate"
     if error.verify_code in UNKNOWN_ISSUER:
         return f"has a certificate of an unknown issuer: name a file with the issuer's in {variables.ca_file}"
-    return f"has a certificate that cannot be trusted ({error.verify_message}): give the server another"
+    return f"has a certificate that cannot be trusted ({error.verify_message}): replace it, or its CA's"
 
 
 def _broken_off(reason: str, variables: Variables) -> str:

@@ -16,7 +16,9 @@ from chassis.telemetry.logging import listeners
 from chassis.telemetry.tracing import EXPORT_SECONDS, STOP_SECONDS, TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
+    from opentelemetry.exporter.otlp.proto.http._log_exporter import OTLPLogExporter
     from opentelemetry.sdk._logs import LoggerProvider
+    from requests import Session
 
 PATH = "/v1/logs"
 SEVERITIES = {
@@ -32,19 +34,26 @@ EXPORTERS = {"opentelemetry", "urllib3", "requests"}  # a failed export must not
 _exporting: "LoggerProvider | None" = None
 
 
+def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPLogExporter":
+    """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
+    from opentelemetry.exporter.otlp.proto.http._log_exporter import OTLPLogExporter  # noqa: PLC0415  only when on
+
+    return OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS, session=session)
+
+
 def start(service: str, endpoint: str) -> None:
     """Send the lines to this endpoint from now on, unless it is empty. A line inside a span has its trace's id."""
     global _exporting  # noqa: PLW0603  a process has one log
     if not endpoint:
         return
-    from opentelemetry.exporter.otlp.proto.http._log_exporter import OTLPLogExporter  # noqa: PLC0415  only when on
     from opentelemetry.sdk._logs import LoggerProvider  # noqa: PLC0415
     from opentelemetry.sdk._logs.export import BatchLogRecordProcessor  # noqa: PLC0415
     from opentelemetry.sdk.resources import Resource  # noqa: PLC0415
 
-    exporter = OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS)
     _exporting = LoggerProvider(Resource.create({"service.name": service}), shutdown_on_exit=False)
-    _exporting.add_log_record_processor(BatchLogRecordProcessor(exporter, schedule_delay_millis=EXPORT_SECONDS * 1000))
+    _exporting.add_log_record_processor(
+        BatchLogRecordProcessor(exporter(endpoint), schedule_delay_millis=EXPORT_SECONDS * 1000)
+    )
     listeners.append(_send)
 
 

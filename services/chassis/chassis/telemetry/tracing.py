@@ -18,7 +18,9 @@ from opentelemetry.trace import NonRecordingSpan, SpanKind, StatusCode, Tracer, 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 if TYPE_CHECKING:
+    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
     from opentelemetry.sdk.trace import TracerProvider
+    from requests import Session
 
 HEADER = "traceparent"
 PATH = "/v1/traces"
@@ -34,19 +36,24 @@ _tracer: Tracer | None = None
 _provider: "TracerProvider | None" = None
 
 
+def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPSpanExporter":
+    """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
+    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  only when on
+
+    return OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS, session=session)
+
+
 def start(service: str, endpoint: str) -> None:
     """Start tracing to this endpoint, unless it is empty. The SDK's `OTEL_` variables apply, too."""
     global _tracer, _provider  # noqa: PLW0603  a process has one tracer, and all modules use it
     if not endpoint:
         return
-    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  only when on
     from opentelemetry.sdk.resources import Resource  # noqa: PLC0415
     from opentelemetry.sdk.trace import TracerProvider  # noqa: PLC0415
     from opentelemetry.sdk.trace.export import BatchSpanProcessor  # noqa: PLC0415
 
-    exporter = OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS)
     _provider = TracerProvider(resource=Resource.create({"service.name": service}), shutdown_on_exit=False)
-    _provider.add_span_processor(BatchSpanProcessor(exporter, schedule_delay_millis=EXPORT_SECONDS * 1000))
+    _provider.add_span_processor(BatchSpanProcessor(exporter(endpoint), schedule_delay_millis=EXPORT_SECONDS * 1000))
     _tracer = _provider.get_tracer("chassis")
 
 
