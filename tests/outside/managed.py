@@ -77,6 +77,7 @@ def pooler(
         "auth_file": users,
         "default_pool_size": 50,
         "max_client_conn": 300,
+        "server_login_retry": 1,  # by default, clients wait for 15 s after a failed login: `check` times out
     }
     if tls:
         files = {"client_tls_cert_file": tls.certificate, "client_tls_key_file": tls.key}
