@@ -2,19 +2,22 @@
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from datetime import UTC, date, datetime, timedelta
 from typing import Any, TypeAlias, TypeVar
+from unittest.mock import patch
 from uuid import UUID
 
 import asyncpg
+from asyncpg.prepared_stmt import PreparedStatement
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.cache.redis import RedisSettings
 from chassis.data import Changes, DatabaseSettings
 from chassis.data.database import Aggregate, Base, Database
 from chassis.data.ids import uuid7
+from chassis.data.pool import Connection
 from chassis.data.reading import Reads
 from chassis.effects.performer import EffectSettings
 from chassis.messaging.events import Contract, Envelope, Event
@@ -179,6 +182,25 @@ def envelope(subject: UUID | None = None, word: str = "", **changes: Any) -> Env
         "sequence": 1,
     }
     return Envelope.model_validate({**fields, **changes})
+
+
+@contextmanager
+def round_trips() -> Iterator[list[str]]:
+    """The statements that the chassis' connections run meanwhile, by SQLAlchemy or not; without BEGIN and COMMIT."""
+    statements: list[str] = []
+
+    def noting(execute: Any, sql_of: Callable[..., str]) -> Any:
+        def noted(self: Any, *arguments: Any, **options: Any) -> Any:
+            statements.append(sql_of(self, *arguments))
+            return execute(self, *arguments, **options)
+
+        return noted
+
+    with (
+        patch.object(Connection, "fetch", noting(Connection.fetch, lambda _, sql, *__: sql)),
+        patch.object(PreparedStatement, "fetch", noting(PreparedStatement.fetch, lambda each, *_: each.get_query())),
+    ):
+        yield statements
 
 
 @asynccontextmanager

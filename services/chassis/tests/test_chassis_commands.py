@@ -8,10 +8,10 @@ from functools import partial
 from uuid import UUID
 
 import pytest
-from chassis_kit import REFUSED, SettingsOf, Sql, Thing, eventually, make
+from chassis_kit import REFUSED, SettingsOf, Sql, Thing, eventually, make, round_trips
 from chassis_shop import Act, Answer, Shop, crash, nothing, open_shop, refuse
 from chassis_wire import Wire
-from sqlalchemy import event, text
+from sqlalchemy import text
 from starlette.responses import Response
 
 from chassis.data import Changes, consistency
@@ -103,12 +103,14 @@ async def test_a_transaction_has_a_limited_number_of_commands(shop: Shop, databa
     assert await sql.fetchval(TRANSACTIONS) == 3
 
 
-async def test_the_next_transaction_waits_for_more_commands(
+async def test_under_load_the_next_transaction_waits_for_more_commands(
     shop: Shop, database: Database, sql: Sql, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(shop.shared.get(Commands), "window_seconds", 3.0)
+    pacing = shop.shared.get(Commands)._pacing
+    monkeypatch.setattr("chassis.runtime.pacing.MAX_DELAY_SECONDS", 3.0)
     shop.plan(database, noting("held"))
     async with while_another_commits(shop, sql):
+        monkeypatch.setattr(pacing, "_delay_seconds", lambda: 3.0)
         second = asyncio.create_task(shop.make("second"))
         await eventually(partial(_wait, shop, 1))
     assert {answer.status for answer in (await shop.make("third"), await second)} == {201}
@@ -261,15 +263,13 @@ async def test_listeners_hear_of_each_command_that_was_committed(shop: Shop, dat
 async def test_reads_that_are_asked_for_together_are_one_query(database: Database, sql: Sql) -> None:
     async with database.command() as transaction:
         ids = [make(transaction).id for _ in range(3)]
-    statements: list[str] = []
-    engine = database.engines["api"].sync_engine
-    event.listen(engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-    async with database.command() as transaction:
-        transaction.now = datetime.now(UTC)
-        members = transaction.members([Cause.new()] * 3)
-        found = await asyncio.gather(
-            *(member.find(Thing, [id_, uuid7()]) for member, id_ in zip(members, ids, strict=True))
-        )
+    with round_trips() as statements:
+        async with database.command() as transaction:
+            transaction.now = datetime.now(UTC)
+            members = transaction.members([Cause.new()] * 3)
+            found = await asyncio.gather(
+                *(member.find(Thing, [id_, uuid7()]) for member, id_ in zip(members, ids, strict=True))
+            )
     assert [list(rows) for rows in found] == [[id_] for id_ in ids]
     assert len(statements) == 1
 

@@ -41,6 +41,7 @@ class MailSender(Performer[SendMail, Outcome]):
     """Sends mails. Never given up: a mail server that is away for a night delays mails, it does not lose them."""
 
     effect = SendMail
+    outcome_window_seconds = 0.2  # the customer has the email by then
 
     def __init__(self, mailer: Mailer, guard: Guard) -> None:
         super().__init__(guard)

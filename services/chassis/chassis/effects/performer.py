@@ -66,10 +66,15 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
     An effect is given up `give_up_seconds` after its request; `None` means never. Performers that call the same
     dependency share its `guard`.
+
+    `outcome_window_seconds` lets outcomes that nobody waits for share a transaction: after writing some, the service
+    collects the next ones for so long. After a crash, the calls of those that were not written are made again. The
+    lowest value among a service's performers applies.
     """
 
     effect: type[EffectT]
     give_up_seconds: float | None = None
+    outcome_window_seconds = 0.0
 
     def __init_subclass__(cls, **options: Any) -> None:
         """Give a method `apply_outcome` its former name `settle`, too, and the other way round.

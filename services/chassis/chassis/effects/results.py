@@ -27,6 +27,7 @@ from chassis.effects.performer import Performer
 from chassis.messaging.parked.parking import Parked, described, park
 from chassis.runtime import Loop
 from chassis.runtime.loop import jittered
+from chassis.runtime.pacing import Linger
 from chassis.telemetry import bound, get_logger, tracing
 
 RETRY_CAP_SECONDS = 10.0
@@ -35,7 +36,6 @@ HELD_LOCK_SECONDS = 0.01  # short, because new results wait during a retry
 FEWEST_RETRIES = 4
 
 IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
-BATCH_WINDOW_SECONDS = 0.02  # between batches under load: larger batches cost less per result
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,9 @@ class Results:
         self._unwritable = False  # the table `effects`
         self._retry_at = 0.0
         self._refused: list[Attempt] = []
-        self.loop = Loop("effect results", self.step, IDLE_SECONDS, window_seconds=BATCH_WINDOW_SECONDS)
+        window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
+        pacing = Linger(self.results_per_transaction)
+        self.loop = Loop("effect results", self.step, IDLE_SECONDS, window_seconds=window_seconds, pacing=pacing)
 
     @property
     def behind(self) -> bool:

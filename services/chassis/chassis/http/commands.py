@@ -1,7 +1,7 @@
 """Commands with an idempotency key that arrive together share one transaction, because most of its cost is per commit.
 
-A command that finds no transaction under way starts at once. Commands that arrive meanwhile share the next one. Unless
-it is full, it begins at least `window_seconds` after the one before, so that more commands can share it. In it:
+A command that finds no transaction under way starts at once. Commands that arrive meanwhile share the next one. Under
+load it is delayed, so that more commands can share it (`DutyCycle`). In it:
 
 1. All keys are claimed in one statement. Two requests with the same key are never in one transaction. If another
    instance is processing a key, only the command with this key waits for it.
@@ -29,7 +29,7 @@ from chassis.http.admission import Admission
 from chassis.http.idempotency import Key, claim_free, release
 from chassis.http.problems import LATER, ProblemError
 from chassis.runtime import Shared
-from chassis.runtime.loop import BatchWindow
+from chassis.runtime.pacing import DutyCycle
 
 BATCH = 32  # commands in one transaction; more save little, and their endpoints would occupy the event loop for long
 BUSY_SECONDS = 0.05  # between attempts to claim a key that another instance is processing
@@ -84,11 +84,10 @@ class Command:
 class Commands:
     """The service's commands that wait for a shared transaction."""
 
-    window_seconds = 0.04  # saves a fifth of a service's CPU at 100 commands a second
-
     def __init__(self, shared: Shared) -> None:
         self._shared = shared
         self._waiting: deque[Command] = deque()
+        self._pacing = DutyCycle(BATCH)
         self._working: asyncio.Task[None] | None = None
 
     async def answer(self, command: Command) -> Response:
@@ -102,13 +101,13 @@ class Commands:
             self._working = asyncio.create_task(self._work(), context=Context())
 
     async def _work(self) -> None:
-        window = BatchWindow(self.window_seconds)
         try:
             while self._waiting:
-                if len(self._waiting) < BATCH:
-                    await window.wait()
+                await self._pacing.wait(full=len(self._waiting) >= BATCH)
                 async with self._shared.get(Admission).places:
-                    busy = await transact(self._shared.get(Database), self._take())
+                    commands = self._take()
+                    busy = await transact(self._shared.get(Database), commands)
+                self._pacing.end(len(commands))
                 for command in busy:
                     if not command.gives_up():
                         asyncio.get_running_loop().call_later(BUSY_SECONDS, self._add, command)

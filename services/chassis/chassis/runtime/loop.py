@@ -2,63 +2,13 @@
 
 import asyncio
 import contextlib
+import math
 import random
 import time
 from collections.abc import Awaitable, Callable
 
-from chassis.runtime.pressure import waited_seconds
+from chassis.runtime.pacing import Pacing
 from chassis.telemetry import get_logger
-
-REST_SHARE = 5.0  # times the last batch's duration: on a busy machine batches take long, and should grow
-MAX_REST_SECONDS = 0.5
-LOOK_SECONDS = 0.02  # between looks, during a rest, whether the machine is busy
-IDLE_SHARE = 0.2  # the machine is idle if processes waited for a processor in less than this share of the time
-
-
-class BatchWindow:
-    """Two batches begin at least `window_seconds` after each other. The first one after an idle time begins at once.
-
-    Larger batches cost less per item, because most cost is per batch. The wait after a batch grows with the batch's
-    duration, so that an overloaded machine does larger batches instead of more. It also grows with the room that the
-    batch had left: after a full batch, waiting gains nothing. With a window of 0 seconds there is no wait.
-    """
-
-    def __init__(self, window_seconds: float, clock: Callable[[], float] = time.monotonic) -> None:
-        self._window_seconds = window_seconds
-        self._clock = clock
-        self._began = self._next = clock()
-
-    @property
-    def pause_seconds(self) -> float:
-        """Seconds until the next batch may begin; 0 or less if it may begin now."""
-        return self._next - self._clock()
-
-    def begin(self) -> None:
-        self._began = self._clock()
-        self._next = self._began + self._window_seconds
-
-    def end(self, filled: float = 0.0) -> None:
-        """Record that the batch has ended. `filled` is how full it was, from 0 to 1."""
-        if filled >= 1:
-            self._next = self._began
-        elif self._window_seconds:
-            now = self._clock()
-            rest = REST_SHARE * (1 - filled) * (now - self._began)
-            self._next = max(self._next, now + min(MAX_REST_SECONDS, rest))
-
-    async def wait(self) -> None:
-        """Wait until the next batch may begin, and record its begin.
-
-        On an idle machine it begins sooner, but not within the window: there nobody needs what larger batches save.
-        """
-        while (pause := self.pause_seconds) > 0:
-            began, waited = self._clock(), waited_seconds()
-            await asyncio.sleep(min(pause, LOOK_SECONDS))
-            now = self._clock()
-            idle = waited_seconds() - waited < IDLE_SHARE * (now - began)
-            if idle and now >= self._began + self._window_seconds:
-                break
-        self.begin()
 
 
 def cancellation_is_ours() -> bool:
@@ -80,8 +30,8 @@ def jittered(attempt: int, base_seconds: float, cap_seconds: float) -> float:
 class Loop:
     """Calls `step()` when woken, and at least every `interval_seconds`.
 
-    A step returns how full its batch was, from 0 to 1. After a full batch the next step begins at once. Other steps
-    begin at least `window_seconds` after each other (`BatchWindow`), so that batches are larger under load.
+    A step returns how full its batch was, from 0 to 1. After a full batch the next step begins at once. After another
+    one the loop waits at least `window_seconds`. `pacing` may delay a step under load, so that batches are larger.
 
     When a step raises, the error is logged and the step is repeated after a jittered exponential backoff.
     """
@@ -96,13 +46,16 @@ class Loop:
         interval_seconds: float,
         *,
         window_seconds: float = 0.0,
+        pacing: Pacing | None = None,
     ) -> None:
         self.name = name
         self._step = step
         self.interval_seconds = interval_seconds
-        self._window = BatchWindow(window_seconds)
+        self._window_seconds = window_seconds
+        self._pacing = pacing
+        self._wake_at = math.inf
         self._woken = asyncio.Event()
-        self._stopping = False
+        self._stopping = asyncio.Event()
         self._failures = 0
         self.ended = asyncio.Event()
         self.ended.set()
@@ -111,9 +64,13 @@ class Loop:
         """Run the next step now."""
         self._woken.set()
 
+    def wake_within(self, seconds: float) -> None:
+        """Run the next step within so many seconds. To be called by the running step."""
+        self._wake_at = min(self._wake_at, time.monotonic() + seconds)
+
     def stop(self) -> None:
         """End the loop after the running step."""
-        self._stopping = True
+        self._stopping.set()
         self._woken.set()
 
     async def end(self) -> None:
@@ -124,12 +81,15 @@ class Loop:
     async def run(self) -> None:
         """Repeat the step until `stop` is called."""
         self.ended.clear()
-        while not self._stopping:
-            await self._window.wait()
+        while not self._stopping.is_set():
+            if self._pacing:
+                await self._pacing.wait()
             self._woken.clear()
+            self._wake_at = math.inf
             filled = await self._once()
-            self._window.end(filled)
-            if filled < 1 and not self._stopping:
+            if self._pacing:
+                self._pacing.end(filled * self._pacing.capacity)
+            if filled < 1 and not self._stopping.is_set():
                 await self._rest()
         self.ended.set()
 
@@ -147,6 +107,13 @@ class Loop:
         return filled or 0
 
     async def _rest(self) -> None:
-        with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(self.interval_seconds):
-                await self._woken.wait()
+        due = min(self._wake_at, time.monotonic() + self.interval_seconds)
+        if self._window_seconds:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(self._window_seconds):
+                    await self._stopping.wait()
+        timer = asyncio.get_running_loop().call_later(max(0, due - time.monotonic()), self._woken.set)
+        try:
+            await self._woken.wait()
+        finally:
+            timer.cancel()

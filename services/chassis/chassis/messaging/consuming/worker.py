@@ -23,10 +23,9 @@ from chassis.messaging.consuming.processing import BATCH, Processor, undecided
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.suspects import try_first
 from chassis.messaging.parked.retries import Retries
-from chassis.runtime.loop import BatchWindow
+from chassis.runtime.pacing import Linger
 from chassis.telemetry import get_logger
 
-BATCH_WINDOW_SECONDS = 0.02  # between batches under load: larger batches cost less per event
 MAX_FAULT_SECONDS = 5.0  # the longest pause in a systemic fault
 
 Batch = list[tuple[Subscription, Delivery]]
@@ -52,7 +51,7 @@ class Worker:
         self._stopping = asyncio.Event()
         self._ended = asyncio.Event()  # not set while a batch is handled
         self._ended.set()
-        self._window = BatchWindow(BATCH_WINDOW_SECONDS)
+        self._pacing = Linger(BATCH)
 
     def add(self, receiver: Receiver) -> None:
         self._receivers.append(receiver)
@@ -92,7 +91,7 @@ class Worker:
     async def _work(self) -> None:
         while not self._stopping.is_set():
             batch = await self._next_batch()
-            filled = len(batch) / BATCH
+            events = len(batch)
             try:
                 await self._handle(batch)
             except Exception as error:
@@ -101,7 +100,7 @@ class Worker:
                 await self._wait_out(error, batch)
             else:
                 self._note_success()
-            self._window.end(filled)
+            self._pacing.end(events)
 
     async def _next_batch(self) -> Batch:
         """Wait for messages and return their events; nothing if they were forgotten, or the worker stops.
@@ -111,7 +110,7 @@ class Worker:
         while not self._queue and not self._stopping.is_set():
             self._arrived.clear()
             await self._arrived.wait()
-        await self._window.wait()
+        await self._pacing.wait(full=self.behind)
         if self._stopping.is_set():
             return []
         batch: Batch = []

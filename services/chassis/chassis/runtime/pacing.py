@@ -1,0 +1,100 @@
+"""Adaptive batching. A stage takes what has arrived while it was busy, and delays a batch only under load.
+
+Most of a stage's cost is per batch. Without any delay, each of the stages of a saga would start a small batch as soon
+as the last one ends. Together they would use all CPUs at a moderate load, and wait for each other. So the first stage
+forms the batches (`DutyCycle`), and the later ones keep them together (`Linger`).
+
+All delays are multiples of the stage's own recent batch durations. So they follow the host's speed and CPU limits.
+"""
+
+import asyncio
+import time
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+
+SMOOTHING = 1 / 8  # the weight of the newest batch in the moving averages
+OUTLIER = 2  # a batch counts as at most so many times the average duration, so that a stall causes no delay
+MAX_DELAY_SECONDS = 0.2
+
+
+class Pacing(ABC):
+    """When the next batch of one stage begins. `capacity` is the size of a full batch, in items."""
+
+    def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
+        self.capacity = capacity
+        self._clock = clock
+        self._began = clock()
+        self._full = False
+        self._average_items = 1.0
+        self._average_seconds = 0.005
+
+    @property
+    def delay_seconds(self) -> float:
+        """How long a batch that is ready now would wait. It is 0 after a full batch."""
+        return 0 if self._full else max(0, min(MAX_DELAY_SECONDS, self._delay_seconds()))
+
+    async def wait(self, *, full: bool = False) -> None:
+        """Wait until the next batch may begin, and record its begin. A batch that is `full` already begins at once."""
+        if not full and (delay := self.delay_seconds):
+            await asyncio.sleep(delay)
+        self._began = self._clock()
+
+    def end(self, items: float) -> None:
+        """Record that a batch of so many items has ended."""
+        self._full = items >= self.capacity
+        if items:
+            seconds = min(self._clock() - self._began, OUTLIER * self._average_seconds)
+            self._average_seconds += SMOOTHING * (seconds - self._average_seconds)
+            self._average_items += SMOOTHING * (items - self._average_items)
+
+    @abstractmethod
+    def _delay_seconds(self) -> float: ...
+
+
+class DutyCycle(Pacing):
+    """For the stage where work enters: it is busy for at most `share` of the time, apart from short bursts.
+
+    Below that load nothing waits. Above it, batches grow until the share holds. The fuller they are, the more of the
+    time the stage may use, so its throughput is not limited. It is a token bucket of busy time.
+    """
+
+    share = 0.2
+    burst_batches = 2
+
+    def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
+        super().__init__(capacity, clock)
+        self._paid_at = clock()  # when the time that was used is earned
+
+    def end(self, items: float) -> None:
+        super().end(items)
+        rest = (1 / self.share - 1) * max(0, 1 - items / self.capacity)
+        latest = self._clock() + self._burst_seconds + MAX_DELAY_SECONDS
+        self._paid_at = min(latest, max(self._paid_at, self._began) + self._average_seconds * (1 + rest))
+
+    @property
+    def _burst_seconds(self) -> float:
+        return self.burst_batches * self._average_seconds / self.share
+
+    def _delay_seconds(self) -> float:
+        return self._paid_at - self._burst_seconds - self._clock()
+
+
+class Linger(Pacing):
+    """For a later stage: while items come in groups, it waits briefly for the rest of a group, as Kafka's `linger.ms`.
+
+    One batch of the stage before arrives in parts: in a message for each partition, or as the responses to calls. Large
+    batches mean that the system is near saturation. Then it waits longer, which trades latency for throughput.
+    """
+
+    share = 0.4  # of a batch's duration
+    from_items = 1.5  # the average batch size from which items count as coming in groups
+    saturated_items = 14  # above this average batch size, every `items_per_share` add a batch's duration
+    items_per_share = 4
+    max_share = 5
+
+    def _delay_seconds(self) -> float:
+        items = self._average_items
+        if items <= self.from_items:
+            return 0
+        share = min(self.max_share, self.share + max(0, items - self.saturated_items) / self.items_per_share)
+        return share * max(0, 1 - items / self.capacity) * self._average_seconds

@@ -1,0 +1,82 @@
+"""Batches are delayed under load only. Stages are simulated on a clock that the test advances."""
+
+from collections import deque
+from statistics import median
+
+import pytest
+
+from chassis.runtime.pacing import MAX_DELAY_SECONDS, DutyCycle, Linger, Pacing
+
+CAPACITY = 32
+
+
+class Stage:
+    """A batch takes `batch_seconds`, and a tenth of that more for each item."""
+
+    def __init__(self, kind: type[Pacing], batch_seconds: float = 0.005) -> None:
+        self.now, self.batch_seconds = 0.0, batch_seconds
+        self.pacing = kind(CAPACITY, lambda: self.now)
+        self.delays, self.sizes, self.busy_seconds = [], [], 0.0
+
+    async def run(self, per_second: float, count: int = 2000) -> None:
+        """Items arrive evenly."""
+        self.delays, self.sizes, self.busy_seconds = [], [], 0.0
+        arrivals = deque(self.now + (number + 1) / per_second for number in range(count))
+        while arrivals:
+            self.now = max(self.now, arrivals[0])
+            self.delays.append(self.pacing.delay_seconds)
+            self.now += self.delays[-1]
+            size = 0
+            while arrivals and arrivals[0] <= self.now and size < CAPACITY:
+                arrivals.popleft()
+                size += 1
+            await self.batch(size, self.batch_seconds * (1 + size / 10))
+
+    async def batch(self, size: int, seconds: float) -> None:
+        await self.pacing.wait(full=True)
+        self.now += seconds
+        self.busy_seconds += seconds
+        self.sizes.append(size)
+        self.pacing.end(size)
+
+
+@pytest.mark.parametrize("kind", [DutyCycle, Linger])
+async def test_nothing_waits_at_a_low_load(kind):
+    await (stage := Stage(kind)).run(20)
+    assert (max(stage.delays), max(stage.sizes)) == (0, 1)
+
+
+@pytest.mark.parametrize("batch_seconds", [0.005, 0.015])
+async def test_under_load_the_first_stage_keeps_near_its_share_of_the_time(batch_seconds):
+    await (stage := Stage(DutyCycle, batch_seconds)).run(100)
+    assert DutyCycle.share * 0.9 < stage.busy_seconds / stage.now < DutyCycle.share * 1.6  # full batches get more
+
+
+@pytest.mark.parametrize("kind", [DutyCycle, Linger])
+async def test_delays_do_not_limit_the_throughput(kind):
+    stage = Stage(kind)
+    per_second = 0.95 * CAPACITY / (stage.batch_seconds * (1 + CAPACITY / 10))
+    await stage.run(per_second, 20_000)
+    assert stage.now < 1.02 * 20_000 / per_second
+
+
+@pytest.mark.parametrize("kind", [DutyCycle, Linger])
+async def test_delays_end_with_the_load(kind):
+    await (stage := Stage(kind)).run(500)
+    assert median(stage.delays) > 0
+    await stage.run(20, 100)
+    assert max(stage.delays[50:]) == 0
+
+
+@pytest.mark.parametrize("kind", [DutyCycle, Linger])
+async def test_a_stalled_batch_delays_no_other(kind):
+    await (stage := Stage(kind)).run(20)
+    await stage.batch(1, 60)
+    await stage.run(20, 100)
+    assert max(stage.delays) == 0
+
+
+@pytest.mark.parametrize("kind", [DutyCycle, Linger])
+async def test_a_delay_is_bounded_however_slow_the_stage_is(kind):
+    await (stage := Stage(kind, 2)).run(2, 500)
+    assert max(stage.delays) == pytest.approx(MAX_DELAY_SECONDS)
