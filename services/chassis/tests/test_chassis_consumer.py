@@ -4,9 +4,8 @@ import asyncio
 from typing import Any
 
 import pytest
-from chassis_kit import REFUSED, Noted, SettingsOf, Sql, Thing, contract_of, envelope, eventually
+from chassis_kit import REFUSED, Noted, SettingsOf, Sql, Thing, contract_of, envelope, eventually, round_trips
 from chassis_listening import Listening, noted, parked, said
-from sqlalchemy import event
 
 from chassis.data.connect import NoNodeError
 from chassis.data.database import Database, Transaction
@@ -235,10 +234,8 @@ async def test_what_a_handler_emits_names_its_cause(database: Database, sql: Sql
 
 
 async def test_the_rows_of_a_batch_are_locked_in_one_round_trip(database: Database, listening: Listening) -> None:
-    statements: list[str] = []
-    engine = database.engines["primary"].sync_engine
-    event.listen(engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-    await listening.process(database, said(*"abcdefgh"))
+    with round_trips() as statements:
+        await listening.process(database, said(*"abcdefgh"))
     assert sum(statement.rstrip().endswith("UPDATE") for statement in statements) == 1
 
 

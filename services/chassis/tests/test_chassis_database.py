@@ -6,8 +6,8 @@ from typing import Any
 
 import asyncpg
 import pytest
-from chassis_kit import PATIENCE_SECONDS, Note, Noted, Sql, Thing, eventually, make
-from sqlalchemy import event, text
+from chassis_kit import PATIENCE_SECONDS, Note, Noted, Sql, Thing, eventually, make, round_trips
+from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
 from chassis.data import Changes
@@ -252,14 +252,12 @@ async def test_a_row_is_locked_once(database: Database) -> None:
     async with database.command() as transaction:
         make(transaction, id_=ids[0])
         make(transaction, id_=ids[1])
-    statements: list[str] = []
-    engine = database.engines["api"].sync_engine
-    event.listen(engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-    async with database.command() as transaction:
-        await transaction.lock(Thing, ids)
-        await transaction.lock(Thing, ids)
-        assert await transaction.locked(Thing, ids[0]) is not None
-        assert await transaction.locked(Thing, ids[2]) is None
+    with round_trips() as statements:
+        async with database.command() as transaction:
+            await transaction.lock(Thing, ids)
+            await transaction.lock(Thing, ids)
+            assert await transaction.locked(Thing, ids[0]) is not None
+            assert await transaction.locked(Thing, ids[2]) is None
     assert sum(statement.rstrip().endswith("UPDATE") for statement in statements) == 1
 
 

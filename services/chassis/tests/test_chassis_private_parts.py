@@ -134,6 +134,18 @@ async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Data
         assert not raw.dbapi_connection._execute_mutex.locked()
 
 
+async def test_sqlalchemy_lets_a_statement_begin_its_transaction_and_translate_its_error(lone: Database) -> None:
+    """`data/access.py` calls `_start_transaction`, `_handle_exception` and `_handle_dbapi_exception`."""
+    async with lone.engines["api"].connect() as connection:
+        adapter = (await connection.get_raw_connection()).dbapi_connection
+        assert adapter._transaction is None
+        await adapter._start_transaction()
+        assert adapter.driver_connection.is_in_transaction()
+        with pytest.raises(lone.engines["api"].dialect.loaded_dbapi.IntegrityError):
+            adapter._handle_exception(asyncpg.UniqueViolationError("twice"))
+        assert callable(connection.sync_connection._handle_dbapi_exception)
+
+
 async def test_asyncpg_has_its_socket_in_transport(database: Database) -> None:
     """`data/connect.py` sets the kernel's time limits on it."""
     async with database.query("api") as query:

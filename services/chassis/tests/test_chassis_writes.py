@@ -3,8 +3,8 @@
 from uuid import UUID
 
 import pytest
-from chassis_kit import Noted, Sql, Thing, make
-from sqlalchemy import ForeignKey, event, text
+from chassis_kit import Noted, Sql, Thing, make, round_trips
+from sqlalchemy import ForeignKey, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data.database import Base, Database, Transaction
@@ -36,21 +36,16 @@ async def words(sql: Sql) -> list[str]:
 
 
 async def test_everything_is_written_in_one_statement(database: Database, sql: Sql) -> None:
-    statements: list[str] = []
-    told: Rows = []
-    async with database.command() as transaction:
-        thing = make(transaction)
-        await transaction.session.flush()
-        event.listen(
-            database.engines["api"].sync_engine,
-            "before_cursor_execute",
-            lambda _, __, statement, *___: statements.append(statement),
-        )
-        emit(transaction, thing, Noted(subject=thing.id))
-        await transaction.session.flush()
-        statements.clear()
-        defer(transaction, note("first", "a", "b"))
-        defer(transaction, note("second", "c", told=told))
+    with round_trips() as statements:
+        told: Rows = []
+        async with database.command() as transaction:
+            thing = make(transaction)
+            await transaction.session.flush()
+            emit(transaction, thing, Noted(subject=thing.id))
+            await transaction.session.flush()
+            statements.clear()
+            defer(transaction, note("first", "a", "b"))
+            defer(transaction, note("second", "c", told=told))
     assert len([statement for statement in statements if "INSERT" in statement]) == 1
     assert await words(sql) == ["a", "b", "c"]
     assert [row["word"] for row in told] == ["c"]
@@ -82,16 +77,15 @@ async def test_nothing_to_write_costs_no_round_trip(database: Database) -> None:
 async def test_aggregates_are_written_in_one_statement_however_many_there_are(database: Database, sql: Sql) -> None:
     async with database.command() as transaction:
         old = [make(transaction).id for _ in range(3)]
-    statements: list[str] = []
-    engine = database.engines["api"].sync_engine
-    async with database.command() as transaction:
-        await transaction.lock(Thing, old)
-        event.listen(engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-        for number, id_ in enumerate(old):
-            thing = await transaction.locked(Thing, id_)
-            assert thing is not None
-            thing.label = str(number)
-            make(transaction, "a")
+    with round_trips() as statements:
+        async with database.command() as transaction:
+            await transaction.lock(Thing, old)
+            statements.clear()
+            for number, id_ in enumerate(old):
+                thing = await transaction.locked(Thing, id_)
+                assert thing is not None
+                thing.label = str(number)
+                make(transaction, "a")
     assert len(statements) == 1
     assert [row["label"] for row in await sql.fetch("SELECT label FROM things ORDER BY id")] == [
         "0",

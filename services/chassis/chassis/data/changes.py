@@ -68,6 +68,11 @@ class Changes:
         self._created: list[Aggregate] = []
         self._locked: dict[tuple[type[Aggregate], UUID], Aggregate | None] = {}
 
+    @property
+    def is_ending(self) -> bool:
+        """Whether no code of the service runs between what is written now and the commit, so none can undo it."""
+        return True
+
     def state(self, kind: type[StateT]) -> StateT:
         """The instance of a class that belongs to these changes. The first call creates it, without arguments."""
         found: StateT | None = self._state.get(kind)

@@ -3,25 +3,26 @@
 import asyncio
 import math
 import time
-from collections.abc import AsyncIterator, Callable
-from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from typing import Any, Literal, TypeVar
 
 import asyncpg
-from sqlalchemy import event, text
+from sqlalchemy import Row, TextClause, text
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
-from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
+from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm.exc import StaleDataError
 from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_never, wait_random_exponential
 
+from chassis.data.access import SESSION_OPTIONS, DriverAccess, SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
-from chassis.data.consistency import token_of, written
+from chassis.data.consistency import token_of
 from chassis.data.errors import DRIVER_ERRORS, RowLockedError, passes
-from chassis.data.group import COMMITTING, CommandTransaction
+from chassis.data.group import CommandTransaction
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
@@ -58,7 +59,6 @@ class Database:
         self._queries = {
             pool: engine.execution_options(isolation_level="AUTOCOMMIT") for pool, engine in self.engines.items()
         }
-        event.listen(self.engines["api"].sync_engine, "checkin", _learn_position)
 
     def token(self, session: CommandTransaction) -> str:
         return token_of(self.cluster.identifier, session.position)
@@ -80,10 +80,27 @@ class Database:
         self, kind: type[TransactionT], pool: Pool, boundary: str, cause: Cause | None
     ) -> AsyncIterator[TransactionT]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
-        async with _session(self.engines[pool]) as session:
-            transaction = kind(session, boundary, cause, **common)
+        access = self._access(pool)
+        try:
+            transaction = kind(access, boundary, cause, **common)
             yield transaction
             await transaction.commit()
+        finally:
+            await access.close()
+
+    def _access(self, pool: Pool) -> SessionAccess:
+        return DriverAccess(self.engines[pool])
+
+    async def fetch(self, statement: TextClause, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
+        """Run one statement on the primary as a transaction of its own, in one round trip. Returns its rows.
+
+        It may write only if no harm is done when its COMMIT is cancelled (`Transaction`).
+        """
+        access = DriverAccess(self.engines["primary"], autocommit=True)
+        try:
+            return await access.fetch(statement, parameters)
+        finally:
+            await access.close()
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:
@@ -92,7 +109,7 @@ class Database:
         Each statement is a transaction of its own, which saves the round trips for BEGIN and COMMIT. So a single
         statement may also write here, if no harm is done when its COMMIT is cancelled (`Transaction`).
         """
-        async with _session(self._queries[pool]) as session:
+        async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
             query = Query(session)
             try:
                 yield query
@@ -135,19 +152,6 @@ class Database:
         await self.watch.close()
         for engine in self.engines.values():
             await engine.dispose()
-
-
-def _session(engine: AsyncEngine) -> AsyncSession:
-    return AsyncSession(engine, expire_on_commit=False, autoflush=False)
-
-
-def _learn_position(connection: Any, record: Any) -> None:
-    """Read the log position after a command's COMMIT, on the same connection, so that the same node answers."""
-    transaction: CommandTransaction | None = record.info.pop(COMMITTING, None)
-    if transaction is None or connection is None:
-        return
-    with suppress(*DRIVER_ERRORS):  # the command is committed in any case
-        transaction.position = connection.run_async(written)
 
 
 def transient(error: BaseException) -> bool:

@@ -6,18 +6,18 @@ command that is refused has written nothing, and the others go on.
 
 import asyncio
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from sqlalchemy import Row
 
 from chassis.data.aggregate import Base
 from chassis.data.changes import Cause, Changes, Rule
-from chassis.data.consistency import Position
+from chassis.data.consistency import Position, written
+from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.transaction import Transaction
 from chassis.data.writes import Write, write_all
 from chassis.runtime import crash_points
-
-COMMITTING = "committing"  # the key of the transaction that commits, in the connection's `info`
 
 Refused = dict[Changes, Exception]
 
@@ -61,7 +61,7 @@ class CommandTransaction(Transaction):
         for rule, concerned in rules.items():
             refused |= await rule(self, [member for member in concerned if member not in refused])
         self._members = [member for member in members if member not in refused]
-        await write_all(self.session, [write for member in self._members for write in writes[member]])
+        await write_all(self.access, [write for member in self._members for write in writes[member]])
         return refused
 
     @property
@@ -70,10 +70,15 @@ class CommandTransaction(Transaction):
         return self._members or [self]
 
     async def _commit_uncancelled(self) -> None:
-        if self.session.in_transaction():
-            (await self.session.connection()).info[COMMITTING] = self
         await super()._commit_uncancelled()
         crash_points.reach("http.after_commit")
+
+    async def commit(self) -> None:
+        """Commit, and read the log's position on the same connection, so that the same node answers."""
+        await super().commit()
+        if driver := self.access.driver:
+            with suppress(*DRIVER_ERRORS):  # the command is committed in any case
+                self.position = await written(driver)
 
 
 class Loader:

@@ -56,7 +56,7 @@ class HotRows:
         rows = await self._await(transaction, [key for key in keys if key not in self._suspects])
         if not suspects:
             return rows, {}
-        rows |= await lock_free(transaction.session, self._model, suspects)
+        rows |= await lock_free(transaction.access, self._model, suspects)
         held = await transaction.find(self._model, [key for key in suspects if key not in rows])
         for key in {*suspects} - held.keys():
             self._suspects.pop(key, None)
@@ -64,7 +64,7 @@ class HotRows:
 
     async def _await(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
         try:
-            return await lock_plain(transaction.session, self._model, keys, LOCK_SECONDS) if keys else {}
+            return await lock_plain(transaction.access, self._model, keys, LOCK_SECONDS) if keys else {}
         except DBAPIError as error:
             if lock_timed_out(error):
                 for key in keys:

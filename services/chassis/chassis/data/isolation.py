@@ -75,11 +75,17 @@ async def _failure(
         failures += 1
         return failures < ATTEMPTS and transient(error) and not lock_timed_out(error)
 
+    async def attempt() -> None:
+        progress.at_items, progress.position = False, None
+        await commit(items, progress)
+
     try:
-        async for attempt in retrying(outage_seconds, when=is_retried):
-            with attempt:
-                progress.at_items, progress.position = False, None
-                await commit(items, progress)
+        try:
+            await attempt()  # nearly always the only one, which is cheaper without the machinery of retries
+        except Exception as first:
+            if not is_retried(first):
+                raise
+            await retrying(outage_seconds, when=is_retried)(attempt)
     except Exception as error:
         if not progress.at_items:
             raise

@@ -82,6 +82,9 @@ class FairPool(AsyncAdaptedQueuePool):
         return record
 
     async def _turn(self) -> None:
+        if not self._turns.locked():  # the usual case, which needs no timer
+            await self._turns.acquire()
+            return
         try:
             async with asyncio.timeout(self.timeout()):
                 await self._turns.acquire()

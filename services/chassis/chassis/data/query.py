@@ -5,14 +5,13 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from sqlalchemy import Row, bindparam, inspect, select
-from sqlalchemy.dialects.postgresql.asyncpg import dialect as asyncpg_dialect
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase
 
+from chassis.data.access import SessionAccess
+from chassis.data.compiled import DIALECT
 from chassis.data.rows import find
 from chassis.data.shims import of_query
-
-DIALECT = asyncpg_dialect()  # type: ignore[no-untyped-call]  # SQLAlchemy's own
 
 RowT = TypeVar("RowT", bound=DeclarativeBase)
 
@@ -43,7 +42,7 @@ class Query:
 
     async def find(self, model: type[DeclarativeBase], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key. Returns those that exist, by key."""
-        return await find(self._session, model, keys)
+        return await find(SessionAccess(self._session), model, keys)
 
     async def driver(self) -> Any:
         """The driver's connection. It stays the same until the session ends."""

@@ -23,15 +23,16 @@ from sqlalchemy import (
     Uuid,
     any_,
     bindparam,
+    cast,
     func,
     inspect,
     select,
     true,
 )
 from sqlalchemy.dialects.postgresql import JSONB
-from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm import DeclarativeBase, make_transient_to_detached
 
+from chassis.data.access import SessionAccess
 from chassis.data.writes import Write
 
 PLAIN = {BigInteger, Boolean, Date, DateTime, Integer, JSONB, SmallInteger, String, Text, Uuid}
@@ -63,33 +64,58 @@ def timeout_of(seconds: float) -> str:
     return str(max(1, round(1000 * seconds)))
 
 
-async def lock_plain(session: AsyncSession, model: Model, keys: Iterable[Any], seconds: float) -> dict[Any, Row[Any]]:
+async def lock_plain(access: SessionAccess, model: Model, keys: Iterable[Any], seconds: float) -> dict[Any, Row[Any]]:
     """As `find`, but locks the rows in sorted order. From now on the transaction waits so long for any lock."""
     parameters = {"keys": list(keys), "timeout": timeout_of(seconds)}
-    return {row.key: row for row in await session.execute(_locking_plain(model), parameters)}
+    return {row.key: row for row in await access.fetch(_locking_plain(model), parameters)}
 
 
 @cache
-def _locking_plain(model: Model) -> Select[Any]:
-    return _finding(model).where(TIMEOUT_IS_SET).order_by(*model.__table__.primary_key).with_for_update()
+def _locking_plain(model: Model, *, timed: bool = True) -> Select[Any]:
+    query = _finding(model).order_by(*model.__table__.primary_key).with_for_update()
+    return query.where(TIMEOUT_IS_SET) if timed else query
 
 
-async def lock_free(session: AsyncSession, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:
+async def lock_free(access: SessionAccess, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:
     """As `find`, but locks the rows, and leaves out those that others have locked."""
-    query = _finding(model).with_for_update(skip_locked=True)
-    return {row.key: row for row in await session.execute(query, {"keys": list(keys)})}
+    return {row.key: row for row in await access.fetch(_locking_free(model), {"keys": list(keys)})}
 
 
-async def find(session: AsyncSession, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:
+@cache
+def _locking_free(model: Model) -> Select[Any]:
+    return _finding(model).with_for_update(skip_locked=True)
+
+
+async def lock_detached(access: SessionAccess, model: Model, keys: Iterable[Any], seconds: float | None) -> list[Any]:
+    """As `lock_plain`, but returns objects that belong to no session. The model must be `is_loadable`."""
+    parameters = {"keys": list(keys), "timeout": timeout_of(seconds or 0)}
+    rows = await access.fetch(_locking_plain(model, timed=seconds is not None), parameters)
+    objects = [inspect(model).class_manager.new_instance() for _ in rows]
+    for object_, row in zip(objects, rows, strict=True):
+        vars(object_).update(zip(_columns(model), row[1:], strict=True))
+        make_transient_to_detached(object_)
+    return objects
+
+
+def is_loadable(model: Model) -> bool:
+    """Whether a row's object is only its columns, so that it can be loaded and written without a session."""
+    mapper = inspect(model)
+    alone = mapper.inherits is None and mapper.polymorphic_on is None
+    return alone and is_plain(model) and not mapper.class_manager.dispatch.load
+
+
+async def find(access: SessionAccess, model: Model, keys: Iterable[Any]) -> dict[Any, Row[Any]]:
     """Read rows by primary key, without locks. Returns those that exist, by key."""
-    return {row.key: row for row in await session.execute(_finding(model), {"keys": list(keys)})}
+    return {row.key: row for row in await access.fetch(_finding(model), {"keys": list(keys)})}
 
 
 @cache
 def _finding(model: Model) -> Select[Any]:
     """The query for the rows with these `keys`. It returns plain rows, whose first column `key` is the primary key."""
     (key,) = model.__table__.primary_key
-    return select(key.label("key"), *model.__table__.c).where(key == any_(bindparam("keys", type_=ARRAY(key.type))))
+    # The subquery hides the number of keys from the planner. For a single key it would otherwise plan each time anew.
+    keys = cast(select(bindparam("keys", type_=ARRAY(key.type))).scalar_subquery(), ARRAY(key.type))
+    return select(key.label("key"), *model.__table__.c).where(key == any_(keys))
 
 
 def is_plain(model: Model) -> bool:

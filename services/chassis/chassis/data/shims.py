@@ -47,7 +47,7 @@ def of_query(query: "Query", name: str) -> Any:
 
 def of_transaction(transaction: "Transaction", name: str) -> Any:
     """An attribute of a transaction's session."""
-    session = vars(transaction).get("session")
+    session = transaction.session if "access" in vars(transaction) and not name.startswith("_") else None
     if name.startswith("_") or not hasattr(session, name):
         raise AttributeError(f"a transaction has no `{name}`")
     deprecated(f"`{name}` of a transaction", f"`transaction.session.{name}`", depth=2)

@@ -5,13 +5,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from sqlalchemy import Row
+from sqlalchemy import Row, inspect
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import make_transient, make_transient_to_detached
 
+from chassis.data.access import SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener, Rule
-from chassis.data.rows import find, inserts, is_plain, locking, timeout_of, updates
+from chassis.data.rows import find, inserts, is_loadable, is_plain, lock_detached, locking, timeout_of, updates
 from chassis.data.shims import of_transaction
 from chassis.data.writes import Write, write_all
 from chassis.runtime import crash_points
@@ -29,7 +30,7 @@ class Transaction(Changes):
 
     def __init__(
         self,
-        session: AsyncSession,
+        session: AsyncSession | SessionAccess,
         boundary: str,
         cause: Cause | None = None,
         *,
@@ -37,20 +38,35 @@ class Transaction(Changes):
         commits: "set[asyncio.Future[None]]",
         shared: Mapping[type, object],
     ) -> None:
-        self.session = session
-        self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
+        self.access = session if isinstance(session, SessionAccess) else SessionAccess(session)
         self._boundary = boundary
         self._listeners = listeners
         self._commits = commits
+        self._ending = False
         super().__init__(cause, shared)
 
     def _begin(self) -> None:
         super()._begin()
         self._changed: list[Aggregate] = []
+        self._detached: list[Aggregate] = []  # locked while there was no session
+
+    @property
+    def session(self) -> AsyncSession:
+        """SQLAlchemy's session of this transaction. It has the rows that were locked so far."""
+        session = self.access.session
+        if self._detached:
+            session.add_all(self._detached)
+            self._detached = []
+        return session
+
+    @property
+    def is_ending(self) -> bool:
+        """Whether what is written now is written by `commit`."""
+        return self._ending
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns those that exist, by key."""
-        return await find(self.session, model, keys)
+        return await find(self.access, model, keys)
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None) -> None:
         """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock.
@@ -60,8 +76,12 @@ class Transaction(Changes):
         wanted = sorted({id_ for id_ in ids if (model, id_) not in self._locked})
         if not wanted:
             return
-        timeout = {} if timeout_seconds is None else {"timeout": timeout_of(timeout_seconds)}
-        found = await self.scalars(locking(model, timed=bool(timeout)), {"ids": wanted, **timeout})
+        if self.access.has_session or not is_loadable(model):
+            timeout = {} if timeout_seconds is None else {"timeout": timeout_of(timeout_seconds)}
+            found = [*await self.scalars(locking(model, timed=bool(timeout)), {"ids": wanted, **timeout})]
+        else:
+            found = await lock_detached(self.access, model, wanted, timeout_seconds)
+            self._detached += found
         rows = {row.id: row for row in found}
         self._locked.update({(model, id_): rows.get(id_) for id_ in wanted})
 
@@ -70,7 +90,7 @@ class Transaction(Changes):
 
     def has(self, row: Aggregate) -> bool:
         """Whether the row belongs to this transaction: it was loaded, locked or created."""
-        return super().has(row) or row in self.session
+        return super().has(row) or (self.access.has_session and row in self.session)
 
     async def collect(self) -> tuple[list[Write], Iterable[Rule]]:
         """Run the deferred hooks. Returns what is left to write, and the rules to apply before that."""
@@ -79,14 +99,24 @@ class Transaction(Changes):
         while self._deferred:  # a hook may defer another hook
             writes += await self._run_deferred()
             await self._flush()
-        self._changed = [row for row in self.session.dirty if isinstance(row, Aggregate)]
-        changes = updates(self._changed)
-        for row in self._changed:
-            self.session.expunge(row)
-        return [*inserts(self._created), *changes, *writes], self._rules
+        self._changed = self._take_changed()
+        return [*inserts(self._created), *updates(self._changed), *writes], self._rules
+
+    def _take_changed(self) -> list[Aggregate]:
+        """The changed aggregates. They are written here, so the session must not have them any more."""
+        if self.access.has_session:
+            changed = [row for row in self.session.dirty if isinstance(row, Aggregate)]
+            for row in changed:
+                self.session.expunge(row)
+            return changed
+        changed = [row for row in self._detached if inspect(row).modified]
+        self._detached = [row for row in self._detached if not inspect(row).modified]
+        return changed
 
     async def _flush(self) -> None:
         """Let SQLAlchemy write the rows that are left to it, after new aggregates, to which they may refer."""
+        if not self.access.has_session:
+            return
         if self.session.new or self.session.deleted or not all(map(self._is_locked, self.session.dirty)):
             self.session.add_all(self._created)
             self._created = []
@@ -102,7 +132,7 @@ class Transaction(Changes):
         for rule in rules:
             for refused in (await rule(self, [self])).values():
                 raise refused
-        await write_all(self.session, writes)
+        await write_all(self.access, writes)
 
     async def prepare(self) -> None:
         """Write all changes, but do not commit. The transaction goes on."""
@@ -115,12 +145,16 @@ class Transaction(Changes):
 
     async def rollback(self) -> None:
         """End the transaction. What was to be written at its end is forgotten, too."""
-        await self.session.rollback()
+        await (self.session if self._detached else self.access).rollback()  # the session expires locked rows
         self._begin()
 
     async def commit(self) -> None:
         """Write all changes, commit, and call the listeners. A cancellation takes effect after the COMMIT has ended."""
-        await self.write()
+        self._ending = True
+        try:
+            await self.write()
+        finally:
+            self._ending = False
         crash_points.reach(f"{self._boundary}.before_commit")
         await self._commit_uncancelled()
         for changes in self.committed:
@@ -133,7 +167,8 @@ class Transaction(Changes):
         return [self]
 
     async def _commit_uncancelled(self) -> None:
-        commit = asyncio.ensure_future(self.session.commit())
+        changed_late = any(inspect(row).modified for row in self._detached)  # by a rule; the session writes that
+        commit = asyncio.ensure_future(self.session.commit() if changed_late else self.access.commit())
         self._commits.add(commit)
         commit.add_done_callback(self._commits.discard)
         cancelled: asyncio.CancelledError | None = None
@@ -147,7 +182,11 @@ class Transaction(Changes):
             raise cancelled
         commit.result()
 
-    if not TYPE_CHECKING:
+    if TYPE_CHECKING:
+        execute, scalar, scalars = AsyncSession().execute, AsyncSession().scalar, AsyncSession().scalars
+    else:
 
         def __getattr__(self, name: str) -> Any:
+            if name in ("execute", "scalar", "scalars"):
+                return getattr(self.session, name)
             return of_transaction(self, name)

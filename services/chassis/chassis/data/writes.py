@@ -8,7 +8,8 @@ from typing import Any
 
 from pydantic_core import from_json
 from sqlalchemy import TextClause, text
-from sqlalchemy.ext.asyncio import AsyncSession
+
+from chassis.data.access import SessionAccess
 
 Rows = list[dict[str, Any]]
 
@@ -32,7 +33,7 @@ class Write:
     returned: Callable[[Rows], None] = _ignore
 
 
-async def write_all(session: AsyncSession, writes: Sequence[Write]) -> None:
+async def write_all(access: SessionAccess, writes: Sequence[Write]) -> None:
     """Execute all writes as one statement. None of them sees the changes of another."""
     if not writes:
         return
@@ -41,7 +42,7 @@ async def write_all(session: AsyncSession, writes: Sequence[Write]) -> None:
         by_name.setdefault(write.name, []).append(write)
     asked = tuple((name, same[0].sql, same[0].returned is not _ignore) for name, same in by_name.items())
     parameters = {f"{name}_{key}": value for name, same in by_name.items() for key, value in _joined(same).items()}
-    row = (await session.execute(_together(asked), parameters)).one()
+    (row,) = await access.fetch(_together(asked), parameters)
     for name, _, returning in asked:
         if returning:
             rows = from_json(getattr(row, name))

@@ -102,7 +102,7 @@ async def _fenced(
     if not outcomes:
         return set()
     tokens = _tokens([attempt for attempt, _ in outcomes])
-    rows = await transaction.execute(statement, {**tokens, "outcome": [text for _, text in outcomes], **columns})
+    rows = await transaction.access.fetch(statement, {**tokens, "outcome": [text for _, text in outcomes], **columns})
     return {(row.id, row.attempt) for row in rows}
 
 

@@ -128,4 +128,5 @@ async def _supersede(changes: Changes, requests: list[Request]) -> None:
         if not isinstance(changes, Transaction):
             raise TypeError("an effect that supersedes another one needs a `Transaction` instead of `Changes`")
         subjects = [request.attempt.subject for request in requests]
-        await changes.execute(SUPERSEDE, {"subject": subjects, "supersedes": [each.supersedes for each in requests]})
+        kinds = [request.supersedes for request in requests]
+        await changes.access.fetch(SUPERSEDE, {"subject": subjects, "supersedes": kinds})

@@ -170,7 +170,7 @@ class Results:
     async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
         async with self._database.transaction("effects") as transaction:
             # Handlers lock an aggregate before its effects. So the connection is all that can come before the items.
-            await transaction.session.connection()
+            await transaction.access.connect()
             progress.at_items = True
             ids = {result.attempt.aggregate_id for result in batch}
             await transaction.lock(self._aggregate, ids, progress.lock_seconds)

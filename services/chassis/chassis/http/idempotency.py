@@ -129,7 +129,7 @@ async def _insert(
     """Also sets the transaction's time."""
     ids, hashes = [key.command_id for key in keys], [key.request_hash for key in keys]
     values = {**_columns(keys), "command_id": ids, "request_hash": hashes, "waits": waits}
-    rows = (await transaction.execute(CLAIM, values)).all()
+    rows = await transaction.access.fetch(CLAIM, values)
     if rows:
         transaction.now = rows[0].now
     return {(row.caller, row.route, row.key): row for row in rows}
@@ -138,7 +138,7 @@ async def _insert(
 async def release(transaction: Transaction, keys: Sequence[Key]) -> None:
     """Delete claimed keys whose commands were refused, so that they can be used again."""
     if keys:
-        await transaction.execute(RELEASE, _columns(keys))
+        await transaction.access.fetch(RELEASE, _columns(keys))
 
 
 def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:

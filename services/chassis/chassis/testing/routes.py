@@ -22,11 +22,13 @@ from jwt.algorithms import ECAlgorithm
 from pydantic import SecretStr
 from pydantic_core import to_json
 from sqlalchemy.exc import InvalidRequestError
-from sqlalchemy.ext.asyncio import AsyncConnection
+from sqlalchemy.ext.asyncio import AsyncConnection, AsyncSession
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message
 
 from chassis.data import Changes, Database, DatabaseSettings, Transaction
+from chassis.data.access import SESSION_OPTIONS, SessionAccess
+from chassis.data.database import Pool
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
 from chassis.effects.requests import Request, Requests
@@ -100,6 +102,9 @@ class _Inside(Database):
     def __init__(self, connection: AsyncConnection) -> None:
         super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
         self.engines = self._queries = dict.fromkeys(self.engines, connection)
+
+    def _access(self, pool: Pool) -> SessionAccess:
+        return SessionAccess(AsyncSession(self.engines[pool], **SESSION_OPTIONS))
 
 
 @contextmanager

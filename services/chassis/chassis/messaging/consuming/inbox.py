@@ -67,7 +67,7 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
         "partitions": list(held),
         "generations": list(held.values()),
     }
-    rows = (await transaction.execute(RECORD, columns)).all()
+    rows = await transaction.access.fetch(RECORD, columns)
     if rows[0].held < len(held):
         raise LostPartitionError(f"other instances have taken over some of the partitions {sorted(held)}")
     fresh = {row.id for row in rows if row.seen == copies[row.id]}

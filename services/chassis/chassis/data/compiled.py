@@ -1,0 +1,64 @@
+"""Statements that SQLAlchemy compiles once, and that the driver then runs by itself."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any
+
+from sqlalchemy import Row, Select, TextClause, result_tuple
+from sqlalchemy.dialects.postgresql.asyncpg import dialect as asyncpg_dialect
+from sqlalchemy.types import Float, Numeric, TypeEngine
+
+DIALECT = asyncpg_dialect()  # type: ignore[no-untyped-call]  # SQLAlchemy's own
+
+Statement = TextClause | Select[Any]
+
+
+@dataclass(frozen=True)
+class Compiled:
+    """SQL for asyncpg, with the names of its parameters in order, and the values that the statement itself has."""
+
+    sql: str
+    names: Sequence[str]
+    constants: Mapping[str, Any]
+
+    def arguments(self, parameters: Mapping[str, Any]) -> list[Any]:
+        """The values in order. Raises `KeyError` if one is missing."""
+        return [parameters[name] if name in parameters else self.constants[name] for name in self.names]
+
+
+@lru_cache(maxsize=500)
+def compiled(statement: Statement) -> Compiled | None:
+    """The statement for the driver, or `None` if SQLAlchemy has to convert one of its parameters or columns."""
+    found = statement.compile(dialect=DIALECT)
+    binds = {name: found.binds[name] for name in found.positiontup or ()}
+    columns = statement.selected_columns if isinstance(statement, Select) else ()
+    if any(bind.expanding or bind.callable or _converts_input(bind.type) for bind in binds.values()):
+        return None
+    if any(_converts_output(column.type) for column in columns):
+        return None
+    return Compiled(str(found), [*binds], {name: bind.value for name, bind in binds.items() if not bind.required})
+
+
+def rows_of(records: Sequence[Any]) -> list[Row[Any]]:
+    """The driver's records as SQLAlchemy's rows."""
+    if not records:
+        return []
+    return [*map(_row_maker(tuple(records[0].keys())), records)]
+
+
+@lru_cache(maxsize=500)
+def _row_maker(names: tuple[str, ...]) -> Callable[[Any], Row[Any]]:
+    return result_tuple(names)
+
+
+def _converts_input(kind: TypeEngine[Any]) -> bool:
+    kind = getattr(kind, "item_type", kind)  # an array is passed as it is if its items are
+    return kind.dialect_impl(DIALECT).bind_processor(DIALECT) is not None
+
+
+def _converts_output(kind: TypeEngine[Any]) -> bool:
+    impl = kind.dialect_impl(DIALECT)
+    if isinstance(getattr(impl, "item_type", impl), Numeric | Float) or hasattr(impl, "impl"):
+        return True  # their conversion depends on the type that the server reports
+    return impl.result_processor(DIALECT, None) is not None
