@@ -125,6 +125,19 @@ async def consumer_batch(database: Database) -> Run:
     return partial(Processor(consumer, database).process, [envelope(), envelope()])
 
 
+async def consumer_batch_without_session(database: Database) -> Run:
+    consumer = Consumer(contract_of("alone"), Thing)
+    async with database.transaction("test") as transaction:
+        id_ = make(transaction).id
+
+    @consumer.on(Noted)
+    async def note(event: Noted, changes: Changes) -> None:
+        thing = await changes.locked_or_draft(Thing, event.subject)
+        emit(changes, thing if changes.has(thing) else changes.create(thing), event)
+
+    return partial(Processor(consumer, database).process, [envelope(id_), envelope()])
+
+
 class Confirming:
     """A publisher whose broker confirms everything."""
 
@@ -146,6 +159,21 @@ async def relay_pass(database: Database) -> Run:
         make(transaction, "one", "two")
     publisher: Any = Confirming()
     return Relay(contract_of("alone"), database, publisher).publish
+
+
+async def relay_from_memory(database: Database) -> Run:
+    publisher: Any = Confirming()
+    database.listeners.clear()
+    relay = Relay(contract_of("alone"), database, publisher)
+    async with database.transaction("test") as transaction:
+        make(transaction, "one")
+        make(transaction, "two")
+
+    async def run() -> None:
+        await relay.publish_handed_over()
+        await relay.publish()  # flags them, or publishes again what an interrupted flag has left
+
+    return run
 
 
 async def effect_outcome(database: Database) -> Run:
@@ -284,7 +312,18 @@ class Sweep:
 
 @pytest.mark.parametrize("how", ["cancel", "cancel twice", "stall"])
 @pytest.mark.parametrize(
-    "path", [command, shared_commit, query, first_query, consumer_batch, relay_pass, effect_outcome]
+    "path",
+    [
+        command,
+        shared_commit,
+        query,
+        first_query,
+        consumer_batch,
+        consumer_batch_without_session,
+        relay_pass,
+        relay_from_memory,
+        effect_outcome,
+    ],
 )
 def test_an_interruption_at_any_await_leaves_nothing_behind(
     lone_settings: DatabaseSettings, tmp_path: Path, path: Callable[[Database], Awaitable[Run]], how: str

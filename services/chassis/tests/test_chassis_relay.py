@@ -291,9 +291,11 @@ async def test_a_relay_that_is_frozen_with_its_lock_stops_nobody_once_its_connec
 async def test_a_shard_that_another_relay_holds_does_not_hold_back_the_others(
     database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql
 ) -> None:
+    relay = Relay(contract_of(broker.name), database, publisher)
+    relay.handover.seconds = 0  # so that every event needs a pass
     async with sql.transaction():
         await sql.execute(f"SELECT pg_advisory_xact_lock({LOCK_CLASS}, 0)")
-        async with relaying(Relay(contract_of(broker.name), database, publisher)):
+        async with relaying(relay):
             (held,) = await emitting(database, 1, partition=0)
             for _ in range(3):
                 (free,) = await emitting(database, 1, partition=1)

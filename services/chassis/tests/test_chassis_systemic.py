@@ -154,6 +154,7 @@ async def test_the_relay_names_its_fault_and_publishes_after_the_repair(
     database: Database, sql: Sql, broker: Broker, publisher: Publisher, queue: str
 ) -> None:
     relay = Relay(contract_of(broker.name), database, publisher)
+    relay.handover.seconds = 0
     await emitting(database, 1)
     async with missing(sql, "outbox_blocked"):
         with pytest.raises(DBAPIError):

@@ -12,7 +12,7 @@ from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
 from chassis.messaging.publishing import outbox
-from chassis.messaging.publishing.relay import Pass, Relay
+from chassis.messaging.publishing.sending import Pass, Sender
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around, everywhere, relayed
 from faults.mutants.victims import Hits
@@ -26,14 +26,14 @@ Handle = Callable[[Consumer, Transaction, Envelope], Awaitable[None]]
 @SINGLES.add("order", "paid", "is never charged: the event counts as published, and was not", 10)
 def never_published(hits: Hits) -> None:
     def sending(send: Callable[..., Awaitable[None]]) -> Any:
-        async def sent(relay: Relay, events: Sequence[Any], done: Pass) -> None:
+        async def sent(sender: Sender, events: Sequence[Any], done: Pass) -> None:
             done.confirmed += [event for event in events if hits.order(event.subject)]
             if kept := [event for event in events if not hits.order(event.subject)]:
-                await send(relay, kept, done)
+                await send(sender, kept, done)
 
         return sent
 
-    around(Relay, "_send_together", sending)
+    around(Sender, "_send_together", sending)
 
 
 @SINGLES.add("payment", "paid", "is never charged: the event is acknowledged, and was not handled", 10)

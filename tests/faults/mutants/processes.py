@@ -19,7 +19,6 @@ from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
 from chassis.messaging.publishing import relay
 from chassis.messaging.publishing.relay import Relay
-from chassis.runtime import crash_points
 from order.models import Order
 from payment.effects import VoidCharge, Voider
 from payment.events import ChargeVoided, OrderPlaced
@@ -47,14 +46,13 @@ def ack_before_commit() -> None:
 
 
 def flag_before_confirm() -> None:
-    """Flag as published what is only about to be sent. `relay.after_fetch` is passed again after the flag."""
+    """Flag as published what is only about to be sent. `relay.after_fetch` is passed after the flag."""
     send = Relay._send
 
     async def flagged_first(self: Relay, rows: Sequence[Any], *more: Any) -> Any:
         if rows:
-            async with self._engine.begin() as connection:
+            async with self._database.engines["primary"].begin() as connection:
                 await connection.execute(FLAGGED, {"ids": [row.id for row in rows]})
-            crash_points.reach("relay.after_fetch")
         return await send(self, rows, *more)
 
     Relay._send = flagged_first  # type: ignore[method-assign]

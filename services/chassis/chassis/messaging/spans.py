@@ -10,9 +10,9 @@ from typing import Any, Self
 from uuid import UUID
 
 from opentelemetry.trace import Span, SpanKind, StatusCode, Tracer, use_span
-from sqlalchemy import Row
 
 from chassis.messaging.events import Contract, Envelope
+from chassis.messaging.publishing.message import OutboxRow
 from chassis.telemetry.tracing import NOTHING, Attributes, context_of, span, tracer
 
 
@@ -68,14 +68,14 @@ def _consume(making: Tracer, contract: Contract, envelope: Envelope, count: int)
     )
 
 
-def publishing(rows: Sequence[Row[Any]]) -> Batch:
+def publishing(rows: Sequence[OutboxRow]) -> Batch:
     """Begin a span for each outbox row of a message, as a child of the span that emitted the event."""
     if (making := tracer()) is None:
         return NO_BATCH
     return Batch([_publish(making, row) for row in rows if row.traceparent])
 
 
-def _publish(making: Tracer, row: Row[Any]) -> Span:
+def _publish(making: Tracer, row: OutboxRow) -> Span:
     attributes = _message("send", row.type, str(row.id), str(row.subject))
     return making.start_span(f"send {row.type}", context_of(row.traceparent), SpanKind.PRODUCER, attributes)
 

@@ -10,10 +10,10 @@ import signal
 POINTS = {
     "http.before_commit": "a command's rows are written, nothing is committed",
     "http.after_commit": "a command is committed, the relay is not woken and the client has no response",
-    "relay.after_fetch": "the relay has read a batch and sent nothing",
+    "relay.after_fetch": "the relay has a batch and has sent nothing",
     "relay.after_send": "an event was sent, the broker's confirm has not arrived",
     "relay.after_confirm": "a batch is confirmed, not flagged",
-    "relay.after_flag": "a batch is flagged as published, the flag is not committed",
+    "relay.after_flag": "a batch is flagged as published; in a pass, the flag is not committed",
     "consumer.after_inbox": "a batch's ids are in the inbox, no handler has run",
     "consumer.before_commit": "a batch is handled, not committed",
     "consumer.after_commit": "a batch is committed, not acknowledged",

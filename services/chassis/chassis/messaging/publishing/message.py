@@ -5,17 +5,44 @@ acknowledge a message costs more than the events in it.
 """
 
 from collections.abc import Iterable, Sequence
-from typing import Any
+from datetime import datetime
+from typing import Any, NamedTuple
+from uuid import UUID
 
 from pamqp.commands import Basic
 from pydantic_core import from_json, to_json
 from sqlalchemy import Row
 
+UNKNOWN = UUID(int=0)  # no event has this id
 PERSISTENT = 2  # the broker writes the message to disk
 ONE = "application/cloudevents+json"
 SEVERAL = "application/cloudevents-batch+json"
 MESSAGE_BYTES = 2**20  # of a message with several events; far below RabbitMQ's `max_message_size` (16 MiB since 4.0)
 ATTRIBUTES_BYTES = 1024  # more than an envelope adds to an event's data
+
+
+class Stored(NamedTuple):
+    """An outbox row as its writer knows it.
+
+    `after` is the last earlier event of its subject that was unpublished; `UNKNOWN` if only the outbox can tell whether
+    it may be sent. `begun_at` is `created_at` by the monotonic clock.
+    """
+
+    id: UUID
+    partition: int
+    type: str
+    subject: UUID
+    sequence: int
+    data: str
+    correlation_id: UUID
+    causation_id: UUID | None
+    traceparent: str | None
+    created_at: datetime
+    after: UUID | None
+    begun_at: float
+
+
+OutboxRow = Row[Any] | Stored
 
 
 class Message:
@@ -26,7 +53,7 @@ class Message:
 
     __slots__ = ("body", "properties", "routing_key")
 
-    def __init__(self, source: str, rows: Sequence[Row[Any]]) -> None:
+    def __init__(self, source: str, rows: Sequence[OutboxRow]) -> None:
         """`source` is the service that publishes. The broker refuses a message if its user has another name."""
         first, alone = rows[0], len(rows) == 1
         self.routing_key = f"p{first.partition:02d}.{first.type}"
@@ -47,14 +74,14 @@ def size_bytes(text: str) -> int:
     return len(text) if text.isascii() else len(text.encode())
 
 
-def is_large(row: Row[Any]) -> bool:
+def is_large(row: OutboxRow) -> bool:
     """Whether this event alone may exceed `MESSAGE_BYTES`."""
     return size_bytes(row.data) + ATTRIBUTES_BYTES > MESSAGE_BYTES
 
 
-def split(rows: Iterable[Row[Any]]) -> list[list[Row[Any]]]:
+def split(rows: Iterable[OutboxRow]) -> list[list[OutboxRow]]:
     """These events, divided into messages of at most `MESSAGE_BYTES`. A larger event is alone in its message."""
-    messages: list[list[Row[Any]]] = []
+    messages: list[list[OutboxRow]] = []
     free_bytes = 0
     for row in rows:
         needed_bytes = size_bytes(row.data) + ATTRIBUTES_BYTES
@@ -80,7 +107,7 @@ def events_in(body: bytes, content_type: str | None) -> list[Any]:
     return events if isinstance(events, list) and events else [body]
 
 
-def _attributes(source: str, row: Row[Any]) -> str:
+def _attributes(source: str, row: OutboxRow) -> str:
     """The envelope without its data, as JSON; `chassis.messaging.events.Envelope` describes the attributes."""
     attributes = {
         "specversion": "1.0",

@@ -4,8 +4,11 @@
 Richardson's *transactional outbox* pattern.
 """
 
-from collections.abc import Sequence
+import time
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from operator import itemgetter
 from typing import Any
 from uuid import UUID
 
@@ -14,14 +17,16 @@ from sqlalchemy import text
 from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
 from chassis.data.ids import uuid7
+from chassis.data.writes import Rows
 from chassis.messaging.events import Event
-from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, size_bytes
+from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, UNKNOWN, Stored, size_bytes
 from chassis.telemetry import tracing
 
 MAX_EVENT_BYTES = 16 * 2**20  # the lowest default of `max_message_size` among the supported RabbitMQ versions (4.x)
 
+# `after` is the subject's last unpublished event. To bound what is read, it is `UNKNOWN` from 50 events on.
 INSERT = """
-    INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
+    INSERT INTO outbox AS new (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
     SELECT id, shard, type, subject, sequence, CAST(data AS jsonb), correlation_id, causation_id, traceparent
     FROM unnest(CAST(:outbox_id AS uuid[]), CAST(:outbox_shard AS int[]), CAST(:outbox_type AS text[]),
                 CAST(:outbox_subject AS uuid[]), CAST(:outbox_sequence AS int[]), CAST(:outbox_data AS text[]),
@@ -29,6 +34,10 @@ INSERT = """
                 CAST(:outbox_traceparent AS text[]))
          WITH ORDINALITY AS row (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, n)
     ORDER BY n
+    RETURNING id, seq, subject, created_at, extract(epoch FROM statement_timestamp() - created_at) AS age_seconds, (
+        SELECT CASE WHEN count(*) < 50 THEN (array_agg(id ORDER BY seq DESC) FILTER (WHERE published_at IS NULL))[1]
+                    ELSE CAST(repeat('0', 32) AS uuid) END
+        FROM (SELECT id, seq, published_at FROM outbox WHERE subject = new.subject LIMIT 50) AS earlier) AS after
 """
 
 BEGUN = text("""
@@ -60,6 +69,7 @@ class Emission:
 
 class Emissions:
     def __init__(self) -> None:
+        self.stored: list[Stored] = []
         self.all: list[Emission] = []
         self.rows: list[Aggregate] = []  # that have emitted them
         self._written = 0
@@ -110,6 +120,13 @@ def emitted(session: Changes) -> list[Emission]:
     return session.state(Emissions).all
 
 
+def take_stored(session: Changes) -> list[Stored]:
+    """The events that this transaction has written since the last call, in sequence."""
+    emissions = session.state(Emissions)
+    stored, emissions.stored = emissions.stored, []
+    return stored
+
+
 async def _write(changes: Changes) -> Write:
     emissions = changes.state(Emissions)
     for row in emissions.rows:
@@ -118,7 +135,41 @@ async def _write(changes: Changes) -> Write:
                 f"{type(row).__name__} {row.id} has emitted an event, but this transaction does not write the row:"
                 " get it with `locked`, or add it with `create`"
             )
-    return Write("outbox", INSERT, columns(emissions.take_new()))
+    new = emissions.take_new()
+    certain = changes.is_ending
+    return Write(
+        "outbox", INSERT, columns(new), lambda rows: emissions.stored.extend(_stored(new, rows, certain=certain))
+    )
+
+
+def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[Stored]:
+    """These emissions as they were written. `rows` are all that the statement has returned, of other commands too.
+
+    Unless they are `certain` to be committed with the transaction, they may only be sent from the outbox.
+    """
+    mine = {str(each.id): each for each in new}
+    subjects = {str(each.subject) for each in new}
+    created_at = datetime.fromisoformat(rows[0]["created_at"]).astimezone(UTC)
+    begun_at = time.monotonic() - rows[0]["age_seconds"]
+    last: dict[str, str] = {}  # by subject; the statement has not seen its own rows
+    for row in sorted((row for row in rows if row["subject"] in subjects), key=itemgetter("seq")):
+        after = last.get(row["subject"], row["after"])
+        last[row["subject"]] = row["id"]
+        if each := mine.get(row["id"]):
+            yield Stored(
+                id=each.id,
+                partition=each.partition,
+                type=each.type,
+                subject=each.subject,
+                sequence=each.sequence,
+                data=each.data,
+                correlation_id=each.correlation_id,
+                causation_id=each.causation_id,
+                traceparent=each.traceparent,
+                created_at=created_at,
+                after=UNKNOWN if not certain else UUID(after) if after else None,
+                begun_at=begun_at,
+            )
 
 
 async def first_traceparents(session: Transaction, subjects: Sequence[UUID]) -> dict[UUID, str | None]:

@@ -1,0 +1,86 @@
+"""Events that this process has committed, passed to its relay in memory, so that it need not read them again.
+
+The outbox row remains the truth. For `seconds` after its transaction began, an event is left to the process that wrote
+it. Then it is *overdue*, and any relay publishes it from the outbox. So nothing is lost with this memory. It is sent
+from memory only in the first half of that time, so two instances do not publish the same event unless one stalls.
+
+An event is sent from memory only if its subject had no unpublished event when it was written, or if this process has
+had the confirm of the last such event.
+"""
+
+import time
+from collections.abc import Iterable, Sequence
+from itertools import takewhile
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row
+
+from chassis.messaging.publishing.message import Stored
+
+
+class Handover:
+    """The events that are left to this process, in the order of their commits."""
+
+    seconds = 1.0
+
+    def __init__(self) -> None:
+        self._events: dict[UUID, Stored] = {}
+        self._added_at: dict[UUID, float] = {}  # also of those that were removed, until they are overdue
+        self._confirmed: set[UUID] = set()
+        self._expired = False
+
+    def add(self, events: Iterable[Stored]) -> None:
+        """Keep events that were just committed."""
+        self._expire()
+        for event in events:
+            self._events[event.id], self._added_at[event.id] = event, time.monotonic()
+
+    def remove(self, ids: Iterable[UUID], *, confirmed: bool) -> None:
+        """Drop events that were sent, or are left to the outbox. The successors of `confirmed` ones become ready."""
+        for id_ in ids:
+            if self._events.pop(id_, None) and confirmed:
+                self._confirmed.add(id_)
+
+    def has_expired(self) -> bool:
+        """Drop the overdue events. Returns whether any became overdue since the last call."""
+        self._expire()
+        expired, self._expired = self._expired, False
+        return expired
+
+    @property
+    def ready(self) -> list[Stored]:
+        """The events that may be published from memory now, in any order."""
+        oldest = time.monotonic() - self.seconds / 2
+        return [event for event in self._events.values() if event.begun_at > oldest and self._is_next(event)]
+
+    @property
+    def waiting(self) -> set[int]:
+        """The partitions of the events that need a pass: too old, or behind an event that is not in memory."""
+        oldest = time.monotonic() - self.seconds / 2
+        return {
+            event.partition
+            for event in self._events.values()
+            if event.begun_at <= oldest or not (self._is_next(event) or event.after in self._events)
+        }
+
+    def _is_next(self, event: Stored) -> bool:
+        return event.after is None or event.after in self._confirmed
+
+    def claimable(self, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
+        """These unpublished rows, without those that are left to another process, and later ones of their subjects."""
+        skipped: set[UUID] = set()
+        kept = []
+        for row in rows:
+            if row.subject in skipped or (row.age_seconds < self.seconds and row.id not in self._added_at):
+                skipped.add(row.subject)
+            else:
+                kept.append(row)
+        return kept
+
+    def _expire(self) -> None:
+        oldest = time.monotonic() - self.seconds
+        for id_ in [*takewhile(lambda each: self._added_at[each] <= oldest, self._added_at)]:
+            del self._added_at[id_]
+            self._confirmed.discard(id_)
+            self._expired |= self._events.pop(id_, None) is not None
