@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from statistics import median
 
-from quicksand.bench import cpu
+from quicksand.bench import cpu, curves
 from quicksand.bench.run import Load, Results
 from quicksand.load.statistics import PERCENTS, percentile
 
@@ -13,7 +13,7 @@ NOTHING = "-"
 CORES = os.cpu_count() or 1
 LEGEND = """
   Quicksand   this stack
-  usual way   the same three services as most people write them, with fewer guarantees: docs/alternatives.md
+  baseline    the same three services with a dual write (commit, then publish): docs/alternatives.md
   SQL alone   what Quicksand's services write, by pgbench, without any service: the limit"""
 
 
@@ -21,16 +21,19 @@ def lines(results: Results, concurrency: int) -> Iterator[str]:
     load = Load.of([each.load for each in results.rounds])
     yield f"{load.accepted} orders, {concurrency} at a time, each paid, confirmed and mailed{_refusals(load)}{LEGEND}"
     yield ""
-    yield _line("", "Quicksand", "usual way", "SQL alone")
+    yield _line("", "Quicksand", "baseline", "SQL alone")
     yield from _rates(results)
     yield from _costs(results, load)
     yield ""
     yield from _ratios(results)
     yield ""
-    yield _line("Quicksand, milliseconds", *(f"p{percent}" for percent in PERCENTS))
+    yield _line("Quicksand at saturation, latency in ms", *(f"p{percent}" for percent in PERCENTS))
     yield _percentiles("placing an order (HTTP, at the edge)", [order.seconds for order in load.orders])
     yield _percentiles("completing it (placed to confirmed)", results.completions)
-    yield _percentiles(f"a lone order, POST to confirmed (of {len(results.lone)})", results.lone)
+    yield _percentiles(f"when idle, POST to confirmed (of {len(results.lone)})", results.lone)
+    if results.curves:
+        yield ""
+        yield from curves.table(results.curves)
 
 
 def _refusals(load: Load) -> str:
@@ -40,12 +43,12 @@ def _refusals(load: Load) -> str:
 
 
 def _rates(results: Results) -> Iterator[str]:
-    """Orders a second: the middle round of each, and all others' range."""
+    """Throughput: the median of the rounds, and their range."""
     columns = zip(*((each.load, each.usual, each.limit) for each in results.rounds), strict=True)
     rates = [[each.sagas_per_second for each in column if each] for column in columns]
-    yield _line("orders a second, from first POST to last mail", *(f"{median(r):.0f}" if r else NOTHING for r in rates))
+    yield _line("orders/s, from first POST to last email", *(f"{median(r):.0f}" if r else NOTHING for r in rates))
     spreads = (f"{min(r):.0f}-{max(r):.0f}" if r else NOTHING for r in rates)
-    yield _line(f"  least and most of {len(results.rounds)} rounds", *spreads)
+    yield _line(f"  range of {len(results.rounds)} rounds", *spreads)
 
 
 def _costs(results: Results, load: Load) -> Iterator[str]:
@@ -53,7 +56,7 @@ def _costs(results: Results, load: Load) -> Iterator[str]:
     sides = (load, Load.of(found) if found else None)
     totals = [f"{side.cpu_ms:.1f}" if side else NOTHING for side in sides]
     alone = median(each.limit.postgres_ms for each in results.rounds)
-    yield _line("CPU milliseconds for an order", *totals, f"{alone:.1f}")
+    yield _line("CPU milliseconds per order", *totals, f"{alone:.1f}")
     for name in load.cpu:
         if name != cpu.ELSEWHERE:
             costs = [f"{1000 * side.cpu[name] / side.accepted:.1f}" if side else NOTHING for side in sides]
@@ -63,15 +66,15 @@ def _costs(results: Results, load: Load) -> Iterator[str]:
 
 
 def _ratios(results: Results) -> Iterator[str]:
-    """Each is the middle one of the rounds' ratios: a machine that changes its speed changes both sides of most."""
+    """Each is the median of the rounds' ratios, so that a change of the host's speed affects both sides."""
     pairs = [(each.load, each.usual) for each in results.rounds if each.usual]
     if pairs:
         faster = _middle(load.sagas_per_second / usual.sagas_per_second for load, usual in pairs)
         dearer = _middle(usual.cpu_ms / load.cpu_ms for load, usual in pairs)
-        yield f"Quicksand carries {faster} times as many orders as the usual way."
-        yield f"For an order the usual way needs {dearer} times the CPU."
+        yield f"Quicksand has {faster} times the throughput of the baseline."
+        yield f"The baseline needs {dearer} times the CPU per order."
     else:
-        yield "The usual way is measured beside plain processes only (make up RUNTIME=native), not beside containers."
+        yield "The baseline is measured only on the native runtime: make up RUNTIME=native"
     reached = _middle((100 * each.load.sagas_per_second / each.limit.sagas_per_second for each in results.rounds), 0)
     yield f"It reaches {reached} % of the SQL alone."
     relative = _middle((each.load.relative_cpu for each in results.rounds), 2)
@@ -79,7 +82,7 @@ def _ratios(results: Results) -> Iterator[str]:
 
 
 def _middle(ratios: Iterable[float], digits: int = 1) -> str:
-    """The middle one, with the least and the most."""
+    """The median, with the range."""
     found = sorted(ratios)
     return f"{median(found):.{digits}f} ({found[0]:.{digits}f} to {found[-1]:.{digits}f})"
 

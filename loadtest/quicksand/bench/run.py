@@ -1,13 +1,13 @@
-"""One run: lone orders; then the load, the usual way under the same load, and the limit, in turns."""
+"""One run: single orders; then Quicksand, the baseline and the SQL alone, in turns."""
 
 import asyncio
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from uuid import UUID
 
-from quicksand.bench import cpu, limit
+from quicksand.bench import cpu, latency, limit
 from quicksand.bench.shop import PRICE_CENTS, SHELF, Order, Shop
 from quicksand.bench.watch import MailWatch, Watch
 from quicksand.errors import StackError
@@ -66,11 +66,13 @@ class Load:
 
 @dataclass(frozen=True)
 class Round:
-    """What was measured within a minute. `usual` is `None` beside a stack in containers, where it cannot run."""
+    """One turn of each system. `usual` is the baseline; it is `None` beside a stack in containers."""
 
     load: Load
     usual: Load | None
     limit: limit.Limit
+    curve: list[latency.Sample] = field(default_factory=list)
+    usual_curve: list[latency.Sample] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -81,9 +83,17 @@ class Results:
     rounds: list[Round]
     completions: list[float]
 
+    @property
+    def curves(self) -> dict[str, list[list[latency.Sample]]]:
+        """The latency samples of each round, by system. A system that was not measured is left out."""
+        found = {"Quicksand": [r.curve for r in self.rounds], "baseline": [r.usual_curve for r in self.rounds]}
+        return {name: rounds for name, rounds in found.items() if any(rounds)}
 
-async def run(stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS) -> tuple[Results, list[Line | None]]:
-    """Measure. Returns the results and all that clients were told, of the uncounted orders too.
+
+async def run(
+    stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS, rates: Sequence[float] = ()
+) -> tuple[Results, list[Line | None]]:
+    """Measure saturation, and latency at these `rates`. Returns the results and the whole client history.
 
     Every second round goes backwards, so that a machine that becomes slower favours nobody.
     """
@@ -92,6 +102,8 @@ async def run(stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS)
     own: list[Load] = []
     usual: list[Load | None] = []
     limits: list[limit.Limit] = []
+    curves: list[list[latency.Sample]] = []
+    usual_curves: list[list[latency.Sample]] = []
     async with Watch(stack) as watch, shop.slow_provider():
         placed = await settled(shop, watch, WARM_UP_ORDERS, concurrency)
         lone, alone = await _lone(shop, watch)
@@ -99,10 +111,17 @@ async def run(stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS)
         async def load() -> None:
             placed.extend(await settled(shop, watch, WARM_UP_ORDERS, concurrency))
             own.append(await under_load(stack, shop, watch, orders // rounds, concurrency))
+            samples, paced = await latency.curve(shop, watch, rates, orders // rounds, seed=len(curves))
+            curves.append(samples)
+            placed.extend(paced)
 
         async def load_usual_way() -> None:
-            share = orders // rounds // USUAL_SHARE
-            usual.append(await _usual_way(stack, share, concurrency) if stack.runtime == "native" else None)
+            saturated: Load | None = None
+            samples: list[latency.Sample] = []
+            if stack.runtime == "native":
+                saturated, samples = await _usual_way(stack, orders // rounds, concurrency, rates, seed=len(usual))
+            usual.append(saturated)
+            usual_curves.append(samples)
 
         async def find_limit() -> None:
             limits.append(limit.measure(stack))
@@ -114,12 +133,15 @@ async def run(stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS)
             steps.reverse()
         counted = [order for each in own for order in each.orders]
         completions = await watch.completions(_accepted(counted))
-    results = Results(lone, [Round(*each) for each in zip(own, usual, limits, strict=True)], completions)
+    turns = zip(own, usual, limits, curves, usual_curves, strict=True)
+    results = Results(lone, [Round(*each) for each in turns], completions)
     return results, [*shop.told, *(order.line for order in [*placed, *alone, *counted])]
 
 
-async def _usual_way(stack: Stack, orders: int, concurrency: int) -> Load:
-    """The same load for the usual way. The stack's services are frozen meanwhile: idle ones use the processors, too."""
+async def _usual_way(
+    stack: Stack, orders: int, concurrency: int, rates: Sequence[float], seed: int
+) -> tuple[Load, list[latency.Sample]]:
+    """The same load for the baseline. The stack's services are frozen meanwhile, because idle ones use CPU, too."""
     with usual_way(stack) as usual:
         usual.stock(SHELF, PRICE_CENTS)
         shop = Shop(stack, usual.addresses)
@@ -127,10 +149,11 @@ async def _usual_way(stack: Stack, orders: int, concurrency: int) -> Load:
             watch = MailWatch(client, usual.addresses)
             with stack.frozen(*SERVICES):
                 await settled(shop, watch, WARM_UP_ORDERS, concurrency)
-                load = await under_load(usual, shop, watch, orders, concurrency)
+                load = await under_load(usual, shop, watch, orders // USUAL_SHARE, concurrency)
+                samples, _ = await latency.curve(shop, watch, rates, orders, seed)
     if not until(lambda: probes.http_ok(stack.published["edge"], "/products"), READY_SECONDS):
         raise StackError("the shop does not answer after its services were frozen: see make logs C=order")
-    return load
+    return load, samples
 
 
 async def settled(shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int) -> list[Order]:

@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Iterable, Mapping
 from contextlib import AbstractAsyncContextManager
-from itertools import count, islice
+from itertools import count
 from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
@@ -86,6 +86,7 @@ class Shop:
     def __init__(self, stack: Stack, addresses: Mapping[str, str] | None = None) -> None:
         addresses = addresses or stack.addresses
         self._edge, self._provider = addresses["EDGE_URL"], addresses["PROVIDER_URL"]
+        self.mailsink = addresses["MAILSINK_URL"]
         self._tokens = Tokens.load(stack.name)
         self._run, self._numbers = uuid4().hex[:12], count()
         self.told: list[Line] = []  # what was put on the shelf
@@ -109,17 +110,21 @@ class Shop:
 
     async def place(self, orders: int, concurrency: int) -> list[Order]:
         """Place so many orders, so many at a time, each client the next one as soon as it is answered."""
-        numbers = islice(self._numbers, orders)
-        clients = (self._client(numbers) for _ in range(concurrency))
+        left = iter(range(orders))
+        clients = (self._client(left) for _ in range(concurrency))
         return [order for placed in await asyncio.gather(*clients) for order in placed]
 
-    async def _client(self, numbers: Iterable[int]) -> list[Order]:
-        customer = Customer(self._edge, self._tokens)
-        placed = [
-            await customer.place(
-                Wanted(f"{self._run}-{number}", f"bench-{number % CUSTOMERS}", SKUS[number % len(SKUS)])
-            )
-            for number in numbers
-        ]
+    def customer(self) -> Customer:
+        """A client with a connection of its own."""
+        return Customer(self._edge, self._tokens)
+
+    def next_wanted(self) -> Wanted:
+        """The next order. Customers and products take turns."""
+        number = next(self._numbers)
+        return Wanted(f"{self._run}-{number}", f"bench-{number % CUSTOMERS}", SKUS[number % len(SKUS)])
+
+    async def _client(self, left: Iterable[int]) -> list[Order]:
+        customer = self.customer()
+        placed = [await customer.place(self.next_wanted()) for _ in left]
         customer.leave()
         return placed
