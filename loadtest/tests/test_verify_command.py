@@ -3,8 +3,11 @@
 import asyncio
 import json
 import os
+import pty
+import re
 import subprocess
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -38,6 +41,19 @@ def test_green_is_one_line_per_invariant_and_status_0(world: World) -> None:
     assert done.returncode == 0
     # The last acknowledgements may still be on their way: progress is told, apart from the report.
     assert all(line.startswith("waiting for rest: ") for line in done.stderr.splitlines())
+
+
+def test_a_terminal_shows_the_progress(world: World) -> None:
+    screen, terminal = pty.openpty()
+    command = [sys.executable, "-m", "quicksand.verify", "--stack", world.stack.name, "--json"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=terminal) as process, suppress(OSError):
+        os.close(terminal)
+        shown = b""
+        while chunk := os.read(screen, 4096):  # it raises when the process has ended
+            shown += chunk
+    os.close(screen)
+    assert process.returncode == 0
+    assert re.search(rb"orders +\[#+\] +(\d+)/\1\b", shown), shown
 
 
 def test_red_is_status_1_and_json_names_everybody(world: World) -> None:

@@ -11,7 +11,7 @@ import aiohttp
 import pytest
 from verify_world import UNMAILABLE, World, confirmation, harmed, mail_copied, red, simulator
 
-from quicksand.verify import http, outside
+from quicksand.verify import facts, http, outside
 
 pytest_plugins = ("verify_fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
@@ -123,24 +123,28 @@ DAMAGES = {
         lambda _: "concert-floor",
     ),
     "order's total": Damage(
-        row("orders", "orders", "id = '{0.paid}'", "total_cents = total_cents + 1"), {1, 3, 13, 16}, paid
+        row("orders", "orders", "id = '{0.paid}'", "total_cents = total_cents + 1"), {1, 3, 13, 14, 16}, paid
     ),
-    "order's prices": Damage(row("orders", "orders", "id = '{0.paid}'", f"items = {CHEAP}"), {13}, paid),
-    "order's address": Damage(row("orders", "orders", "id = '{0.paid}'", "email = 'a@mail.example'"), {1, 16}, paid),
+    "order's prices": Damage(row("orders", "orders", "id = '{0.paid}'", f"items = {CHEAP}"), {13, 14}, paid),
+    "order's address": Damage(
+        row("orders", "orders", "id = '{0.paid}'", "email = 'a@mail.example'"), {1, 14, 16}, paid
+    ),
     "order's expiry": Damage(
-        row("orders", "orders", "id = '{0.paid}'", "expires_at = expires_at + interval '1 s'"), {1, 16}, paid
+        row("orders", "orders", "id = '{0.paid}'", "expires_at = expires_at + interval '1 s'"), {1, 14, 16}, paid
     ),
     "cancel forgotten": Damage(
         row("orders", "orders", "id = '{0.refunded}'", "status = 'confirmed', reason = NULL"),
-        {3, 4, 5, 12, 15, 16},
+        {3, 4, 5, 12, 14, 15, 16},
         refunded,
     ),
-    "cancelled early": Damage(row("orders", "orders", "id = '{0.declined}'", "reason = 'expired'"), {12, 16}, declined),
+    "cancelled early": Damage(
+        row("orders", "orders", "id = '{0.declined}'", "reason = 'expired'"), {5, 12, 14, 16}, declined
+    ),
     "cancelled unasked": Damage(
-        row("orders", "orders", "id = '{0.declined}'", "reason = 'customer_request'"), {12, 16}, declined
+        row("orders", "orders", "id = '{0.declined}'", "reason = 'customer_request'"), {5, 12, 14, 16}, declined
     ),
     "cancelled on a whim": Damage(
-        row("orders", "orders", "id = '{0.declined}'", "reason = 'whim'"), {12, 16}, declined
+        row("orders", "orders", "id = '{0.declined}'", "reason = 'whim'"), {5, 12, 14, 16}, declined
     ),
     "declined somebody else": Damage(
         provider("key = 'nobody'", "key = '{0.declined}'", where="key = '{0.declined}'"), {15}, lambda _: "nobody"
@@ -252,6 +256,26 @@ async def test_what_is_parked_or_came_late_can_be_explained(world: World, name: 
         report = await world.check(explained=str(DAMAGES[name].names(world)))
     assert report.ok, "\n".join(report.lines)
     assert report.of(number).counts["explained"] == 1
+
+
+async def test_nothing_explains_money_that_the_provider_keeps(world: World) -> None:
+    with provider("kind = 'void'", "kind = 'refund'", "ledger", "key = '{0.refunded}' AND kind = 'refund'")(world):
+        report = await world.check(explained=str(world.refunded))
+    assert red(report) == {3}, "\n".join(report.lines)
+    assert [*report.of(3).findings.values()] == [[str(world.refunded)]]
+
+
+@pytest.mark.slow
+async def test_the_report_does_not_depend_on_the_slices(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    with ExitStack() as damaged:
+        for name in ("key's order", "mail about another order", "ledger line lost", "refusal lost", "cancelled early"):
+            damaged.enter_context(DAMAGES[name].harm(world))
+        at_once = await world.check(explained=STRANGER)
+        monkeypatch.setattr(facts, "SLICE", 1)
+        monkeypatch.setattr(facts, "ROWS_EACH", 1)
+        sliced = await world.check(explained=STRANGER)
+    assert red(sliced) >= {1, 3, 5, 12}
+    assert sliced.document["invariants"][1:] == at_once.document["invariants"][1:]
 
 
 async def test_a_mail_that_arrives_between_two_pages_doubles_no_other(

@@ -8,13 +8,27 @@ from uuid import UUID, uuid4
 import pytest
 from verify_world import World, harmed, red
 
-from quicksand.verify.endings import Bounds, accepting_gap, confirming_gap
+from quicksand.verify.endings import COUNTED, Bounds
 from quicksand.verify.lines import Placed
+from quicksand.verify.liveness import liveness
 from quicksand.verify.rows import Ends, Order
 
 pytest_plugins = ("verify_fixtures",)
 
 STRICT = Bounds(max_unasked=0, max_gap_seconds=3600)
+
+
+def accepting_gap(placed: list[Placed]) -> float:
+    with liveness(COUNTED, recorded=True) as waits:
+        for one in reversed(placed):  # slices do not come in the order of time
+            waits.add_requests([one])
+        return waits.gap("accepted")
+
+
+def confirming_gap(orders: list[Order], ends: dict[UUID, Ends]) -> float:
+    with liveness(COUNTED, recorded=True) as waits:
+        waits.add_orders(orders, ends)
+        return waits.gap("confirmed")
 
 
 def asked(sent: float, at: float, status: Any) -> Placed:

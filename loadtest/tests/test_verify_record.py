@@ -7,7 +7,7 @@ import pytest
 
 from quicksand.verify.client_record import Record
 from quicksand.verify.exchange import Exchange
-from quicksand.verify.lines import Cancelled, OrderSeen, Placed, ProductPut, ProductSeen, StockSeen
+from quicksand.verify.lines import Cancelled, OrderSeen, Overview, Placed, ProductPut, ProductSeen, StockSeen
 
 ID = UUID("00000000-0000-7000-8000-000000000000")
 TIMES: dict[str, Any] = {"sent": 1.0, "at": 2.0}
@@ -48,8 +48,31 @@ def test_cancels_and_reads_are_recorded_with_what_they_showed() -> None:
     look: dict[str, Any] = {**TIMES, "sku": "a", "token": False, "status": 200}
     assert line("GET", "/products/a?x=1", 200, product) == ProductSeen(**look, price_cents=7, currency="EUR")
     assert line("GET", "/products/a/stock", 200, stock) == StockSeen(**look, **stock)
-    for path in ("/orders?limit=1", "/products", f"/orders/{ID}/timeline", "/payments"):
-        assert line("GET", path, 200, {"orders": []}) is None
+    assert line("GET", "/products", 200, {"products": []}) is None
+
+
+def test_lists_and_timelines_are_recorded_with_all_that_they_showed() -> None:
+    times = {"created_at": "2026-01-01T00:00:00Z", "expires_at": "2026-01-01T00:02:00Z"}
+    order = {
+        "id": str(ID),
+        "status": "pending",
+        "items": [],
+        "total_cents": 5,
+        "currency": "EUR",
+        "email": "c",
+        **times,
+    }
+    payment = {"id": str(ID), "status": "pending", "reason": None, "amount_cents": 5, "currency": "EUR", "new": 1}
+    timeline = {"order": order, "payments": [payment], "notifications": None, "missing": ["notification"]}
+    for path, answer, parts in (
+        ("/orders?limit=1", {"orders": [order]}, (1, 0)),
+        (f"/orders/{ID}/timeline", timeline, (1, 1)),
+        (f"/payments?order_id={ID}", {"payments": [payment]}, (0, 1)),
+    ):
+        overview = line("GET", path, 200, answer)
+        assert isinstance(overview, Overview)
+        assert [(id_, len(one.orders), len(one.payments)) for id_, one in overview.by_order()] == [(ID, *parts)]
+        assert line("GET", path, 503, {"detail": "busy"}) is None
 
 
 def test_a_put_is_recorded_unless_it_was_wrong_and_refused() -> None:

@@ -94,9 +94,9 @@ async def test_a_provider_that_never_failed_was_not_unavailable(world: World, mo
     with harmed(world.stack, "orders", "orders", where, change):
         named, explained = await world.check(), await world.check(record=broken)
     said = "\n".join(named.lines)
-    assert red(named) == {12, 16}, said  # 16: its event still has the other reason
+    assert red(named) == {5, 12, 14, 16}, said  # its email, its reads and its event still have the other reason
     assert f"called unavailable, but the provider had not failed:\n           {world.declined}" in said
-    assert red(explained) == {16}, "\n".join(explained.lines)
+    assert red(explained) == {5, 14, 16}, "\n".join(explained.lines)
 
 
 async def test_an_answer_of_the_provider_that_nobody_heeded_is_named_unless_something_was_broken(world: World) -> None:

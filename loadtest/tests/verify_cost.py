@@ -1,169 +1,141 @@
-"""What `verify` costs: time and memory for so many orders, which are copies of a real one.
+"""A stack with many orders, which are copies of a real one, and what a tool costs on it."""
+# ruff: noqa: S608  the statements are the tests' own
 
-`python loadtest/tests/verify_cost.py [orders]` on the stack that STACK names, which must be new: all its books grow.
-"""
-# ruff: noqa: S608  the statements are this program's own
-
-import asyncio
-import json
-import re
-import resource
-import secrets
-import sqlite3
 import subprocess
 import sys
-import tempfile
-import time
-from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
-from uuid import UUID, uuid4, uuid5
+from typing import NamedTuple, Self
+from uuid import UUID, uuid5
 
 import aiohttp
-import asyncpg
+from verify_world import simulator
 
 from outside.recording import RecordingShop
 from quicksand.bearer import Tokens
-from quicksand.checkout import PYTHON
 from quicksand.native import Stack
-from quicksand.stack import remembered
-from quicksand.verify.database import DATABASES, Connection
+from quicksand.verify import checks
+from quicksand.verify.addresses import Addresses
 
-SUBJECTS = {"orders": "id", "payments": "id", "notifications": "order_id", "idempotency": "command_id"}
-EVENTS = ("outbox", "inbox", "effects")
-ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-AT_A_TIME = 2_000
-PRIMARY = "postgres-primary"
+MOST = 1_000_000
+AT_A_TIME = 20_000
+KEY = "the-key"
+EVENTS = {"outbox": "subject", "inbox": "subject", "effects": "subject"}
+TABLES = {  # by database: its tables, each with the column that has the order
+    "orders": {"orders": "id", "idempotency": "command_id", **EVENTS},
+    "payments": {"payments": "id", **EVENTS},
+    "notifications": {"notifications": "order_id", **EVENTS},
+}
 COLUMNS = """
-    SELECT column_name FROM information_schema.columns
-    WHERE table_name = $1 AND is_identity = 'NO' AND is_generated = 'NEVER' ORDER BY ordinal_position
+    SELECT column_name, data_type FROM information_schema.columns
+    WHERE table_schema = 'public' AND table_name = '{table}' AND is_identity = 'NO' AND is_generated = 'NEVER'
 """
-INSERT = "INSERT INTO {table} ({columns}) SELECT {columns} FROM json_populate_recordset(NULL::{table}, $1)"
+# A process inherits the peak that `getrusage` reports, so it reads its own.
+MEASURED = """
+import atexit, re, runpy, sys, time
+{prepare}
+peak = lambda: re.search(r"VmHWM:\\s*(\\d+)", open("/proc/self/status").read())[1]
+atexit.register(lambda: print(peak(), time.process_time(), file=sys.stderr))
+runpy.run_module("quicksand.{tool}", run_name="__main__")
+"""
 
 
+class Cost(NamedTuple):
+    megabytes: float
+    cpu_seconds: float
+    said: str
+
+
+@dataclass
 class Copies:
-    """The same ids for a copy, wherever they stand; a mail's id is computed from its order's."""
+    """The ids of a copy end with its number, and are the original's otherwise."""
 
-    def __init__(self, order: UUID, mails: dict[str, str]) -> None:
-        self._order, self._mails = str(order), mails
-        self.ids: list[dict[str, str]] = []
+    stack: Stack
+    told: Path
+    order: UUID
+    count: int = 1
 
-    def make(self, number: int, ids: set[str]) -> None:
-        """So many, each with new ids for these."""
-        for _ in range(number):
-            new = {id_: _like(id_) for id_ in ids}
-            order = UUID(new[self._order])
-            self.ids.append(new | {id_: str(uuid5(order, kind)) for id_, kind in self._mails.items()})
+    @classmethod
+    async def of_one_order(cls, stack: Stack, told: Path) -> Self:
+        """On a stack that has no other."""
+        async with aiohttp.ClientSession() as session:
+            shop = RecordingShop(session, stack.url("edge"), Tokens.load(stack.name))
+            shop.told = told
+            answer = await shop.place("customer", {await shop.stock_up(MOST): 1}, key=KEY)
+            order = UUID(answer.json()["id"])
+            await shop.ended("customer", order)
+        assert (await checks.run(Addresses.load(stack.name))).ok  # it waits for the email
+        return cls(stack, told, order)
 
-    def of(self, text: str) -> Iterator[str]:
-        """The text once for each copy; a stored answer stands there in hexadecimal."""
-        found = [(id_, id_.encode().hex()) for id_ in set(ID.findall(text)) | {self._order}]
-        for ids in self.ids:
-            copy = text
-            for id_, coded in found:
-                copy = copy.replace(id_, ids[id_]).replace(coded, ids[id_].encode().hex())
-            yield copy
+    def grow(self, count: int) -> None:
+        """To so many orders: in the databases, at the provider and the mail server, and in the record."""
+        about = [line for line in self.told.open() if str(self.order) in line]
+        lines = [about[0], about[-1]]  # placed, and seen at its end
+        while self.count < count:
+            numbers = range(self.count, min(count, self.count + AT_A_TIME))
+            for database, tables in TABLES.items():
+                inserts = "".join(self._insert(database, *table, numbers) for table in tables.items())
+                self.stack.sql(f'CREATE EXTENSION IF NOT EXISTS "uuid-ossp"; {inserts}', database)
+            self.stack.sql(f"UPDATE stock SET available = available - {len(numbers)}, sold = {numbers.stop}", "orders")
+            self._copy_outside(numbers)
+            with self.told.open("a") as file:
+                file.writelines(self._copied(line, number) for number in numbers for line in lines)
+            self.count = numbers.stop
 
+    def cost(self, tool: str, *options: str, prepare: str = "") -> Cost:
+        """Run it, after the statements in `prepare`. It must succeed."""
+        command = [sys.executable, "-c", MEASURED.format(tool=tool, prepare=prepare), "--stack", self.stack.name]
+        done = subprocess.run([*command, *options], capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stdout + done.stderr
+        kilobytes, seconds = done.stderr.splitlines()[-1].split()
+        cost = Cost(int(kilobytes) * 1024 / 1e6, float(seconds), done.stdout + done.stderr)
+        print(f"{tool}, {self.count:,} orders: {cost.megabytes:.0f} MB, {cost.cpu_seconds:.1f} s of CPU", flush=True)
+        return cost
 
-def _like(id_: str) -> str:
-    """Another id of the same millisecond."""
-    rest = secrets.token_hex(9)
-    return f"{id_[:14]}7{rest[:3]}-8{rest[3:6]}-{rest[6:]}"
+    def _copied(self, text: str, number: int) -> str:
+        return text.replace(str(self.order), f"{str(self.order)[:-8]}{number:08x}").replace(KEY, f"{KEY}-{number}")
 
+    def _insert(self, database: str, table: str, subject: str, numbers: range) -> str:
+        def numbered(id_: str) -> str:
+            return f"CAST(left(CAST({id_} AS text), 28) || lpad(to_hex(n), 8, '0') AS uuid)"
 
-async def main(orders: int) -> None:
-    """Place one order, copy it, verify."""
-    stack = Stack(remembered.name_or_default())
-    with tempfile.TemporaryDirectory() as directory:
-        told = Path(directory) / "told.jsonl"
-        order = await _placed(stack, told)
-        check(stack, told, 1)
-        rows = {name: await _rows(stack, name, order) for name in DATABASES.values()}
-        kinds = {row["id"]: row["kind"] for row in map(json.loads, rows["notifications"]["notifications"])}
-        copies = Copies(order, kinds)
-        texts = [text for tables in rows.values() for found in tables.values() for text in found]
-        copies.make(orders - 1, set(ID.findall("".join([*texts, told.read_text()]))))
-        for name, tables in rows.items():
-            await _insert(stack, name, tables, copies)
-        stack.sql(f"UPDATE stock SET available = available - {orders - 1}, sold = sold + {orders - 1}", "orders")
-        _copy_outside(stack, order, copies)
-        lines = [line for line in told.read_text().splitlines() if str(order) in line]
-        with told.open("a") as file:
-            file.writelines(f"{copy}\n" for line in lines for copy in copies.of(line))
-        check(stack, told, orders)
+        order = numbered(f"'{self.order}'")
+        mail = f"uuid_generate_v5({order}, 'order_confirmed')"
+        special = {
+            ("orders", "idempotency", "key"): "key || '-' || n",
+            ("orders", "idempotency", "body"): (
+                f"convert_to(replace(convert_from(body, 'UTF8'), '{self.order}', CAST({order} AS text)), 'UTF8')"
+            ),
+            ("notifications", "notifications", "id"): mail,
+            ("notifications", "effects", "aggregate_id"): mail,
+        }
+        columns = dict(line.split("|") for line in self.stack.sql(COLUMNS.format(table=table), database).splitlines())
+        values = (
+            special.get((database, table, name), numbered(name) if type_ == "uuid" else name)
+            for name, type_ in columns.items()
+        )
+        return f"""
+            INSERT INTO {table} ({", ".join(columns)}) SELECT {", ".join(values)}
+            FROM {table}, generate_series({numbers[0]}, {numbers[-1]}) AS n WHERE {subject} = '{self.order}'
+            ORDER BY n{", sequence" if table == "inbox" else ""};
+        """
 
+    def _copy_outside(self, numbers: range) -> None:
+        for name, file, table in (
+            ("provider", "ledger.sqlite3", "ledger"),
+            ("provider", "ledger.sqlite3", "requests"),
+            ("mailsink", "mailbox.sqlite3", "mails"),
+        ):
+            with simulator(self.stack, name, file) as db:
+                cursor = db.execute(f"SELECT * FROM {table} WHERE n = 1")
+                _, *row = cursor.fetchone()
+                db.execute("BEGIN")
+                copies = (self._row(row, number, mail=table == "mails") for number in numbers)
+                db.executemany(f"INSERT INTO {table} VALUES (NULL{', ?' * len(row)})", copies)
+                db.execute("COMMIT")
 
-async def _placed(stack: Stack, told: Path) -> UUID:
-    async with aiohttp.ClientSession() as session:
-        shop = RecordingShop(session, stack.url("edge"), Tokens.load(stack.name))
-        shop.told = told
-        sku = await shop.stock_up(1_000_000)
-        answer = await shop.place("customer", {sku: 1}, key=str(uuid4()))
-        order = UUID(answer.json()["id"])
-        await shop.ended("customer", order)
-    return order
-
-
-async def _connect(stack: Stack, database: str) -> Connection:
-    """As superuser, over the socket."""
-    socket, port = stack.layout.postgres_socket(PRIMARY), stack.ports[PRIMARY]
-    return await asyncpg.connect(host=str(socket), port=port, user="postgres", database=database)
-
-
-async def _rows(stack: Stack, database: str, order: UUID) -> dict[str, list[str]]:
-    """The order's rows by table, as JSON."""
-    connection = await _connect(stack, database)
-    found = {}
-    for table in (database, *EVENTS, *(["idempotency"] if database == "orders" else [])):
-        where = f"{SUBJECTS.get(table, 'subject')} = $1"
-        rows = await connection.fetch(f"SELECT CAST(row_to_json(t) AS text) FROM {table} AS t WHERE {where}", order)
-        found[table] = [row[0] for row in rows]
-    await connection.close()
-    return found
-
-
-async def _insert(stack: Stack, database: str, tables: dict[str, list[str]], copies: Copies) -> None:
-    connection = await _connect(stack, database)
-    for table, rows in tables.items():
-        columns = ", ".join(row[0] for row in await connection.fetch(COLUMNS, table))
-        for row in rows:
-            batch: list[str] = []
-            for copy in copies.of(row):
-                batch.append(copy)
-                if len(batch) == AT_A_TIME:
-                    await connection.execute(INSERT.format(table=table, columns=columns), f"[{','.join(batch)}]")
-                    batch.clear()
-            await connection.execute(INSERT.format(table=table, columns=columns), f"[{','.join(batch)}]")
-    await connection.close()
-
-
-def _copy_outside(stack: Stack, order: UUID, copies: Copies) -> None:
-    """The provider's books and the mails, behind their owners' backs."""
-    for name, file, table, where in (
-        ("provider", "ledger.sqlite3", "ledger", "key"),
-        ("provider", "ledger.sqlite3", "requests", "key"),
-        ("mailsink", "mailbox.sqlite3", "mails", "subject"),
-    ):
-        db = sqlite3.connect(stack.layout.data(name) / file, timeout=30)
-        columns = [row[1] for row in db.execute(f"PRAGMA table_info({table})") if row[1] != "n"]
-        query = f"SELECT {', '.join(columns)} FROM {table} WHERE {where} LIKE ?"
-        for row in db.execute(query, (f"%{order}%",)).fetchall():
-            values = (json.loads(copy) for copy in copies.of(json.dumps(row)))
-            marks = ", ".join("?" * len(columns))
-            db.executemany(f"INSERT INTO {table} ({', '.join(columns)}) VALUES ({marks})", values)
-        db.commit()
-        db.close()
-
-
-def check(stack: Stack, told: Path, orders: int) -> None:
-    """Verify, and say what that cost."""
-    began = time.monotonic()
-    command = [str(PYTHON), "-m", "quicksand.verify", "--stack", stack.name, "--told", str(told)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    seconds, megabytes = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024
-    print(done.stdout, done.stderr, f"{orders:,} orders: {seconds:.1f} s, {megabytes:,.0f} MiB", sep="\n", flush=True)
-    if done.returncode:
-        sys.exit(done.returncode)
-
-
-if __name__ == "__main__":
-    asyncio.run(main(int(sys.argv[1]) if len(sys.argv) > 1 else 10_000))
+    def _row(self, row: list[object], number: int, *, mail: bool) -> list[object]:
+        copy = [self._copied(value, number) if isinstance(value, str) else value for value in row]
+        if mail:
+            copy[0] = f"{uuid5(UUID(self._copied(str(self.order), number)), 'order_confirmed')}@quicksand.example"
+        return copy

@@ -17,13 +17,12 @@ from outside.shop import email_of
 from quicksand.checkout import CHECKOUT
 from quicksand.compose_files import merged
 from quicksand.drill.simulated import FAULTS_AT
-from quicksand.reconcile import witnesses
 from quicksand.stack import probes
 from quicksand.stack.waiting import until
 from quicksand.verify import outside
 from quicksand.verify.client_record import Record
-from quicksand.verify.http import ask
-from quicksand.verify.mails import check_mails, message_id
+from quicksand.verify.http import NotThereError, ask
+from quicksand.verify.mails import check_mails
 from quicksand.verify.rows import Notification, Order
 from simulator.testing import free_port
 
@@ -85,15 +84,17 @@ async def send(mailpit, order, to=None):
 
 async def verified(session, mailpit, *orders):
     """What `verify` finds wrong with the emails of these orders."""
+    with pytest.raises(NotThereError):
+        await anext(outside.reply_pages(session, mailpit.url))
     facts = SimpleNamespace(
+        whole=SimpleNamespace(mail_log=None),
         orders={order.id: order for order in orders},
         notifications={row.id: row for row in map(notification, orders)},
         mails=await outside.read_mails(session, mailpit.url),
-        replies=await outside.read_replies(session, mailpit.url),
         record=Record(),
         published={"notification": []},
         payments={},
-        excused=set(),
+        excused=lambda _: False,
     )
     return list(check_mails(facts).findings)
 
@@ -127,16 +128,13 @@ async def test_verify_names_a_missing_email_and_a_duplicate(session, mailpit):
     assert "more copies than its attempts explain" in findings
 
 
-async def test_verify_and_reconcile_read_every_page(session, mailpit, monkeypatch):
+async def test_every_page_is_read(session, mailpit, monkeypatch):
     monkeypatch.setattr(outside, "PAGE", 2)
-    monkeypatch.setattr(witnesses, "PAGE", 2)
     orders = [confirmed("a@shop.example") for _ in range(5)]
     for order in orders:
         await send(mailpit, order)
 
     assert await verified(session, mailpit, *orders) == []
-    read = [mail["MessageID"] async for mail in witnesses._mails(session, mailpit.url)]
-    assert sorted(read) == sorted(message_id(notification(order).id) for order in orders)
 
 
 async def test_the_drills_fault_is_temporary_and_ends(session, mailpit):

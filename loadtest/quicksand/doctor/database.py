@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import asyncpg
 
 from quicksand.doctor.findings import Finding, broken
-from quicksand.verify.database import Connection
+from quicksand.verify.database import RETRYING, Connection
 
 REFUSED = "SystemicFault"
 ROLE = """
@@ -44,7 +44,6 @@ ROW_HOLDERS = """
       AND mode IN ('RowShareLock', 'RowExclusiveLock') AND relkind = 'r' AND relnamespace = 'public'::regnamespace
     GROUP BY pid, usename, application_name
 """
-RETRYING = "retrying: "  # how the chassis begins the reason of an event that it retries
 # A retry after a short conflict is no finding.
 FAILING = """
     SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM parked WHERE starts_with(reason, $1)) AS subjects

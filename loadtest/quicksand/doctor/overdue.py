@@ -6,14 +6,15 @@ from uuid import UUID
 
 import asyncpg
 
-from quicksand.doctor.database import RETRYING
 from quicksand.services import SERVICES
 from quicksand.verify.broker import declared
-from quicksand.verify.database import Node
+from quicksand.verify.database import BEHIND, RETRYING, Node
 
+SLICE = 1_000  # orders
 OVERDUE = """
-    SELECT id, status, extract(epoch FROM now() - expires_at)::float8 AS overdue_seconds
-    FROM orders WHERE expires_at < now() AND (status = 'pending' OR expires_at > now() - interval '1 day')
+    SELECT id, status, extract(epoch FROM now() - expires_at)::float8 AS overdue_seconds FROM orders
+    WHERE id > $1 AND expires_at < now() AND (status = 'pending' OR expires_at > now() - interval '1 day')
+    ORDER BY id LIMIT $2
 """
 EVENTS = """
     SELECT outbox.id, type, shard, outbox.subject, published_at IS NOT NULL AS published, attempts, reason
@@ -37,8 +38,16 @@ class Overdue:
 
 
 async def examine(node: Node) -> dict[UUID, Overdue]:
-    """Every overdue order for which something is outstanding."""
-    overdue = {row["id"]: Overdue(row["status"], row["overdue_seconds"]) for row in await node["order"].fetch(OVERDUE)}
+    """Every overdue order for which something is outstanding. Only these stay in memory."""
+    found: dict[UUID, Overdue] = {}
+    after = UUID(int=0)
+    while rows := await node["order"].fetch(OVERDUE, after, SLICE):
+        found |= await _waiting(node, {row["id"]: Overdue(row["status"], row["overdue_seconds"]) for row in rows})
+        after = rows[-1]["id"]
+    return found
+
+
+async def _waiting(node: Node, overdue: dict[UUID, Overdue]) -> dict[UUID, Overdue]:
     parked = {name: await node[name].fetch(PARKED, list(overdue)) for name in SERVICES}
     await _events(node, overdue, parked)
     for name, rows in parked.items():
@@ -46,7 +55,7 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
             reason = row["reason"].partition("\n")[0]
             if reason.startswith(RETRYING):
                 words = f"a repair: {name} retries {row['type']} ({reason.removeprefix(RETRYING)})"
-            elif reason.startswith("waits behind"):
+            elif reason.startswith(BEHIND):
                 words = f"{name} to handle {row['type']}, which {reason}"
             else:
                 words = f"a person: {name} has parked {row['type']} ({reason})"

@@ -15,7 +15,7 @@ from pathlib import Path
 import aiohttp
 
 from quicksand.bearer import Tokens
-from quicksand.verify.lines import LINE, Asked, Placed
+from quicksand.verify.lines import LINE, Asked, Overview, Placed
 
 USUAL_SECONDS = 5.0  # at a third of the capacity an order takes a fraction of one
 IN_A_ROW = 3
@@ -103,7 +103,8 @@ def requests_since(told: Path, moment: float, offset: int = 0) -> list[Asked]:
             file.seek(offset - 1)
             file.readline()  # to the beginning of a line
         lines = [LINE.validate_json(line) for line in file if line.endswith(b"\n")]
-    return [line for line in lines if isinstance(line, Asked) and line.sent >= moment]
+    counted = (line for line in lines if not isinstance(line, Overview))  # only their successes are recorded
+    return [line for line in counted if isinstance(line, Asked) and line.sent >= moment]
 
 
 def longest_pause(accepted: Iterable[float], since: float) -> float:

@@ -4,6 +4,7 @@ import argparse
 import asyncio
 import json
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 
 from quicksand.command import Parser, sentences
@@ -11,7 +12,8 @@ from quicksand.errors import StackError
 from quicksand.verify import checks, client_record
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.endings import Bounds
-from quicksand.verify.lost import ORDER_ID
+from quicksand.verify.history import history
+from quicksand.verify.mails import ORDER_ID
 from quicksand.verify.report import Report
 
 
@@ -24,11 +26,11 @@ def main() -> None:
 
 
 async def _check(arguments: argparse.Namespace) -> Report:
-    record = client_record.read(arguments.told) if arguments.told else None
-    addresses = Addresses.load(arguments.stack)
     bounds = Bounds(arguments.max_unasked, arguments.max_gap_seconds)
     explained = {*arguments.explained, *(_ids(arguments.explained_in) if arguments.explained_in else ())}
-    return await checks.run(addresses, record, wait_seconds=arguments.wait, explained=explained, bounds=bounds)
+    with history(client_record.stream(arguments.told)) if arguments.told else nullcontext() as record:
+        addresses = Addresses.load(arguments.stack)
+        return await checks.run(addresses, record, wait_seconds=arguments.wait, explained=explained, bounds=bounds)
 
 
 def _ids(file: Path) -> list[str]:

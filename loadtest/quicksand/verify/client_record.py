@@ -5,7 +5,7 @@
 
 import time
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
@@ -30,6 +30,7 @@ class Record:
         self.placed = self._of(Placed)
         self.cancelled = self._of(lines.Cancelled)
         self.orders_seen = self._of(lines.OrderSeen)
+        self.overviews = self._of(lines.Overview)
         self.products_put = self._of(ProductPut)
         self.products_seen = self._of(lines.ProductSeen)
         self.stock_seen = self._of(lines.StockSeen)
@@ -102,10 +103,15 @@ class Shelf:
 
 
 def read(file: Path) -> Record:
-    """The record. Raises `StackError` naming the line that is wrong."""
+    """The record, in memory. Raises `StackError` naming the line that is wrong."""
+    return Record(stream(file))
+
+
+def stream(file: Path) -> Iterator[Line]:
+    """The record line by line. Raises `StackError` naming the line that is wrong."""
     try:
         with file.open("rb") as written:
-            return Record(_line(file, number, line) for number, line in enumerate(written, start=1))
+            yield from (_line(file, number, line) for number, line in enumerate(written, start=1))
     except OSError as error:
         raise StackError(f"cannot read {file}: {error}") from None
 

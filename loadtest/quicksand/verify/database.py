@@ -19,6 +19,8 @@ from quicksand.verify.addresses import Addresses
 
 DATABASES = {name: service.database for name, service in SERVICES.items()}
 ROLE = "verifier"
+# Larger joins spill to the server's disk. The snapshots are idle while the outside world is read.
+SETTINGS = {"application_name": "verify", "work_mem": "8MB", "idle_in_transaction_session_timeout": "0"}
 CONNECT_TIMEOUT_SECONDS = 5.0
 FAILOVER_SECONDS = 10.0  # HAProxy needs some seconds to see who leads now
 RETRY_SECONDS = 0.5
@@ -27,6 +29,9 @@ ENDED = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotCo
 
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 Node = dict[str, Connection]  # by service
+
+# How the chassis begins the reason of a row in `parked` that needs no person.
+RETRYING, BEHIND = "retrying: ", "waits behind"
 
 KEPT_DAYS = 6  # services drop published events after seven days: one day less, because midnight may pass meanwhile
 TODAY = "SELECT current_date"
@@ -144,7 +149,7 @@ async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, servi
     if not host or not port.isdigit():
         raise StackError(f"'{address}' is no address of a database: write it as host:port")
     try:
-        connection = await log_in(addresses, address, service, {"application_name": "verify", "work_mem": "64MB"})
+        connection = await log_in(addresses, address, service, SETTINGS)
     except (OSError, TimeoutError, asyncpg.PostgresError) as error:
         reason = str(error) or type(error).__name__
         complaint = f"cannot read database {name_of(addresses, service)} at {address}: {reason}; {addresses.advice}"

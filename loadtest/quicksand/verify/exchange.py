@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
 from typing import Any
-from urllib.parse import unquote
+from urllib.parse import parse_qsl, unquote
 
 from pydantic import ValidationError
 
@@ -40,7 +40,8 @@ class Exchange:
         Raises `ValidationError` where an answer is not what the shop promises.
         """
         kind: type[Line]
-        match self.method, self.path.partition("?")[0].strip("/").split("/"):
+        path, _, query = self.path.partition("?")
+        match self.method, path.strip("/").split("/"):
             case "POST", ["orders"] if self.key and self.customer and (order := self._order):
                 kind, asked = lines.Placed, order
             case "POST", ["orders", order_id, "cancel"]:
@@ -53,6 +54,8 @@ class Exchange:
                 kind, asked = lines.ProductSeen, {"sku": unquote(sku)}
             case "GET", ["products", sku, "stock"]:
                 kind, asked = lines.StockSeen, {"sku": unquote(sku)}
+            case "GET", parts if self._said and (overview := self._overview(parts, query)) is not None:
+                kind, asked = lines.Overview, overview
             case _:
                 return None
         known = self._told | asked
@@ -62,6 +65,18 @@ class Exchange:
             if self.status in (OK, ACCEPTED):
                 raise
             return None  # the request was wrong
+
+    def _overview(self, path: list[str], query: str) -> dict[str, Any] | None:
+        """The fields that are not in the response under their own names; `None` for another path."""
+        match path:
+            case ["orders"]:
+                return {}
+            case ["orders", order_id, "timeline"]:
+                parts = {name: self._said.get(name) or () for name in ("payments", "notifications")}  # null if missing
+                return {"order_id": order_id, "orders": [self._said.get("order")], **parts}
+            case ["payments" | "notifications"]:
+                return {"order_id": dict(parse_qsl(query)).get("order_id")}
+        return None
 
     @property
     def _order(self) -> dict[str, Any]:
@@ -74,10 +89,14 @@ class Exchange:
         return {"key": self.key, "items": items, **card}
 
     @property
+    def _said(self) -> dict[str, Any]:
+        """The document of a successful response."""
+        return self.answer if self.status in (OK, ACCEPTED) and isinstance(self.answer, dict) else {}
+
+    @property
     def _told(self) -> dict[str, Any]:
         """What any line may hold of an exchange, with all that its answer says."""
-        said = self.answer if self.status in (OK, ACCEPTED) and isinstance(self.answer, dict) else {}
-        headers = self.headers or {}
+        said, headers = self._said, self.headers or {}
         return {
             **said,
             "sent": self.sent,
@@ -86,6 +105,7 @@ class Exchange:
             "customer": self.customer or "(nobody)",
             "token": self.token,
             "order_id": said.get("id"),
+            "order": said if "id" in said else None,
             "shown": None if said.get("status") is None else str(said["status"]),
             "served_by": headers.get(SERVED_BY),
             "replayed": headers.get(REPLAYED) == "true",

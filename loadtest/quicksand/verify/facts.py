@@ -1,41 +1,64 @@
-"""Reads everything in bulk: a handful of queries per database, each database in one snapshot."""
+"""Reads everything, each database in one snapshot: first what concerns all orders, then slice by slice.
+
+A slice is a range of order ids. The ranges cover all UUIDs, so that rows of an order that does not exist are seen, too.
+"""
 
 import asyncio
-from collections.abc import Callable, Collection, Iterable
-from contextlib import AsyncExitStack
-from sys import intern
-from typing import Any, TypeVar
+from collections import Counter
+from collections.abc import AsyncIterator, Collection
+from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import dataclass
 from uuid import UUID
 
-from quicksand.verify import rows
+import asyncpg
+from pydantic_core import from_json, to_json
+
+from quicksand.verify import outside, rows
 from quicksand.verify.addresses import Addresses
 from quicksand.verify.broker import Broker, declared
-from quicksand.verify.client_record import Record
-from quicksand.verify.database import Connection, Databases, Node, from_each, kept_since, snapshot
+from quicksand.verify.database import Connection, Node, from_each, kept_since, snapshot
+from quicksand.verify.history import History, key_name
 from quicksand.verify.http import session
-from quicksand.verify.outside import read_ledger, read_mails, read_replies, read_requests
-from quicksand.verify.rows import Event, Facts
+from quicksand.verify.mails import ORDER_ID, message_id
+from quicksand.verify.progress import progress
+from quicksand.verify.rows import Event, Facts, Whole
+from quicksand.verify.spool import FIRST, LAST, Row, Slice, Spool, array, spooling
 from quicksand.verify.statements import STATED, read_statements
+from quicksand.verify.witnesses import Witnesses
 
-ROWS_AT_A_TIME = 5_000
+SLICE = 1_000  # orders
+ROWS_EACH = 10  # a slice also ends where one source has so many rows for each order, as when the orders were deleted
+ROWS_AT_A_TIME = 2_000
 
+# Statistics may be missing, or older than the newest orders. A slice must still cost no more than its own rows.
+BY_INDEX = "SET LOCAL enable_seqscan = off; SET LOCAL enable_nestloop = off"
+NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
+NTH_EVENT = "SELECT subject FROM outbox WHERE subject BETWEEN $1 AND $2 ORDER BY subject OFFSET $3 - 1 LIMIT 1"
 ORDERS = """
     SELECT id, version, customer, status, reason, total_cents, currency, email, items, created_at, expires_at
-    FROM orders
+    FROM orders WHERE id BETWEEN $1 AND $2
 """
 ENDS = """
     SELECT subject, max(created_at) FILTER (WHERE type = 'order.confirmed.v1'),
            max(created_at) FILTER (WHERE type = 'order.cancelled.v1')
-    FROM outbox WHERE id >= $1 AND type IN ('order.confirmed.v1', 'order.cancelled.v1') GROUP BY subject
+    FROM outbox WHERE subject BETWEEN $1 AND $2 AND id >= $3 AND type IN ('order.confirmed.v1', 'order.cancelled.v1')
+    GROUP BY subject
 """
-PAYMENTS = "SELECT id, version, status, amount_cents, currency FROM payments"
+PAYMENTS = "SELECT id, version, status, amount_cents, currency, reason FROM payments WHERE id BETWEEN $1 AND $2"
 NOTIFICATIONS = """
     SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false)
     FROM notifications LEFT JOIN (
         SELECT aggregate_id, sum(attempt - untried) AS attempts, bool_and(payload ? 'decimals') AS exact
-        FROM effects WHERE kind = 'mail' GROUP BY 1
+        FROM effects WHERE kind = 'mail' AND subject BETWEEN $1 AND $2 GROUP BY 1
     ) AS tries ON aggregate_id = notifications.id
+    WHERE order_id BETWEEN $1 AND $2
 """
+PUBLISHED = "SELECT id, type, subject FROM outbox WHERE subject BETWEEN $1 AND $2 AND id >= $3"
+RECEIVED = "SELECT id, type, subject FROM inbox WHERE subject BETWEEN $1 AND $2 AND id >= $3"
+
+# The rest is about all orders.
+STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
+MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
 STOCK = """
     WITH ordered AS (
@@ -46,8 +69,6 @@ STOCK = """
            CAST(coalesce(sum(quantity) FILTER (WHERE status = 'pending'), 0) AS bigint)
     FROM stock FULL JOIN ordered USING (sku) GROUP BY sku
 """
-PUBLISHED = "SELECT id, type, subject FROM outbox WHERE id >= $1"
-RECEIVED = "SELECT id, type, subject FROM inbox WHERE id >= $1"
 REPEATED = "SELECT coalesce(sum(seen - 1), 0) FROM inbox WHERE id >= $1"
 BACKWARD = """
     SELECT id, source, subject, sequence, before
@@ -84,66 +105,128 @@ FORGOTTEN_ORDERS = """
       AND NOT EXISTS (SELECT FROM parked WHERE parked.id = told.id)
 """
 
-RowT = TypeVar("RowT")
 
+@dataclass(frozen=True)
+class Reading:
+    """The stack at one moment."""
 
-async def load(
-    databases: Databases, broker: Broker, addresses: Addresses, record: Record | None, explained: Collection[str]
-) -> Facts:
-    """Everything there is to know about the stack as it is now."""
-    primary = databases.primary
-    order, payment, notification = (primary[name] for name in ("order", "payment", "notification"))
-    since = await kept_since(primary)
-    async with session() as client, AsyncExitStack() as snapshots:
-        for connection in primary.values():
-            await snapshots.enter_async_context(snapshot(connection))
+    whole: Whole
+    primary: Node
+    spool: Spool
+    history: History
+
+    async def slices(self) -> AsyncIterator[Facts]:
+        """All slices in turn. There is at least one."""
+        await asyncio.gather(*(connection.execute(BY_INDEX) for connection in self.primary.values()))
+        low: UUID | None = FIRST
+        while low is not None:
+            subjects = Slice(low, await self._end(low))
+            yield await self._facts(subjects)
+            low = subjects.next_low
+
+    async def _end(self, low: UUID) -> UUID:
+        most = SLICE * ROWS_EACH
+        high: UUID = await self.primary["order"].fetchval(NTH_ORDER, low, SLICE) or LAST
+        outboxes = await from_each(self.primary, NTH_EVENT, low, high, most)
+        events: list[UUID] = [row[0] for found in outboxes.values() for row in found]
+        return min(high, self.spool.end(low, most), self.history.spool.end(low, most), *events)
+
+    async def _facts(self, subjects: Slice) -> Facts:
+        order, since = self.primary["order"], self.whole.since
         orders, payments, notifications = await asyncio.gather(
-            _rows(order, rows.Order._make, ORDERS),
-            _rows(payment, rows.Payment._make, PAYMENTS),
-            _rows(notification, rows.Notification._make, NOTIFICATIONS),
+            order.fetch(ORDERS, *subjects),
+            self.primary["payment"].fetch(PAYMENTS, *subjects),
+            self.primary["notification"].fetch(NOTIFICATIONS, *subjects),
+        )
+        record, attempts = self.history.read(subjects)
+        spooled = self.spool.read(subjects)
+        keys, entries, requests, mails, unheard = (
+            from_json(array(spooled[kind])) for kind in ("key", "entry", "request", "mail", "unheard")
         )
         return Facts(
-            record=record or Record(),
-            recorded=record is not None,
-            explained=explained,
-            now=await order.fetchval("SELECT now()"),
-            since=since,
-            orders={row.id: row for row in orders},
-            payments={row.id: row for row in payments},
-            notifications={row.id: row for row in notifications},
-            keys={(row.customer, row.key): row for row in await _rows(order, rows.Key._make, KEYS)},
-            stock=await _rows(order, rows.Stock._make, STOCK),
-            published=await _events(primary, PUBLISHED, since),
-            received=await _events(primary, RECEIVED, since),
-            repeated=sum(row[0] for [row] in (await from_each(primary, REPEATED, since)).values()),
-            backward=await from_each(primary, BACKWARD),
-            parked=await from_each(primary, PARKED),
-            leftovers=await from_each(primary, LEFTOVERS),
-            ends={row[0]: rows.Ends(*row[1:]) for row in await _rows(order, tuple, ENDS, since)},
-            ledger=await read_ledger(client, addresses.provider),
-            asked=await read_requests(client, addresses.provider),
-            mails=await read_mails(client, addresses.mailsink) if addresses.mailsink else {},
-            replies=await read_replies(client, addresses.mailsink) if addresses.mailsink else None,
-            forgotten=await payment.fetch(FORGOTTEN_PAYMENTS) + await order.fetch(FORGOTTEN_ORDERS),
-            statements=[row for name in STATED for row in await read_statements(primary[name], name, since)],
-            ready=await broker.ready(),
-            subscribers=declared(),
+            whole=self.whole,
+            record=record,
+            attempts=attempts,
+            orders={row[0]: rows.Order._make(row) for row in orders},
+            payments={row[0]: rows.Payment._make(row) for row in payments},
+            notifications={row[0]: rows.Notification._make(row) for row in notifications},
+            keys={(who, key): rows.Key(who, key, UUID(id_), answer) for who, key, id_, answer in keys},
+            published=_events(await from_each(self.primary, PUBLISHED, *subjects, since)),
+            received=_events(await from_each(self.primary, RECEIVED, *subjects, since)),
+            ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, since)},
+            ledger=outside.ledger_of(entries),
+            asked=outside.requests_of(requests),
+            mails=outside.mails_of(mails),
+            unheard=Counter(unheard),
         )
 
 
-async def _rows(
-    connection: Connection, make: Callable[[Iterable[Any]], RowT], query: str, *arguments: object
-) -> list[RowT]:
-    """Through a cursor: the driver's rows and ours need not all be there at the same time."""
-    return [make(row) async for row in connection.cursor(query, *arguments, prefetch=ROWS_AT_A_TIME)]
+@asynccontextmanager
+async def reading(
+    primary: Node, broker: Broker, addresses: Addresses, history: History, explained: Collection[str], *, recorded: bool
+) -> AsyncIterator[Reading]:
+    """The stack as it is now. The outside world is read after the snapshots are taken, so it has all that they have."""
+    order, payment = primary["order"], primary["payment"]
+    since = await kept_since(primary)
+    async with session() as client, AsyncExitStack() as stack:
+        spool = stack.enter_context(spooling())
+        for connection in primary.values():
+            await stack.enter_async_context(snapshot(connection))
+        now = (await from_each(primary, "SELECT now()"))["order"][0][0]  # a snapshot begins with its first query
+        ready = await broker.ready()
+        with progress("reading") as advance:
+            witnesses = Witnesses(client, spool, advance)
+            await witnesses.read_provider(addresses.provider)
+            if addresses.mailsink:
+                await witnesses.read_mail_server(addresses.mailsink)
+            async for page in _pages(primary["notification"], MAILED):
+                spool.own((message_id(id_), order_id) for id_, order_id in page)
+                advance(len(page))
+            async for page in _pages(order, KEYS):  # they have no index by order
+                spool.add(map(_key, page))
+                history.spool.own((key_name(customer, key), id_) for customer, key, id_, _ in page)
+                advance(len(page))
+            spool.sort()
+            history.spool.sort()
+            whole = Whole(
+                record=history.common,
+                recorded=recorded,
+                explained=frozenset(explained),
+                absent=await _absent(primary, explained),
+                now=now,
+                since=since,
+                orders=await order.fetchval("SELECT count(*) FROM orders"),
+                stock=[rows.Stock._make(row) for row in await order.fetch(STOCK)],
+                repeated=sum(row[0] for [row] in (await from_each(primary, REPEATED, since)).values()),
+                backward=await from_each(primary, BACKWARD),
+                parked=await from_each(primary, PARKED),
+                leftovers=await from_each(primary, LEFTOVERS),
+                failures=witnesses.failures,
+                mail_log=witnesses.mail_log,
+                forgotten=await payment.fetch(FORGOTTEN_PAYMENTS) + await order.fetch(FORGOTTEN_ORDERS),
+                statements=[row for name in STATED for row in await read_statements(primary[name], name, since)],
+                ready=ready,
+                subscribers=declared(),
+            )
+        yield Reading(whole, primary, spool, history)
 
 
-async def _events(node: Node, query: str, since: UUID) -> dict[str, list[Event]]:
-    found = await asyncio.gather(*(_rows(connection, _event, query, since) for connection in node.values()))
-    return dict(zip(node, found, strict=True))
+async def _absent(primary: Node, explained: Collection[str]) -> set[str]:
+    ids = [UUID(id_) for id_ in explained if ORDER_ID.fullmatch(id_)]
+    stored = {str(row[0]) for service, query in STORED.items() for row in await primary[service].fetch(query, ids)}
+    return {*explained} - stored
 
 
-def _event(row: Iterable[Any]) -> Event:
-    """There are a dozen types and a million events: each type is kept once."""
-    id_, type_, subject = row
-    return Event(id_, intern(type_), subject)
+async def _pages(connection: Connection, query: str) -> AsyncIterator[list[asyncpg.Record]]:
+    cursor = await connection.cursor(query)
+    while page := await cursor.fetch(ROWS_AT_A_TIME):
+        yield page
+
+
+def _key(row: asyncpg.Record) -> Row:
+    customer, key, order_id, answer = row
+    return Row(order_id.bytes, "key", to_json((customer, key, str(order_id), (answer or b"").decode(errors="replace"))))
+
+
+def _events(found: dict[str, list[asyncpg.Record]]) -> dict[str, list[Event]]:
+    return {service: list(map(Event._make, events)) for service, events in found.items()}

@@ -4,8 +4,9 @@
 A `status` of "timeout" stands for every request without an answer, a lost connection too.
 """
 
+from dataclasses import replace
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 from uuid import UUID
 
 from pydantic import AfterValidator, ConfigDict, Field, TypeAdapter, model_validator
@@ -74,21 +75,54 @@ class Placed(Asked):
         return self.customer, self.key
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderShown:
+    """An order in a response. Fields that are not named here are dropped, as in the next two."""
+
+    id: UUID
+    status: str
+    reason: str | None = None
+    items: list[dict[str, Any]]
+    total_cents: int
+    currency: str
+    email: str
+    created_at: datetime
+    expires_at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentShown:
+    id: UUID
+    status: str
+    reason: str | None = None
+    amount_cents: int
+    currency: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NotificationShown:
+    id: UUID
+    kind: str
+    status: str
+    reason: str | None = None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Cancelled(Asked):
-    """POST /orders/{id}/cancel. `shown`: the order's status in the answer."""
+    """POST /orders/{id}/cancel. `shown`: the order's status in the answer. `order`: all of the answer."""
 
     kind: Literal["cancelled"] = "cancelled"
     order_id: UUID
     customer: Name
     shown: str | None = None
+    order: OrderShown | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class OrderSeen(Asked):
     """GET /orders/{id}. `token`: it carried the consistency token of all that its client was answered before.
 
-    `served_by`: the node that the answer came from, as it says itself.
+    `served_by`: the node that the answer came from, as it says itself. `order`: all of the answer.
     """
 
     kind: Literal["order_seen"] = "order_seen"
@@ -99,6 +133,25 @@ class OrderSeen(Asked):
     total_cents: int | None = None
     currency: str | None = None
     served_by: str | None = None
+    order: OrderShown | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
+class Overview(Asked):
+    """A response of 200 to GET /orders, which has no `order_id`; or to the timeline, /payments or /notifications."""
+
+    kind: Literal["overview"] = "overview"
+    customer: Name
+    order_id: UUID | None = None
+    orders: tuple[OrderShown, ...] = ()
+    payments: tuple[PaymentShown, ...] = ()
+    notifications: tuple[NotificationShown, ...] = ()
+
+    def by_order(self) -> "list[tuple[UUID, Overview]]":
+        """A line for each order that it is about."""
+        if self.order_id:
+            return [(self.order_id, self)]
+        return [(order.id, replace(self, order_id=order.id, orders=(order,))) for order in self.orders]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
@@ -149,5 +202,6 @@ class Fault:
     name: Name
 
 
-Line = Placed | Cancelled | OrderSeen | ProductPut | ProductSeen | StockSeen | Fault
-LINE: TypeAdapter[Line] = TypeAdapter(Annotated[Line, Field(discriminator="kind")])
+Line = Placed | Cancelled | OrderSeen | Overview | ProductPut | ProductSeen | StockSeen | Fault
+Tagged = Annotated[Line, Field(discriminator="kind")]
+LINE: TypeAdapter[Line] = TypeAdapter(Tagged)

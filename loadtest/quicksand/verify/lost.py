@@ -4,35 +4,32 @@ Such an order is set aside only if no database has it, and the provider keeps no
 it would break several invariants for ever, and hide what breaks them anew.
 """
 
-import re
 from dataclasses import replace
 
 from quicksand.verify.client_record import Record
-from quicksand.verify.mails import message_id
+from quicksand.verify.mails import ORDER_ID, message_id
 from quicksand.verify.rows import Facts, Mail
-
-ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 
 
 def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
-    """The facts without the explained losses, and their counts, if there are any."""
-    if not facts.explained:
+    """The slice without the explained losses, and their counts, if there are any."""
+    explained, absent = facts.whole.explained, facts.whole.absent
+    if not explained:
         return facts, {}
-    explained, stored = {*facts.explained}, {*map(str, facts.orders), *map(str, facts.payments)}
     told = {str(id_) for id_ in facts.record.accepted}
-    lost = {id_ for id_ in (explained - stored) & {*facts.ledger, *facts.asked, *told} if not _keeps(facts, id_)}
+    lost = {id_ for id_ in absent & {*facts.ledger, *facts.asked, *told} if not _keeps(facts, id_)}
     known = {message_id(id_) for id_ in facts.notifications}
     forgotten = {id_ for id_, copies in facts.mails.items() if id_ not in known and _about(copies[0]) in explained}
-    if not lost and not forgotten:
-        return facts, {}
     left = replace(
         facts,
         record=Record(line for line in facts.record.lines if str(getattr(line, "order_id", "")) not in lost),
+        attempts=[line for line in facts.attempts if str(line.order_id) not in absent],
         ledger={key: entries for key, entries in facts.ledger.items() if key not in lost},
         asked={key: rows for key, rows in facts.asked.items() if key not in lost},
         mails={id_: copies for id_, copies in facts.mails.items() if id_ not in forgotten},
     )
-    return left, {"lost orders explained": len(lost), "forgotten mails explained": len(forgotten)}
+    counts = {"lost orders explained": len(lost), "forgotten mails explained": len(forgotten)}
+    return left, counts if lost or forgotten else {}
 
 
 def _keeps(facts: Facts, key: str) -> bool:

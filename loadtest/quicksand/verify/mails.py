@@ -6,7 +6,7 @@ mail's own row: the address its customer gave, its text, the mail server's log o
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import timedelta
 from functools import partial
 from itertools import pairwise
@@ -27,6 +27,24 @@ WORDS = {  # what a mail of each kind says in its subject or its text
     "order_cancelled": "cancelled",
     "payment_refunded": "refunded",
 }
+REASONS = {  # what the mail about a cancellation says for each reason
+    "customer_request": "you asked for it",
+    "expired": "not paid in time",
+    "provider_unavailable": "could not be reached",
+    "payment_declined": "card was declined",
+}
+CLAIMS: dict[str, Collection[str]] = {  # where each is true: kinds of mail, and for a cancellation its reasons
+    **{words: {reason} for reason, words in REASONS.items()},
+    "is confirmed": {"order_confirmed"},
+    "We have received": {"order_confirmed"},
+    "tickets are yours": {"order_confirmed"},
+    "was cancelled": REASONS,
+    "not charged": {"expired", "provider_unavailable", "payment_declined"},
+    "on its way back": {"customer_request", "payment_refunded"},
+    "We have refunded": {"payment_refunded"},
+}
+ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
+AMOUNT = re.compile(r"[-+]?\d[\d.,]* [A-Z]{3}\b")
 LATE = timedelta(seconds=1)  # less than any lease that is in use: the first call may have waited for its turn
 
 Expected = dict[UUID, tuple[Order, str]]  # an order and a kind of mail, by the notification's id
@@ -47,13 +65,12 @@ def check_mails(facts: Facts) -> Result:
     absent = [
         f"{kind} of order {order.id}"
         for id_, (order, kind) in expected.items()
-        if id_ not in notifications and str(order.id) not in facts.excused
+        if id_ not in notifications and not facts.excused(order.id)
     ]
     result.blame("it was never asked for", absent)
     result.blame("nobody should get it", [_name(row) for id_, row in notifications.items() if id_ not in expected])
-    judged = (row for row in notifications.values() if str(row.order_id) not in facts.excused)
-    unheard = Counter(reply["message_id"] for reply in facts.replies or () if not reply["heard"])
-    result.judge(judged, partial(_faults, facts, expected, unheard, _unwitnessed(facts)), partial(_shown, facts))
+    judged = (row for row in notifications.values() if not facts.excused(row.order_id))
+    result.judge(judged, partial(_faults, facts, expected, _unwitnessed(facts)), partial(_shown, facts))
     known = {message_id(id_) for id_ in notifications}
     strangers = [
         id_ or "(a mail without Message-ID)"
@@ -70,7 +87,7 @@ def check_mails(facts: Facts) -> Result:
         "missing": len(absent),
         "extra copies": sum(len(copies) - 1 for copies in mails.values()),
     }
-    result.remark = "" if facts.replies is not None else "this mail server keeps no log: refusals only as told"
+    result.remark = "" if facts.whole.mail_log else "this mail server keeps no log: refusals only as told"
     return result
 
 
@@ -95,7 +112,7 @@ def _published_unsent(facts: Facts) -> list[str]:
     return [
         f"order {id_}: {count} published, {arrived[id_]} arrived"
         for id_, count in told.items()
-        if count > arrived[id_] and str(id_) not in facts.excused
+        if count > arrived[id_] and not facts.excused(id_)
     ]
 
 
@@ -103,12 +120,12 @@ def _unwitnessed(facts: Facts) -> set[UUID]:
     """Mails that failed, and of which the mail server's log has no refusal with their code for their recipient.
 
     A refusal of the sender came before a recipient was named: it may be anybody's, but of one mail only. None where the
-    server did not always keep a log: the mails of that time have no text here.
+    server did not always keep a log: the mails of that time have no text here. Uses up the refusals that it finds.
     """
-    if facts.replies is None or any(mail.text is None for copies in facts.mails.values() for mail in copies):
+    log = facts.whole.mail_log
+    if log is None or not log.complete:
         return set()
-    refusals = Counter((reply["recipient"], reply["reply"][:3]) for reply in facts.replies if reply["heard"])
-    found = set()
+    refusals, found = log.refusals, set()
     for row in facts.notifications.values():
         if row.status != "failed":
             continue
@@ -121,9 +138,7 @@ def _unwitnessed(facts: Facts) -> set[UUID]:
     return found
 
 
-def _faults(
-    facts: Facts, expected: Expected, unheard: Counter[str], unwitnessed: set[UUID], row: Notification
-) -> Iterator[str]:
+def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notification) -> Iterator[str]:
     order, placed = expected.get(row.id, (None, ""))[0], facts.record.accepted.get(row.order_id)
     copies = facts.mails.get(message_id(row.id), [])
     recipient = address((placed or order or row).email)
@@ -138,7 +153,7 @@ def _faults(
     due = 0 if row.status == "failed" else 1
     extra = len(copies) - due
     disturbed = any(facts.record.disturbed(mail.arrived.timestamp()) for mail in copies[due:])
-    explained = disturbed or facts.replies is None or extra <= unheard[message_id(row.id)] + _late(copies)
+    explained = disturbed or not facts.whole.mail_log or extra <= facts.unheard[message_id(row.id)] + _late(copies)
     if row.attempts is not None and extra > row.attempts - 1:
         yield "more copies than its attempts explain"
     elif placed and not explained:  # what others ordered may have been broken before the record began
@@ -150,7 +165,9 @@ def _faults(
     if order:
         told = placed if placed and placed.total_cents is not None else order
         amounts = _amounts(told.total_cents or 0, told.currency, exact=row.exact)
-        yield from {words for mail in copies for words in untold(mail, row.kind, order.id, *amounts)}
+        yield from {
+            words for mail in copies for words in untold(mail, row.kind, order.id, *amounts, reason=order.reason)
+        }
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
@@ -164,19 +181,33 @@ def _late(copies: list[Mail]) -> int:
     return sum(later.arrived - mail.arrived >= LATE for mail, later in pairwise(copies))
 
 
-def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str) -> Iterator[str]:
-    """What a mail about this order has to say, and does not. Any of the amounts will do."""
+def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | None = None) -> Iterator[str]:
+    """What a mail about this order has to say and does not, and what it says that is false.
+
+    Any of the amounts is the true one. `reason` is why the order was cancelled.
+    """
     if mail.text is None:
         return
-    if str(order_id) not in mail.subject:
+    name, said = str(order_id), " ".join(f"{mail.subject} {mail.text}".split())
+    if name not in mail.subject:
         yield "its subject does not name the order"
-    if str(order_id) not in mail.text:
+    if name not in mail.text:
         yield "its text does not name the order"
+    if {*ORDER_ID.findall(said)} - {name}:
+        yield "it names another order"
     if not any(amount in mail.text for amount in amounts):
         yield "its text does not name the amount"
+    if {*AMOUNT.findall(said.replace(name, "it"))} - {*amounts}:
+        yield "it names a false amount"
     word = WORDS.get(kind, kind)
-    if word not in f"{mail.subject} {mail.text}":
+    if word not in said:
         yield f'neither its subject nor its text says "{word}"'
+    case = reason if kind == "order_cancelled" else kind
+    if case in REASONS and REASONS[case] not in said:
+        yield f'it does not give the reason: "{REASONS[case]}"'
+    yield from (
+        f'it says "{claim}", which is false' for claim, true in CLAIMS.items() if claim in said and case not in true
+    )
 
 
 def _name(row: Notification) -> str:

@@ -16,7 +16,8 @@ NEVER_PAY = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # th
 def check_money(facts: Facts) -> Result:
     """3. Confirmed: captured exactly once, not refunded; cancelled: captures = refunds; the ledger says the same.
 
-    Of an order that is excused the payment may not be there yet, or not have ended. Nobody is ever charged twice.
+    Of an order that is excused the payment may not be there yet, or not have ended. Nothing excuses a second charge,
+    or money that the provider keeps of a cancelled order.
     """
     result = Result(3, "money")
     orders, payments, ledger = facts.orders, facts.payments, facts.ledger
@@ -30,10 +31,12 @@ def check_money(facts: Facts) -> Result:
         "voided": states["voided"],
         "declined": states["declined"],
     }
-    result.blame("an order without a payment", set(map(str, set(orders) - set(payments))) - facts.excused)
+    result.blame("an order without a payment", [id_ for id_ in orders.keys() - payments if not facts.excused(id_)])
     result.blame("a payment without an order", set(payments) - set(orders))
     result.blame("in the provider's ledger, but without a payment", set(ledger) - set(map(str, payments)))
-    judged = (payment for id_, payment in payments.items() if str(id_) not in facts.excused)
+    kept = [id_ for id_, order in orders.items() if order.status == "cancelled" and facts.paid(id_)]
+    result.blame("cancelled, but the provider keeps the money (after a restore: python -m quicksand.reconcile)", kept)
+    judged = (payment for id_, payment in payments.items() if not facts.excused(id_))
     result.judge(judged, partial(_payment_faults, facts), partial(_payment, facts))
     return result
 

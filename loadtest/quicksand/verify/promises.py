@@ -21,13 +21,13 @@ def check_told(facts: Facts) -> Result:
     """1. Every order id a client got with 202 exists; one order per idempotency key."""
     result = Result(1, "told", {"keys": len(facts.keys)})
     _check_keys(facts, result)
-    if not facts.recorded:
+    if not facts.whole.recorded:
         result.remark = NO_RECORD
         return result
-    placed = facts.record.placed
-    accepted = [told for told in placed if told.accepted]
+    placed = facts.attempts
+    accepted = [told for told in facts.record.placed if told.accepted]
     result.counts |= {"answers of 202": len(accepted), "repeated": sum(told.replayed for told in accepted)}
-    result.blame_each(_contradictions(accepted))
+    result.blame_each(_contradictions(told for told in placed if told.accepted))
     result.blame_each(found for told in accepted for found in _differences(told, facts))
     refused = {told.identity for told in placed} - {t.identity for t in placed if t.accepted or t.indeterminate}
     ghosts = [_name(facts.keys[identity]) for identity in refused if identity in facts.keys]
@@ -37,9 +37,9 @@ def check_told(facts: Facts) -> Result:
 
 def check_indeterminate(facts: Facts) -> Result:
     """9. A request without an answer is indeterminate until it is looked up."""
-    if not facts.recorded:
+    if not facts.whole.recorded:
         return Result(9, "indeterminate", asked=False, remark=NO_RECORD)
-    placed = facts.record.placed
+    placed = facts.attempts
     answered = {told.identity for told in placed if told.accepted}  # a refusal of a later request says nothing of it
     unanswered = {told.identity: told for told in placed if told.indeterminate}
     unknown = {identity: told for identity, told in unanswered.items() if identity not in answered}
@@ -67,13 +67,13 @@ def _check_keys(facts: Facts, result: Result) -> None:
     result.blame("its key is stored with an answer about something else", {_name(key) for key in keys if _strays(key)})
     used = Counter(key.order_id for key in keys)
     result.blame("it has more than one key", {id_ for id_, count in used.items() if count > 1})
-    kept = facts.now - KEY_RETENTION
+    kept = facts.whole.now - KEY_RETENTION
     result.blame("it has no key", {o.id for o in orders.values() if o.created_at > kept and o.id not in used})
 
 
 def _strays(key: Key) -> bool:
     try:
-        return UUID(json.loads(key.answer or b"null")["id"]) != key.order_id
+        return UUID(json.loads(key.answer)["id"]) != key.order_id
     except (ValueError, TypeError, KeyError, AttributeError):
         return True
 

@@ -15,7 +15,7 @@ from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass
 
 from quicksand.verify.broker import STATISTICS_AGE_SECONDS, Broker, declared
-from quicksand.verify.database import Node, from_each, kept_since
+from quicksand.verify.database import BEHIND, RETRYING, Node, from_each, kept_since
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
@@ -28,7 +28,7 @@ OPEN = """
 RETRIED = """
     SELECT count(*) FROM (
         SELECT FROM parked GROUP BY subject
-        HAVING bool_and(reason ~ '^(retrying: |waits behind)')
+        HAVING bool_and(reason ^@ ANY($2))
            AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
     ) AS subjects
 """
@@ -60,7 +60,7 @@ class Sample:
 async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
     """What is on its way now. Queues are read last: what leaves an outbox meanwhile is seen there."""
     since, subscribers = await kept_since(primary), declared()
-    retried = await from_each(primary, RETRIED, list(explained))
+    retried = await from_each(primary, RETRIED, list(explained), [RETRYING, BEHIND])
     opened = await from_each(primary, OPEN)
     pending = await primary["order"].fetchval(PENDING)
     outboxes = await from_each(primary, PUBLISHED, since)

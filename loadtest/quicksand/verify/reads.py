@@ -11,7 +11,8 @@ from quicksand.verify.amounts import written
 from quicksand.verify.lines import OK, OrderSeen, ProductSeen, StockSeen
 from quicksand.verify.promises import NO_RECORD
 from quicksand.verify.report import Result
-from quicksand.verify.rows import Facts, Order
+from quicksand.verify.responses import had_status
+from quicksand.verify.rows import Facts
 
 STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}  # an order only ever goes on
 CACHED_SECONDS = 600  # what was put before the record began may be in a cache for so long, at the most
@@ -22,7 +23,7 @@ STALE = "shown at an older price than the reader's token covers"
 
 def check_reads(facts: Facts) -> Result:
     """14. Orders, prices and stock were shown as they were; a token's bearer was shown all that it wrote."""
-    if not facts.recorded:
+    if not facts.whole.recorded:
         return Result(14, "reads", asked=False, remark=NO_RECORD)
     record = facts.record
     orders, products, stock = record.orders_seen, record.products_seen, record.stock_seen
@@ -59,17 +60,10 @@ def _order_faults(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderS
             yield "shown with another total than was told"
         if seen.token and seen.shown != "cancelled" and cancelled.get(id_, inf) <= seen.sent:
             yield "shown as not cancelled after a cancel was answered 200, although its token was carried"
-        if order and _beyond(facts, order, seen):
+        if order and not had_status(facts, order, seen.shown) and not facts.excused(id_):
             yield "shown further than it ever came"
     if _went_back(facts, [seen for seen in reads if seen.status == OK and seen.token]):
         yield "an order went back from one read to the next"
-
-
-def _beyond(facts: Facts, order: Order, seen: OrderSeen) -> bool:
-    """Whether a status was shown that the order never had."""
-    if seen.shown == "confirmed":
-        return order.status == "pending" or (order.status == "cancelled" and not facts.ended(order.id).confirmed_at)
-    return seen.shown not in STAGES or STAGES[seen.shown] > STAGES.get(order.status, 0)
 
 
 def _went_back(facts: Facts, reads: list[OrderSeen]) -> bool:

@@ -42,6 +42,18 @@ class Result:
         """Add what is wrong with each of these."""
         self.blame_each((words, shown(one)) for one in each for words in faults(one))
 
+    def include(self, part: "Result") -> None:
+        """Add the counts and findings of another slice. The names are sorted by `settle`."""
+        for what, count in part.counts.items():
+            self.counts[what] = self.counts.get(what, 0) + count
+        for words, names in part.findings.items():
+            self.findings[words] += names
+        self.loud |= part.loud
+
+    def settle(self) -> None:
+        """Sort the findings and name each once, so that they do not depend on the slices."""
+        self.findings = defaultdict(list, {words: sorted({*self.findings[words]}) for words in sorted(self.findings)})
+
     @property
     def ok(self) -> bool:
         return not self.findings

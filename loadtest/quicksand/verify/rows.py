@@ -1,11 +1,12 @@
 """The rows that the invariants are about, as read from the three databases, the provider and the mail server."""
 
-from collections.abc import Collection
+from collections import Counter
+from collections.abc import Iterable, Set
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
 import asyncpg
@@ -13,6 +14,7 @@ import asyncpg
 from quicksand.verify.amounts import written
 from quicksand.verify.broker import Subscribers
 from quicksand.verify.client_record import Record
+from quicksand.verify.lines import Placed
 
 
 class Order(NamedTuple):
@@ -44,6 +46,7 @@ class Payment(NamedTuple):
     status: str
     amount_cents: int
     currency: str
+    reason: str | None
 
     @property
     def amount(self) -> str:
@@ -69,12 +72,12 @@ class Notification(NamedTuple):
 
 
 class Key(NamedTuple):
-    """An idempotency key of placing an order: the order it was used for, and the stored answer."""
+    """An idempotency key of placing an order: the order it was used for, and the stored answer as text."""
 
     customer: str
     key: str
     order_id: UUID
-    answer: bytes | None
+    answer: str
 
 
 class Stock(NamedTuple):
@@ -163,31 +166,52 @@ class Mail(NamedTuple):
     arrived: datetime
 
 
-@dataclass(frozen=True)
-class Facts:
-    """Everything, read at rest. What has a dictionary by service comes from its own database."""
+class Failures:
+    """When requests failed at the provider: the first and the last failure of each minute."""
 
-    record: Record  # what clients were told
+    def __init__(self) -> None:
+        self._minutes: dict[int, tuple[datetime, datetime]] = {}
+
+    def add(self, times: Iterable[datetime]) -> None:
+        for at in times:
+            first, last = self._minutes.get(_minute(at), (at, at))
+            self._minutes[_minute(at)] = min(first, at), max(last, at)
+
+    def between(self, begin: datetime, end: datetime) -> bool:
+        """Whether one failed in this period, which must be a minute or longer."""
+        minutes = range(_minute(begin), _minute(end) + 1)
+        return any(begin <= at <= end for minute in minutes for at in self._minutes.get(minute, ()))
+
+
+def _minute(at: datetime) -> int:
+    return int(at.timestamp() // 60)
+
+
+class MailLog(NamedTuple):
+    """`refusals`: the permanent ones by recipient and code. `complete`: the server has kept its log from the start."""
+
+    refusals: Counter[tuple[str, str]]
+    complete: bool
+
+
+@dataclass(frozen=True)
+class Whole:
+    """What concerns all orders, and what Postgres has found wrong. Dictionaries are by service."""
+
+    record: Record  # only its faults and PUTs of products
     recorded: bool  # whether there is a record: without one, that above is empty
-    explained: Collection[str]  # ids of what is as it is on purpose
+    explained: Set[str]  # ids of what is as it is on purpose
+    absent: Set[str]  # those of them that are neither an order nor a payment
     now: datetime
     since: UUID  # the least event id from which on nothing may have been dropped
-    orders: dict[UUID, Order]
-    payments: dict[UUID, Payment]
-    notifications: dict[UUID, Notification]
-    keys: dict[tuple[str, str], Key]
+    orders: int
     stock: list[Stock]
-    published: dict[str, list[Event]]  # by service, from `since` on
-    received: dict[str, list[Event]]
     backward: dict[str, list[asyncpg.Record]]  # inbox rows with a lower sequence than the row before
     parked: dict[str, list[asyncpg.Record]]  # what waits for a person
     leftovers: dict[str, list[asyncpg.Record]]  # what should have been done by now
     repeated: int  # deliveries beyond the first
-    ends: dict[UUID, Ends]
-    ledger: dict[str, list[Entry]]  # by key, which is the order's id
-    asked: dict[str, list[Asked]]  # likewise
-    mails: dict[str, list[Mail]]  # by Message-ID, the oldest copy first
-    replies: list[dict[str, Any]] | None  # the mail server's log: `None` where it keeps none
+    failures: Failures
+    mail_log: MailLog | None  # `None` where the mail server keeps none
     forgotten: list[asyncpg.Record]  # what is wrong, in words, and whom it concerns
     statements: list[asyncpg.Record]  # likewise
     ready: dict[str, int]  # messages by `vhost/queue`
@@ -195,13 +219,40 @@ class Facts:
 
     def is_explained(self, row: asyncpg.Record) -> bool:
         """Whether it or its order is named."""
-        return not {str(row["id"]), str(row["subject"])}.isdisjoint(self.explained)
+        return str(row["id"]) in self.explained or str(row["subject"]) in self.explained
 
     @cached_property
     def excused(self) -> frozenset[str]:
         """What is explained, and the orders of which something is parked that is: they are unfinished everywhere."""
         parked = chain.from_iterable(self.parked.values())
         return frozenset({*self.explained, *(str(row["subject"]) for row in parked if self.is_explained(row))})
+
+    @cached_property
+    def parked_ids(self) -> dict[str, set[UUID]]:
+        return {service: {row["id"] for row in rows} for service, rows in self.parked.items()}
+
+
+@dataclass(frozen=True)
+class Facts:
+    """Everything about one slice of orders. What has a dictionary by service comes from its own database."""
+
+    whole: Whole
+    record: Record  # what clients were told
+    attempts: list[Placed]  # every request under the idempotency keys of this slice
+    orders: dict[UUID, Order]
+    payments: dict[UUID, Payment]
+    notifications: dict[UUID, Notification]
+    keys: dict[tuple[str, str], Key]
+    published: dict[str, list[Event]]  # by service, from `since` on
+    received: dict[str, list[Event]]
+    ends: dict[UUID, Ends]
+    ledger: dict[str, list[Entry]]  # by key, which is the order's id
+    asked: dict[str, list[Asked]]  # likewise
+    mails: dict[str, list[Mail]]  # by Message-ID, the oldest copy first
+    unheard: Counter[str]  # by Message-ID, the replies whose sender had left
+
+    def excused(self, order_id: UUID) -> bool:
+        return bool(self.whole.excused) and str(order_id) in self.whole.excused
 
     def ended(self, order_id: UUID) -> Ends:
         return self.ends.get(order_id, Ends())

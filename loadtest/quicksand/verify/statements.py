@@ -11,7 +11,7 @@ import asyncpg
 
 from quicksand.verify.database import Connection
 from quicksand.verify.report import Result
-from quicksand.verify.rows import Facts
+from quicksand.verify.rows import Facts, Whole
 
 
 class States(NamedTuple):
@@ -92,15 +92,20 @@ async def read_statements(connection: Connection, service: str, since: object) -
     queries = [_unpublished(states, *of) for of in states.published.items()]
     queries += [_untrue(states, *of) for of in states.told.items()]
     queries += [_unasked(states, *of) for of in states.asked.items()]
-    queries += [_unmoved(states, *of) for of in states.moved.items()]
     queries.append(_astray(states))
-    return await connection.fetch(" UNION ALL ".join(queries), since)
+    # One by one: the server would keep the hash tables of all parts of a UNION until its end.
+    found = [row for query in queries for row in await connection.fetch(query, since)]
+    return found + [row for of in states.moved.items() for row in await connection.fetch(_unmoved(states, *of))]
 
 
-def check_statements(facts: Facts) -> Result:
+def count_statements(facts: Facts) -> Result:
+    return Result(16, "statements", {"events": sum(map(len, facts.published.values()))})
+
+
+def check_statements(whole: Whole) -> Result:
     """16. Each state was asked for and published, what was published is so, and no answer was left lying."""
-    result = Result(16, "statements", {"events": sum(map(len, facts.published.values()))})
-    result.blame_each((words, name) for words, name in facts.statements)
+    result = Result(16, "statements")
+    result.blame_each((words, name) for words, name in whole.statements)
     return result
 
 

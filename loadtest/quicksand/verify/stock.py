@@ -9,7 +9,7 @@ from quicksand.verify.amounts import written
 from quicksand.verify.client_record import Price
 from quicksand.verify.lines import Placed
 from quicksand.verify.report import Result
-from quicksand.verify.rows import Facts, Order, Stock
+from quicksand.verify.rows import Facts, Order, Stock, Whole
 
 FAULTS: dict[str, Callable[[Stock], bool]] = {
     "more are confirmed than were stocked": lambda row: row.confirmed > row.stocked,
@@ -20,28 +20,33 @@ FAULTS: dict[str, Callable[[Stock], bool]] = {
 }
 
 
-def check_stock(facts: Facts) -> Result:
-    """4. Per product stocked = available + reserved + sold, none negative, reserved = 0, sold = what was confirmed.
-
-    Where the record covers a product: stocked is what was put, and no more than that was paid for.
-    """
-    result = Result(4, "stock", {"products": len(facts.stock), "sold": sum(row.sold for row in facts.stock)})
-    result.counts["oversold"] = sum(row.confirmed > row.stocked for row in facts.stock)
-    for words, is_wrong in FAULTS.items():
-        result.blame(words, [_shown(row) for row in facts.stock if is_wrong(row)])
-    if facts.recorded:
-        _against_record(facts, result)
-    return result
-
-
-def _against_record(facts: Facts, result: Result) -> None:
-    """What was put on the shelf is told by the record, and what was paid for by the provider's ledger."""
-    rows = {row.sku: row for row in facts.stock}
+def paid_for(facts: Facts) -> Counter[str]:
+    """Units by product, of the orders in the record of which the provider keeps the money."""
     paid: Counter[str] = Counter()
     for id_, placed in facts.record.accepted.items():
         if facts.paid(id_):
             paid.update(placed.items)
-    put = {sku: facts.record.shelf.pieces(sku) for sku in facts.record.shelf.skus}
+    return paid
+
+
+def check_stock(whole: Whole, paid: Counter[str]) -> Result:
+    """4. Per product stocked = available + reserved + sold, none negative, reserved = 0, sold = what was confirmed.
+
+    Where the record covers a product: stocked is what was put, and no more than that was paid for.
+    """
+    result = Result(4, "stock", {"products": len(whole.stock), "sold": sum(row.sold for row in whole.stock)})
+    result.counts["oversold"] = sum(row.confirmed > row.stocked for row in whole.stock)
+    for words, is_wrong in FAULTS.items():
+        result.blame(words, [_shown(row) for row in whole.stock if is_wrong(row)])
+    if whole.recorded:
+        _against_record(whole, paid, result)
+    return result
+
+
+def _against_record(whole: Whole, paid: Counter[str], result: Result) -> None:
+    """What was put on the shelf is told by the record, and what was paid for by the provider's ledger."""
+    rows = {row.sku: row for row in whole.stock}
+    put = {sku: whole.record.shelf.pieces(sku) for sku in whole.record.shelf.skus}
     result.counts["put by the record"] = len(put)
     result.blame("put on the shelf, but there is no stock of it", set(put) - set(rows))
     other = [_shown(rows[sku], put[sku]) for sku in put.keys() & rows.keys() if rows[sku].stocked not in put[sku]]
@@ -61,7 +66,7 @@ def _shown(row: Stock, put: Collection[int] = ()) -> str:
 def check_prices(facts: Facts) -> Result:
     """13. The total is the sum of price and quantity; it is what was told, and what the provider took."""
     result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
-    if not facts.recorded:
+    if not facts.whole.recorded:
         result.remark = "prices only as the database tells them: give a record with --told FILE"
     result.blame_each(found for order in facts.orders.values() for found in _price_faults(facts, order, result.counts))
     return result

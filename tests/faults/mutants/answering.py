@@ -2,9 +2,11 @@
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
+from pydantic import BaseModel
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
@@ -17,10 +19,12 @@ from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.placing import Fate, forgetting
 from faults.mutants.victims import Hits
+from notification.api import NotificationOut
 from order import api, products
 from order.api import OrderAccepted
 from order.events import CancelRequested
 from order.models import Order
+from payment.api import PaymentOut
 
 SINGLES = Singles()
 
@@ -180,3 +184,40 @@ def shown_before_cancelled(hits: Hits) -> None:
             order.status, order.reason = "confirmed", None
 
     _shown(hits, alter)
+
+
+def _stated(model: type[BaseModel], hits: Hits, other: Callable[[Any], dict[str, object]]) -> None:
+    """Change fields of a victim's row on their way into a response."""
+
+    def validating(validate: Callable[[Any], BaseModel]) -> Any:
+        def validated(row: Any) -> BaseModel:
+            return validate(row).model_copy(update=other(row) if hits.customer(row.customer) else {})
+
+        return staticmethod(validated)
+
+    around(model, "model_validate", validating)
+
+
+@SINGLES.add("order", "paid", "is told that there is an hour more to pay", 1)
+def told_expiry(hits: Hits) -> None:
+    _told(hits, expires_at=lambda answer: answer.expires_at + timedelta(hours=1))
+
+
+@SINGLES.add("order", "paid", "is shown another unit price than was paid", 14)
+def shown_unit_price(hits: Hits) -> None:
+    _stated(api.OrderOut, hits, lambda order: {"items": [{**item, "unit_price_cents": 1} for item in order.items]})
+
+
+@SINGLES.add("order", "declined and followed", "the card was declined, and the order says that it was withdrawn", 14)
+def shown_reason(hits: Hits) -> None:
+    _stated(api.OrderOut, hits, lambda order: {"reason": order.reason and "customer_request"})
+
+
+@SINGLES.add("payment", "followed", "is shown a payment of ten times the charge", 14)
+def shown_payment_amount(hits: Hits) -> None:
+    _stated(PaymentOut, hits, lambda payment: {"amount_cents": 10 * payment.amount_cents})
+
+
+@SINGLES.add("notification", "followed", "is shown that a mail has failed which was sent", 14)
+def shown_mail_failed(hits: Hits) -> None:
+    _stated(NotificationOut, hits, lambda row: {"status": "failed"} if row.status == "sent" else {})

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import TypeVar
 from uuid import UUID
 
@@ -20,7 +21,9 @@ SECOND_SKU = "beside"  # of an order with two lines
 WITH_ANOTHER = ("returned beside another", "declined beside another")
 
 GOOD_CARD = "tok_ok"
-CARDS: Mapping[Scenario, str] = {"declined": "tok_declined", "declined beside another": "tok_declined"}
+CARDS: Mapping[Scenario, str] = dict.fromkeys(
+    ("declined", "declined beside another", "declined and followed"), "tok_declined"
+)
 
 BUSY, BUSY_SECONDS = (429, 500, 502, 503, 504), 0.5
 
@@ -51,6 +54,8 @@ class Customers:
     def __init__(self, shop: Shop) -> None:
         self._shop = shop
         self._scenarios: Mapping[Scenario, Callable[[Victim], Awaitable[object]]] = {
+            "followed": self._follow,
+            "declined and followed": self._follow,
             "withdrawn": self._withdraw,
             "overtaken": self._withdraw,
             "returned": self._return,
@@ -81,6 +86,17 @@ class Customers:
         answer = await self._placed(victim, {victim.sku: QUANTITY})
         if answer.status == 202:
             await self._shop.ask("GET", f"/orders/{victim.orders[0]}", customer=victim.customer)
+
+    async def _follow(self, victim: Victim) -> None:
+        def mailed(answer: Answer) -> bool:
+            found = answer.json() if answer.status == 200 else {}
+            return bool(found.get("payments")) and any(n["status"] != "waiting" for n in found["notifications"] or ())
+
+        await self._order(victim)
+        await self._shop.ended(victim.customer, victim.orders[0])
+        ask = partial(self._shop.ask, "GET", customer=victim.customer)
+        await eventually(partial(ask, f"/orders/{victim.orders[0]}/timeline"), mailed, poll_seconds=BUSY_SECONDS)
+        await _insist(partial(ask, "/orders"))
 
     async def _order_two_lines(self, victim: Victim) -> None:
         await self._placed(victim, {victim.sku: QUANTITY, SECOND_SKU: 1})

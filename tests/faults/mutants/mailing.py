@@ -2,6 +2,7 @@
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from email import message_from_bytes, policy
 from typing import Any, TypeAlias
 from uuid import UUID
 
@@ -14,7 +15,7 @@ from faults.mutants.victims import Hits, alias
 from notification import effects
 from notification.effects import MailSender, SendMail
 from notification.events import MailAccepted, MailRefused
-from notification.templates import Mail
+from notification.templates import Mail, write
 
 SINGLES = Singles()
 Outcome = MailAccepted | MailRefused
@@ -136,3 +137,70 @@ def mailed_to_another_too(hits: Hits) -> None:
         return await perform(sender, effect, attempt)
 
     _performed(hits, both)
+
+
+def _reworded(hits: Hits, reword: Callable[[str, dict[str, Any]], str], template: str = "") -> None:
+    """Change the body of a victim's mails, or of those of one template."""
+
+    def reworded(compose: Compose, id_: UUID, fields: dict[str, Any]) -> Mail:
+        mail = compose(id_, **fields)
+        if template not in ("", fields["template"]):
+            return mail
+        message = message_from_bytes(mail.message, policy=policy.default)
+        body = reword(message.get_content(), fields)
+        return replace(mail, message=write(id_, mail.recipient, str(message["Subject"]), body))
+
+    _composed(hits, reworded)
+
+
+def _other_reason(hits: Hits, reason: str) -> None:
+    _composed(hits, lambda compose, id_, fields: compose(id_, **{**fields, "reason": reason}))
+
+
+@SINGLES.add("notification", "paid", "the mail says 125.00 EUR for 25.00 EUR", 5)
+def mail_with_a_digit_more(hits: Hits) -> None:
+    _reworded(hits, lambda body, _: body.replace("25.00", "125.00"))
+
+
+@SINGLES.add("notification", "paid", "the mail says -25.00 EUR", 5)
+def mail_with_a_minus(hits: Hits) -> None:
+    _reworded(hits, lambda body, _: body.replace("25.00", "-25.00"))
+
+
+@SINGLES.add("notification", "paid", "the mail's body names another order than its subject", 5)
+def mail_body_of_another_order(hits: Hits) -> None:
+    _reworded(hits, lambda body, fields: body.replace(str(fields["order_id"]), str(alias(fields["order_id"], 0))))
+
+
+@SINGLES.add("notification", "declined", "is told of a fee that was never taken", 5)
+def mail_with_a_fee(hits: Hits) -> None:
+    _reworded(hits, lambda body, _: f"{body}A fee of 5.00 EUR was kept.\n")
+
+
+@SINGLES.add("notification", "returned", "the mail about the refund says that the tickets are paid", 5)
+def refund_mail_confirms(hits: Hits) -> None:
+    confirmation = "Thank you. We have received 25.00 EUR for your order {order_id}; your tickets are yours."
+    _reworded(hits, lambda _, fields: confirmation.format(**fields), "payment_refunded")
+
+
+@SINGLES.add("notification", "returned", "has paid and cancelled, and is told that the card was declined", 5)
+def mail_blames_the_card(hits: Hits) -> None:
+    _other_reason(hits, "payment_declined")
+
+
+@SINGLES.add("notification", "declined", "the card was declined, and the mail promises money back", 5)
+def mail_blames_the_customer(hits: Hits) -> None:
+    _other_reason(hits, "customer_request")
+
+
+@SINGLES.add("notification", "declined", "the card was declined, and the mail says that the order expired", 5)
+def mail_blames_the_time(hits: Hits) -> None:
+    _other_reason(hits, "expired")
+
+
+@SINGLES.add("notification", "paid", "the mail is headed with somebody else's address", 5)
+def mail_headed_to_another(hits: Hits) -> None:
+    def headed(compose: Compose, id_: UUID, fields: dict[str, Any]) -> Mail:
+        return replace(compose(id_, **{**fields, "email": f"another-{fields['email']}"}), recipient=fields["email"])
+
+    _composed(hits, headed)

@@ -9,6 +9,8 @@ from faults.mutants.victims import Hits
 Scenario = Literal[
     "paid",  # it is paid and kept
     "declined",  # the card is declined
+    "followed",  # like paid, and its timeline and the list of orders are read at its end
+    "declined and followed",  # like declined, likewise
     "withdrawn",  # cancelled before it is paid
     "returned",  # cancelled after it was confirmed
     "given up",  # the provider cannot be reached for it

@@ -1,0 +1,17 @@
+"""Progress bars, on standard error and only if that is a terminal."""
+
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from itertools import count
+
+import click
+
+
+@contextmanager
+def progress(label: str, total: int | None = None) -> Iterator[Callable[[int], None]]:
+    """Gives a function that advances the bar by so many steps. Without a total it only counts them."""
+    steps = count() if total is None else range(total)
+    hidden = not sys.stderr.isatty()
+    with click.progressbar(steps, label=label, file=sys.stderr, hidden=hidden, show_pos=True, width=24) as bar:
+        yield bar.update
