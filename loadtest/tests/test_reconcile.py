@@ -18,6 +18,10 @@ CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))
         (Heard(kept_cents=5000, currency="JPY", email="me@shop.example"), None, "refund", "me@shop.example: 5000 JPY"),
         (Heard(refunded=True), None, "", "paid back"),
         (Heard(), None, "", "nothing was taken"),
+        (Heard(kept_cents=1250, currency="EUR"), CONFIRMED._replace(status="cancelled"), "refund", "12.50 EUR"),
+        (Heard(refunded=True), CONFIRMED._replace(status="cancelled", aware=False), "", "paid back"),
+        (Heard(kept_cents=1250), CONFIRMED._replace(status="pending"), "wait", "has had its charge"),
+        (Heard(called_off=True), CONFIRMED._replace(status="pending"), "wait", "has had its charge"),
         (Heard(called_off=True), CONFIRMED, "cancel", "although it was cancelled"),
         (Heard(cancelled=True), CONFIRMED._replace(status="pending"), "cancel", "although it was cancelled"),
         (Heard(mails={"other": {"a"}}), CONFIRMED, "", "mail that says otherwise"),
@@ -35,7 +39,7 @@ def test_each_difference_has_its_remedy(heard: Heard, stored: Stored | None, rem
     [
         (Heard(kept_cents=1250, mails={"mail": {"a"}}), "confirmed"),
         (Heard(called_off=True, cancelled=True), "cancelled"),
-        (Heard(called_off=True), "pending"),
+        (Heard(), "pending"),
     ],
 )
 def test_an_order_that_is_as_others_know_it_is_left_alone(heard: Heard, status: str) -> None:

@@ -18,7 +18,7 @@ from outside.waiting import eventually
 from quicksand.bearer import Tokens
 from quicksand.stack import Stack
 from quicksand.verify.client_record import record_fault
-from quicksand.verify.lost import ORDER_ID
+from quicksand.verify.mails import ORDER_ID
 
 PER_SECOND = 20
 MANY = 1_000_000
@@ -80,8 +80,13 @@ async def deleted_and_restored(scene: Scene) -> None:
         group.create_task(load.run(MANY, PER_SECOND, CARDS))
         await scene.typed("quicksand backup")
         await more(load, 40)
-        before = {*load.accepted}
-        moment = datetime.fromisoformat(await scene.sql(NOW))
+        with scene.stack.frozen("payment"):  # these exist at the restored second, and are charged after it
+            charged_later = [await shop.placed("unlucky", {sku: 1}) for _ in range(5)]
+            before = {*load.accepted}
+            moment = datetime.fromisoformat(await scene.sql(NOW))
+        for order in charged_later:
+            await provider.ledger_says(order, "capture")
+        expired = f"SELECT now() > '{(await shop.order('unlucky', charged_later[-1]))['expires_at']}'"
         await shop.cancelled("regretting", regretted)
         await provider.ledger_says(regretted, "capture", "refund")
         await more(load, 40)
@@ -91,6 +96,7 @@ async def deleted_and_restored(scene: Scene) -> None:
         load.stop()
         restore = f"quicksand restore --to '{moment}' --in-place"
         assert "nothing was changed" in (await scene.typed(restore, 1)).said
+    await eventually(lambda: scene.sql(expired), "t".__eq__, seconds=REST_SECONDS, poll_seconds=1)
     await scene.typed(f"{restore} --confirm {scene.stack.name}")
 
     kept = await scene.orders()
@@ -100,13 +106,20 @@ async def deleted_and_restored(scene: Scene) -> None:
     red = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS)
     assert {*red.findings[1]["told 202, but there is no such order"]} == {*map(str, lost)}
 
+    await _reconciled(scene, sku, lost, regretted, charged_later)
+
+
+async def _reconciled(scene: Scene, sku: str, lost: set[UUID], regretted: UUID, charged_later: list[UUID]) -> None:
+    shop, provider = scene.shop, Provider(scene.session, scene.stack.url("provider"))
     listed = scene.directory / "lost.txt"
     reconcile = f"quicksand reconcile --told {scene.told}"
     await scene.typed(f"{reconcile} > {listed}", 1)
-    assert {*map(str, lost), str(regretted)} <= {*ORDER_ID.findall(listed.read_text())}
+    assert {*map(str, [*lost, regretted, *charged_later])} <= {*ORDER_ID.findall(listed.read_text())}
     explained = ("--explained-in", str(listed))
     unpaid = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS, bounds=explained)
     assert unpaid.findings[3]["in the provider's ledger, but without a payment"], "no word excuses money that is kept"
+    (unreturned,) = [names for words, names in unpaid.findings[3].items() if "keeps the money" in words]
+    assert {*map(str, charged_later)} <= {*unreturned}
 
     again = Load(shop, scene.told, [sku], "afterwards")
     async with asyncio.TaskGroup() as group:
@@ -118,7 +131,7 @@ async def deleted_and_restored(scene: Scene) -> None:
     green = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS, bounds=explained)
     assert green.ok, str(green)
     assert green.counts("told")["lost orders explained"] == len(lost)
-    assert {await provider.kept_cents(id_) for id_ in sorted(lost)[:50]} == {0}
+    assert {await provider.kept_cents(id_) for id_ in [*sorted(lost)[:50], *charged_later]} == {0}
     assert (await shop.order("regretting", regretted))["status"] == "cancelled"
 
 

@@ -1,21 +1,26 @@
-"""What each witness knows of each order."""
+"""What the provider, the mail server, the clients and the databases know of each order."""
 
-import re
+import json
 from collections import defaultdict
-from collections.abc import AsyncIterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 from uuid import UUID, uuid5
 
 import aiohttp
 
-from quicksand.verify.client_record import Record
+from quicksand.verify import outside
 from quicksand.verify.database import Node
-from quicksand.verify.http import ask
+from quicksand.verify.lines import OK, Cancelled, Line, Placed
+from quicksand.verify.mails import ORDER_ID
+from quicksand.verify.progress import progress
+from quicksand.verify.spool import FIRST, Row, Slice, Spool, array
 
-PAGE = 10_000
-ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+SLICE_ROWS = 5_000
 KINDS = ("order_confirmed", "order_cancelled", "payment_refunded")
+ORDERS = "SELECT id, customer, status FROM orders WHERE id = ANY($1)"
+PAYMENTS = "SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware FROM payments WHERE id = ANY($1)"
+NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)"
 
 
 @dataclass
@@ -30,6 +35,13 @@ class Heard:
     email: str = ""
     mails: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))  # by Message-ID, its copies
 
+    def book(self, kind: str, cents: int, currency: str | None) -> None:
+        """Add a line of the ledger."""
+        self.kept_cents += {"capture": 1, "refund": -1}.get(kind, 0) * cents
+        self.currency = currency or self.currency
+        self.refunded |= kind == "refund"
+        self.called_off |= kind in ("refund", "void")
+
 
 class Stored(NamedTuple):
     """An order as the databases have it. `status` is empty where only the other services know it."""
@@ -37,62 +49,72 @@ class Stored(NamedTuple):
     status: str
     customer: str
     mails: frozenset[str]  # their Message-IDs, without the domain
+    aware: bool = True  # whether the payment service allows for a charge: it has a payment that it has not declined
 
 
-async def outside(client: aiohttp.ClientSession, provider: str, mailsink: str, record: Record) -> dict[UUID, Heard]:
-    """Every order that the ledger, the mail server or the clients' record names. Raises `StackError`."""
-    heard: defaultdict[UUID, Heard] = defaultdict(Heard)
-    async for entry in _ledger(client, provider):
-        if ID.fullmatch(entry["key"]):  # the provider has other merchants' keys, too
-            one = heard[UUID(entry["key"])]
-            one.kept_cents += {"capture": 1, "refund": -1}.get(entry["kind"], 0) * entry["amount_cents"]
-            one.currency = entry["currency"] or one.currency
-            one.refunded |= entry["kind"] == "refund"
-            one.called_off |= entry["kind"] in ("refund", "void")
-    async for mail in _mails(client, mailsink):
-        name = mail["MessageID"].partition("@")[0]
-        if (about := ID.search(mail["Subject"])) and name in {str(uuid5(UUID(about[0]), kind)) for kind in KINDS}:
-            one = heard[UUID(about[0])]
-            one.mails[name].add(mail["ID"])
-            one.email = next((to["Address"] for to in mail["To"] or ()), one.email)
-    for id_, placed in record.accepted.items():
-        heard[id_].email = placed.email
-    for line in record.cancelled:
-        if line.status == 200:
-            heard[line.order_id].cancelled = True
-    return dict(heard)
+async def collect(spool: Spool, client: aiohttp.ClientSession, provider: str, mailsink: str) -> None:
+    """Add the ledger and the mails. Raises `StackError`."""
+    with progress("reading") as advance:
+        async for page in outside.ledger_pages(client, provider):
+            ours = (entry for entry in page if ORDER_ID.fullmatch(entry["key"]))  # it has other merchants' keys, too
+            spool.add(_row("entry", row["key"], row["kind"], row["amount_cents"], row["currency"]) for row in ours)
+            advance(len(page))
+        async for page in outside.mail_pages(client, mailsink):
+            spool.add(_mails(page))
+            advance(len(page))
+
+
+def told(lines: Iterable[Line]) -> Iterator[Row]:
+    """The spool's rows for the clients' record."""
+    for line in lines:
+        if isinstance(line, Placed) and line.accepted:
+            yield _row("placed", str(line.order_id), line.email)
+        elif isinstance(line, Cancelled) and line.status == OK:
+            yield _row("cancelled", str(line.order_id))
+
+
+def _mails(page: list[outside.Document]) -> Iterator[Row]:
+    for mail in page:
+        name, about = mail["MessageID"].partition("@")[0], ORDER_ID.search(mail["Subject"])
+        if about and any(name == str(uuid5(UUID(about[0]), kind)) for kind in KINDS):
+            yield _row("mail", about[0], name, mail["ID"], next(iter(mail["To"]), ""))
+
+
+def _row(kind: str, order_id: str, *values: object) -> Row:
+    return Row(UUID(order_id).bytes, kind, json.dumps([order_id, *values]).encode())
+
+
+def slices(spool: Spool) -> Iterator[dict[UUID, Heard]]:
+    """Every order that the spool names, some thousands at a time, the oldest first."""
+    spool.sort()
+    low: UUID | None = FIRST
+    while low is not None:
+        subjects = Slice(low, spool.end(low, SLICE_ROWS))
+        yield _heard({kind: json.loads(array(rows)) for kind, rows in spool.read(subjects).items()})
+        low = subjects.next_low
+
+
+def _heard(rows: dict[str, list[list[Any]]]) -> dict[UUID, Heard]:
+    heard: defaultdict[str, Heard] = defaultdict(Heard)
+    for id_, *entry in rows.get("entry", ()):
+        heard[id_].book(*entry)
+    for id_, name, copy, email in rows.get("mail", ()):
+        heard[id_].mails[name].add(copy)
+        heard[id_].email = email or heard[id_].email
+    for id_, email in rows.get("placed", ()):
+        heard[id_].email = email
+    for (id_,) in rows.get("cancelled", ()):
+        heard[id_].cancelled = True
+    return {UUID(id_): one for id_, one in heard.items()}
 
 
 async def inside(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
     """Those of them that any database has. An order is written before anybody hears of it, so this is read last."""
-    found = {}
-    for start in range(0, len(ids), PAGE):
-        page, mails = ids[start : start + PAGE], defaultdict(set)
-        paid = await node["payment"].fetch("SELECT id, customer FROM payments WHERE id = ANY($1)", page)
-        wanted = [uuid5(id_, kind) for id_ in page for kind in KINDS]
-        for row in await node["notification"].fetch(
-            "SELECT id, order_id FROM notifications WHERE id = ANY($1)", wanted
-        ):
-            mails[row["order_id"]].add(str(row["id"]))
-        orders = await node["order"].fetch("SELECT id, customer, status FROM orders WHERE id = ANY($1)", page)
-        for row in (*paid, *orders):
-            found[row["id"]] = Stored(row.get("status", ""), row["customer"], frozenset(mails[row["id"]]))
-    return found
-
-
-async def _ledger(client: aiohttp.ClientSession, url: str) -> AsyncIterator[dict[str, Any]]:
-    after = 0
-    while after is not None:
-        page = await ask(client, "GET", f"{url}/v1/ledger", after=after, limit=PAGE)
-        for entry in page["entries"]:
-            yield entry
-        after = page["next"]
-
-
-async def _mails(client: aiohttp.ClientSession, url: str) -> AsyncIterator[dict[str, Any]]:
-    """The newest first, so one may come twice while others arrive."""
-    start = 0
-    while mails := (await ask(client, "GET", f"{url}/api/v1/messages", start=start, limit=PAGE))["messages"]:
-        for mail in mails:
-            yield mail
-        start += len(mails)
+    paid = await node["payment"].fetch(PAYMENTS, ids)
+    aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)
+    for row in await node["notification"].fetch(NOTIFICATIONS, ids):
+        mails[row["order_id"]].add(str(row["id"]))
+    return {
+        row["id"]: Stored(row.get("status", ""), row["customer"], frozenset(mails[row["id"]]), row["id"] in aware)
+        for row in (*paid, *await node["order"].fetch(ORDERS, ids))
+    }
