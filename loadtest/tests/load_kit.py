@@ -47,12 +47,13 @@ def run(directory: Path, requests: list[Request], **changes: Any) -> dict[str, A
     with Lines(directory / SECONDS, Second) as lines:
         for second in range(1, 11):
             lines.add(Second(float(second), 10, 0, 3, 0.01, 0.2))
-    record.write_sagas(directory, [Saga(r.due, 0.5, "confirmed", "") for r in requests if r.status == 202])
+    sagas = (f"{request.due},0.5,confirmed,\n" for request in requests if request.status == 202)
+    (directory / record.SAGAS).write_text(f"{','.join(Saga._fields)}\n{''.join(sagas)}")
     (directory / "manifest.json").write_text(json.dumps(MANIFEST))
     found = results.figures(directory) | REST
     verdict = judge(Gates(), found, HOLDS)
     results.write(directory, found | {"verify": HOLDS, "verdict": verdict.document})
-    assert len(record.requests(directory)) == len(requests)
+    assert len(list(record.requests(directory))) == len(requests)
     return results.read(directory)
 
 

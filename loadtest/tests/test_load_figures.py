@@ -1,5 +1,6 @@
 """Figures, verdicts and comparisons say no more than the records do."""
 
+import tracemalloc
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -16,11 +17,12 @@ from quicksand.load.capacity import growth
 from quicksand.load.compare import Side, critical, difference
 from quicksand.load.ledger import GoodputFallen, Ledger
 from quicksand.load.profiles import Gates
-from quicksand.load.record import Request, Saga, Second
+from quicksand.load.record import REQUESTS, SAGAS, Request, Saga, Second
 from quicksand.load.report import page
 from quicksand.load.report.charts import Chart, ticks
 from quicksand.load.series import Alert
-from quicksand.load.statistics import over_time, per_second, percentile
+from quicksand.load.statistics import percentile
+from quicksand.load.tables import tables
 from quicksand.load.verdict import EXIT, judge
 from quicksand.observe.slos import OBJECTIVES, ORDERS_LATENCY, Objective
 from quicksand.plot import ceiling
@@ -37,8 +39,25 @@ def test_percentiles_are_values_that_were_measured() -> None:
 
 
 def test_seconds_and_stretches_count_what_falls_into_them() -> None:
-    assert per_second([0.1, 0.9, 2.5, 9, -1], 3) == [2, 0, 1]
-    assert over_time([(0.1, 5), (0.2, 1), (3.5, 2)], 50) == [(0.5, 1), (3.5, 2)]
+    with tables(map(placed, [0.1, 0.9, 2.5, 9, -0.5]), []) as run:
+        assert run.per_stretch("due", "placing", 1, 3) == [2, 0, 1]
+    with tables([], [Saga(*times, "confirmed", "") for times in ((3.5, 2), (0.1, 5), (0.2, 1))]) as run:
+        assert run.over_time("placed", "ended", 50) == [(0.5, 1), (3.5, 2)]
+
+
+def test_ten_times_the_requests_need_no_more_memory(tmp_path: Path) -> None:
+    directory, peaks = tmp_path / "run", []
+    run(directory, STEADY)
+    files = {file: file.read_text().splitlines(keepends=True) for file in (directory / REQUESTS, directory / SAGAS)}
+    for times in (10, 100):
+        for file, (names, *rows) in files.items():
+            file.write_text(names + "".join(rows) * times)
+        tracemalloc.start()
+        assert results.figures(directory)["requests"] == times * len(STEADY)
+        page.write(directory)
+        peaks.append(tracemalloc.get_traced_memory()[1])
+        tracemalloc.stop()
+    assert peaks[1] < peaks[0] + 1e6  # to hold the rows takes 4 MB
 
 
 def test_a_leak_is_a_slope_and_warming_up_is_none() -> None:
@@ -195,7 +214,8 @@ def test_a_step_is_carried_when_its_orders_end_as_fast_as_they_came_however_long
     dues = [start + n / rate for start, rate in ((0, 2), (10, 4), (20, 8)) for n in range(10 * rate)]
     for last_takes, carried in ((4.0, [True, True, True]), (9.0, [True, True, False])):
         orders = [Saga(due, 4.0 if due < 20 else last_takes, "confirmed", "") for due in dues]
-        steps = results._steps(phases, [placed(due) for due in dues], orders, [])
+        with tables(map(placed, dues), orders) as run:
+            steps = results._steps(phases, run, [])
         assert [step["carried"] for step in steps] == carried
 
 
@@ -205,7 +225,8 @@ def test_a_step_for_which_visitors_were_dropped_is_not_carried() -> None:
     orders = [Saga(due, 0.5, "confirmed", "") for due in dues]
     for second, carried in ((10.01, [False, True]), (11.01, [True, False])):  # the tenth second, and the eleventh
         dropped = [Second(second, 2, 1, 3, 0.0, 0.1)]
-        steps = results._steps(phases, [placed(due) for due in dues], orders, dropped)
+        with tables(map(placed, dues), orders) as run:
+            steps = results._steps(phases, run, dropped)
         assert [step["carried"] for step in steps] == carried
 
 

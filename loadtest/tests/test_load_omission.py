@@ -98,7 +98,7 @@ def accounted(directory: Path) -> list[float]:
     """How long those who placed an order waited; everybody who was due was let in."""
     seconds = record.seconds(directory)
     assert sum(second.dropped for second in seconds) == 0
-    requests = record.requests(directory)
+    requests = sorted(record.requests(directory))
     assert len({request.visit for request in requests}) <= sum(second.due for second in seconds)
     return [request.seconds for request in requests if request.name == PLACE]
 

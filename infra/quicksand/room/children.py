@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
+from quicksand import killed
 from quicksand.errors import StackError
 
 Process = asyncio.subprocess.Process
@@ -46,13 +47,15 @@ async def document(*words: str) -> Any:
     try:
         return json.loads(output)
     except ValueError:
-        raise failure(errors) from None
+        raise failure(errors, process.returncode) from None
 
 
-def failure(errors: bytes) -> StackError:
+def failure(errors: bytes, status: int | None) -> StackError:
     """The last line of a command's standard error. Its note, which is for the log, has the lines before."""
     lines = errors.decode(errors="replace").strip().splitlines()
-    error = StackError(lines.pop() if lines else "it ended without a message, as when it is killed for lack of memory")
+    if status == killed.STATUS:
+        lines.append(killed.explained("the command"))
+    error = StackError(lines.pop() if lines else f"the command ended with status {status}, and without a message")
     if lines:
         error.add_note("\n".join(lines))
     return error

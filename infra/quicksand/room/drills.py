@@ -88,7 +88,7 @@ class Drills:
                     run.over = run.happened("recovered") is not None
             errors = await process.stderr.read()
             if await process.wait():
-                raise failure(errors)
+                raise failure(errors, process.returncode)
 
     async def repair(self) -> None:
         """Undo the fault now, whatever has not been seen of it yet. Raises `StackError` where there is none."""

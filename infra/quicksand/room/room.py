@@ -36,7 +36,7 @@ LEAVE_SECONDS = 10.0  # a page that is loaded anew is away for a moment
 RETURN_SECONDS = 90.0  # for a part that was killed
 JUDGE_AGAIN_SECONDS = 3.0
 RECENT_LOOKS = 20  # before a drill that are in its curve
-MOST_RECORDED = 20_000  # orders: `verify` reads what was told of all of them
+MOST_RECORDED = 20_000  # orders: in a container the record is in memory (tmpfs)
 DRILL = "The drill"
 A_FEW = 4  # orders a second: a drill needs some to show anything
 

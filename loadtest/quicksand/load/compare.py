@@ -8,13 +8,12 @@ from statistics import fmean, variance
 from typing import Any, Literal
 
 from quicksand.errors import StackError
-from quicksand.load import record, results
+from quicksand.load import results
 from quicksand.load.capacity import per_order
 from quicksand.load.plan import Plan
 from quicksand.load.report.charts import Chart
 from quicksand.load.report.page import environment
-from quicksand.load.results import PLACE
-from quicksand.load.statistics import over_time
+from quicksand.load.tables import of_runs
 
 MOST_RATES_APART = 1.05
 LEAST_REPEATS = 3
@@ -106,10 +105,9 @@ def page(rows: Sequence[Row], a: Side, b: Side) -> str:
     seconds = max(found["seconds"] for side in (a, b) for found in side.results)
     placing, completing = {}, {}
     for side in (a, b):
-        requests = [request for directory in side.directories for request in record.requests(directory)]
-        orders = [saga for directory in side.directories for saga in record.sagas(directory)]
-        placing[side.name] = over_time([(r.due, r.seconds) for r in requests if r.name == PLACE], 95)
-        completing[side.name] = over_time([(s.placed, s.seconds) for s in orders if s.seconds is not None], 95)
+        with of_runs(*side.directories) as runs:
+            placing[side.name] = runs.over_time("due", "placing", 95)
+            completing[side.name] = runs.over_time("placed", "ended", 95)
     charts = [
         Chart("Placing an order, p95", "seconds", placing, seconds),
         Chart("From placed to its end, p95", "seconds", completing, seconds),

@@ -1,6 +1,7 @@
 """A run's record: a line for each request and each second, on disk as it happens, and one for each order afterwards."""
 
 import csv
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO, Any, NamedTuple, Self, TypeVar
@@ -92,39 +93,40 @@ class Lines:
         self._file.close()
 
 
-def requests(directory: Path) -> list[Request]:
-    """What a run sent, by when it was due."""
+def requests(directory: Path) -> Iterator[Request]:
+    """What a run sent, in the order of the responses."""
     return _rows(directory / REQUESTS, Request)
 
 
 def seconds(directory: Path) -> list[Second]:
     """What its generator did, second by second."""
-    return _rows(directory / SECONDS, Second)
+    return sorted(_rows(directory / SECONDS, Second))
 
 
-def _rows(file: Path, kind: type[RowT]) -> list[RowT]:
+def sagas(directory: Path) -> Iterator[Saga]:
+    """How a run's orders ended."""
+    for placed, took, status, reason in _texts(directory / SAGAS):
+        yield Saga(float(placed), float(took) if took else None, status, reason)
+
+
+def _rows(file: Path, kind: type[RowT]) -> Iterator[RowT]:
     types = tuple(kind.__annotations__.values())
+    return (kind(*(make(text) for make, text in zip(types, row, strict=True))) for row in _texts(file))
+
+
+def _texts(file: Path) -> Iterator[list[str]]:
     with file.open() as lines:
         rows = csv.reader(lines)
         next(rows, None)  # the columns' names
-        return sorted(kind(*(make(text) for make, text in zip(types, row, strict=True))) for row in rows)
+        yield from rows
 
 
-async def ended(connection: "asyncpg.Connection[Any]", run: str, started: float) -> list[Saga]:
+async def write_sagas(directory: Path, connection: "asyncpg.Connection[Any]", run: str, started: float) -> None:
     """What became of all orders whose keys are this run's, from the orders database."""
     since = datetime.fromtimestamp(started - 5, UTC)
-    return [Saga(*row) for row in await connection.fetch(ORDERS, run, started, since)]
-
-
-def write_sagas(directory: Path, sagas: list[Saga]) -> None:
     with (directory / SAGAS).open("w") as file:
         lines = csv.writer(file)
         lines.writerow(Saga._fields)
-        lines.writerows(sagas)
-
-
-def sagas(directory: Path) -> list[Saga]:
-    """How a run's orders ended."""
-    with (directory / SAGAS).open() as file:
-        rows = list(csv.reader(file))[1:]
-    return [Saga(float(p), float(s) if s else None, status, reason) for p, s, status, reason in rows]
+        async with connection.transaction(readonly=True):
+            async for row in connection.cursor(ORDERS, run, started, since, prefetch=2_000):
+                lines.writerow(row)

@@ -1,7 +1,7 @@
 """The figures of a run, made from its files alone, so that they can be made again."""
 
 import json
-from collections import Counter
+from bisect import bisect_right
 from collections.abc import Sequence
 from itertools import accumulate, takewhile
 from pathlib import Path
@@ -11,8 +11,9 @@ from quicksand import meters
 from quicksand.load import record
 from quicksand.load.arrivals import Phase
 from quicksand.load.plan import Plan
-from quicksand.load.record import Request, Saga, Second
-from quicksand.load.statistics import percentile, percentiles
+from quicksand.load.record import Second
+from quicksand.load.statistics import percentile, rank
+from quicksand.load.tables import Tables, of_runs
 from quicksand.meters.load import Result
 from quicksand.observe.slos import ORDERS_LATENCY, SAGAS_IN_TIME, Objective
 
@@ -25,34 +26,33 @@ STEP_KEPT = 0.9  # of the orders offered in a step, those that must be accepted,
 
 def figures(directory: Path) -> dict[str, Any]:
     """Everything that the verdict, the report and a comparison need; seconds and shares throughout."""
-    plan = Plan.read(directory / "plan.json")
-    requests, seconds, orders = record.requests(directory), record.seconds(directory), record.sagas(directory)
-    placed = [request for request in requests if request.name == PLACE]
+    plan, seconds = Plan.read(directory / "plan.json"), record.seconds(directory)
     phases = plan.profile.phases
     length = max(1.0, sum(phase.seconds for phase in phases))
-    if (plan.profile.stops or plan.stop_file.exists()) and seconds:
-        length = min(length, max(request.due for request in requests) if requests else length)
-    return {
-        "seconds": length,
-        "generator": _generator(seconds),
-        "requests": len(requests),
-        "offered_orders_per_second": len(placed) / length,
-        "accepted_orders_per_second": sum(request.status == 202 for request in placed) / length,
-        "finished_orders_per_second": sum(_ended(saga) < length for saga in orders) / length,
-        "errors": _share(requests, "failed", "timeout"),
-        "refused": _share(requests, "refused"),
-        "rejected": _share(placed, "rejected"),
-        "lost_reads": sum(request.name == LOOK and request.status == 404 for request in requests),
-        "by_name": _by_name(requests),
-        "late": {
-            ORDERS_LATENCY.name: _late(ORDERS_LATENCY, [r.seconds for r in placed if r.status == 202]),
-            SAGAS_IN_TIME.name: _late(SAGAS_IN_TIME, [saga.seconds for saga in orders]),
-        },
-        "place": percentiles([request.seconds for request in placed]),
-        "complete": percentiles([saga.seconds for saga in orders if saga.seconds is not None]),
-        "outcomes": dict(Counter(saga.outcome for saga in orders)),
-        "steps": _steps(phases, placed, orders, seconds) if len(phases) > 1 else [],
-    }
+    with of_runs(directory) as run:
+        if (plan.profile.stops or plan.stop_file.exists()) and seconds:
+            length = min(length, run.most("due", "requests") or length)
+        return {
+            "seconds": length,
+            "generator": _generator(seconds),
+            "requests": run.count("requests"),
+            "offered_orders_per_second": run.count("placing") / length,
+            "accepted_orders_per_second": run.count("placing WHERE status = 202") / length,
+            "finished_orders_per_second": run.count("ended WHERE placed + seconds < ?", length) / length,
+            "errors": _share(run, "requests", "failed", "timeout"),
+            "refused": _share(run, "requests", "refused"),
+            "rejected": _share(run, "placing", "rejected"),
+            "lost_reads": run.count("requests WHERE name = ? AND status = 404", LOOK),
+            "by_name": {name: _of_name(run, name) for name in run.counts("name", "requests")},
+            "late": {
+                ORDERS_LATENCY.name: _late(run, ORDERS_LATENCY, "placing WHERE status = 202"),
+                SAGAS_IN_TIME.name: _late(run, SAGAS_IN_TIME, "sagas"),
+            },
+            "place": run.percentiles("seconds", "placing"),
+            "complete": run.percentiles("seconds", "ended"),
+            "outcomes": run.counts("outcome", "sagas"),
+            "steps": _steps(phases, run, seconds) if len(phases) > 1 else [],
+        }
 
 
 def read(directory: Path) -> dict[str, Any]:
@@ -64,26 +64,29 @@ def write(directory: Path, results: dict[str, Any]) -> None:
     (directory / FILE).write_text(json.dumps(results, indent=2) + "\n")
 
 
-def _share(requests: list[Request], *results: Result) -> float:
-    return sum(request.result in results for request in requests) / max(1, len(requests))
+def _share(run: Tables, rows: str, *results: Result) -> float:
+    counts = run.counts("result", rows)
+    return sum(counts.get(result, 0) for result in results) / max(1, sum(counts.values()))
 
 
-def _late(objective: Objective, seconds: Sequence[float | None]) -> float:
+def _late(run: Tables, objective: Objective, rows: str) -> float:
     """The share of these that took longer than the objective has it, or has not ended."""
-    return sum(took is None or took > objective.seconds for took in seconds) / max(1, len(seconds))
+    counts = run.counts("seconds IS NULL OR seconds > ?", rows, objective.seconds)
+    return counts.get(1, 0) / max(1, sum(counts.values()))
 
 
 def _generator(seconds: list[Second]) -> dict[str, float | int]:
     """Lateness is the visitors', not the seconds': a generator that stands still for ten writes down a single one."""
-    lags = [second.lag for second in seconds for _ in range(second.due)]
+    by_lag = sorted((second for second in seconds if second.due), key=lambda second: second.lag)
+    visitors = list(accumulate(second.due for second in by_lag))
     busy = [second.cpu for second in seconds if second.due]
     return {
         "due": sum(second.due for second in seconds),
         "dropped": sum(second.dropped for second in seconds),
         "cpu": sum(busy) / max(1, len(busy)),
         "cpu_p95": percentile(busy, 95) if busy else 0.0,
-        "lag_p95": percentile(lags, 95) if lags else 0.0,
-        "lag_worst": max(lags, default=0.0),
+        "lag_p95": by_lag[bisect_right(visitors, rank(visitors[-1], 95))].lag if by_lag else 0.0,
+        "lag_worst": by_lag[-1].lag if by_lag else 0.0,
         "most_in_flight": max((second.in_flight for second in seconds), default=0),
     }
 
@@ -99,23 +102,18 @@ def saturated(generator: dict[str, float]) -> str:
     return ""
 
 
-def _by_name(requests: list[Request]) -> dict[str, dict[str, Any]]:
-    found = {}
-    for name in sorted({request.name for request in requests}):
-        mine = [request for request in requests if request.name == name]
-        answers = sorted(Counter(request.status for request in mine).items())
-        found[name] = {
-            "count": len(mine),
-            "answers": {str(status or "none"): count for status, count in answers},
-            **percentiles([request.seconds for request in mine]),
-            "service_p50": percentile([request.service for request in mine], 50),
-        }
-    return found
+def _of_name(run: Tables, name: str) -> dict[str, Any]:
+    rows = "requests WHERE name = ?"
+    answers = run.counts("status", rows, name)
+    return {
+        "count": sum(answers.values()),
+        "answers": {str(status or "none"): count for status, count in answers.items()},
+        **run.percentiles("seconds", rows, name),
+        "service_p50": run.percentiles("service", rows, name)["p50"],
+    }
 
 
-def _steps(
-    phases: Sequence[Phase], placed: list[Request], orders: list[Saga], seconds: list[Second]
-) -> list[dict[str, Any]]:
+def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[dict[str, Any]]:
     """Orders end a while after they were placed: a step's ends are counted later by what it took in the one before.
 
     A step for which visitors had to be dropped was not carried: their orders are among nothing that was sent.
@@ -125,16 +123,16 @@ def _steps(
     usual: float | None = None
     for phase, end in zip(phases, ends, strict=True):
         start = end - phase.seconds
-        mine = [request for request in placed if start <= request.due < end]
-        if not mine:
+        mine = "placing WHERE due >= ? AND due < ?"
+        if not (statuses := run.counts("status", mine, start, end)):
             break
-        accepted = sum(request.status == 202 for request in mine) / phase.seconds
-        took = [saga.seconds for saga in orders if saga.seconds is not None and start <= saga.placed < end]
-        median = percentile(took, 50) if took else 0.0
+        accepted = statuses.get(202, 0) / phase.seconds
+        median = run.percentiles("seconds", "ended WHERE placed >= ? AND placed < ?", start, end).get("p50", 0.0)
         later = median if usual is None else usual
-        finished = sum(start + later <= _ended(saga) < end + later for saga in orders) / phase.seconds
+        ending = "ended WHERE placed + seconds >= ? AND placed + seconds < ?"
+        finished = run.count(ending, start + later, end + later) / phase.seconds
         usual = median
-        offered = len(mine) / phase.seconds
+        offered = sum(statuses.values()) / phase.seconds
         dropped = sum(second.dropped for second in seconds if start < second.at - 0.5 <= end)  # `at`: the second's end
         rows.append(
             {
@@ -142,7 +140,7 @@ def _steps(
                 "offered": offered,
                 "accepted": accepted,
                 "finished": finished,
-                "place": percentiles([request.seconds for request in mine]),
+                "place": run.percentiles("seconds", mine, start, end),
                 "carried": not dropped and min(accepted, finished) >= STEP_KEPT * offered,
             }
         )
@@ -160,7 +158,3 @@ def knee_in_words(steps: list[dict[str, Any]]) -> str:
     if found is None:
         return "not even the first step was carried"
     return f"the knee: {found['offered']:.1f} orders a second are the most that were carried"
-
-
-def _ended(saga: Saga) -> float:
-    return saga.placed + saga.seconds if saga.seconds is not None else float("inf")

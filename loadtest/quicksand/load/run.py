@@ -15,6 +15,7 @@ from uuid import uuid4
 
 import asyncpg
 
+from quicksand import killed
 from quicksand.bench import cpu
 from quicksand.bench.watch import PATIENCE_SECONDS, Watch
 from quicksand.failures import Failures
@@ -30,9 +31,11 @@ from quicksand.observe.boards.kit import Panel
 from quicksand.stack import Stack, StackError
 from quicksand.verify import checks
 from quicksand.verify.addresses import Addresses
-from quicksand.verify.client_record import Recorder, read
+from quicksand.verify.client_record import Recorder, stream
 from quicksand.verify.endings import Bounds
-from quicksand.verify.lines import ProductPut
+from quicksand.verify.history import history
+from quicksand.verify.lines import Placed, ProductPut
+from quicksand.verify.spool import scratch
 
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
@@ -85,7 +88,7 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
         started = float((directory / "started").read_text())
         backlog = await _backlog(watch, plan)
         after = await looks.sample()
-        record.write_sagas(directory, await record.ended(looks.orders, plan.run, started))
+        await record.write_sagas(directory, looks.orders, plan.run, started)
         events, content = await looks.events(since)
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
@@ -152,6 +155,8 @@ async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> 
             if process.returncode is None:
                 process.terminate()
                 await process.wait()
+    if code == killed.STATUS:
+        raise StackError(killed.explained("the generator"))
     if code or not (plan.directory / "started").exists():
         last = "; ".join(log.read_text().splitlines()[-2:])
         raise StackError(f"the generator ended with status {code}: {last} (all of it: {log})")
@@ -196,7 +201,7 @@ async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
 async def _backlog(watch: Watch, plan: Plan) -> float | None:
     """Seconds from the last arrival until nothing was on its way; `None` if that took too long."""
     ended = (plan.directory / "ended").stat().st_mtime
-    accepted = len(read(plan.directory / TOLD).accepted)
+    accepted = _accepted(plan.directory / TOLD)
     print("waiting until the backlog is gone", flush=True)
     for _ in range(1 + int(plan.profile.gates.backlog // PATIENCE_SECONDS)):
         try:
@@ -207,11 +212,20 @@ async def _backlog(watch: Watch, plan: Plan) -> float | None:
     return None
 
 
+def _accepted(told: Path) -> int:
+    """The number of orders. A request that is repeated may name its order again."""
+    with scratch("CREATE TABLE orders (id TEXT)") as database:
+        ids = ((str(line.order_id),) for line in stream(told) if isinstance(line, Placed) and line.accepted)
+        database.executemany("INSERT INTO orders VALUES (?)", ids)
+        return int(database.execute("SELECT count(DISTINCT id) FROM orders").fetchone()[0])
+
+
 async def _verify(target: Target, directory: Path, gates: Gates) -> dict[str, Any] | None:
     """What `verify` says about what the visitors were told; `None` where it could not check."""
     addresses, bounds = Addresses.load(target.stack.name), Bounds(gates.unasked, gates.gap)
     try:
-        report = await checks.run(addresses, read(directory / TOLD), bounds=bounds)
+        with history(stream(directory / TOLD)) as told:
+            report = await checks.run(addresses, told, bounds=bounds)
     except (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError) as error:
         print(error, file=sys.stderr)
         return None

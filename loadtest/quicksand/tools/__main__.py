@@ -10,10 +10,13 @@ from contextlib import contextmanager, nullcontext
 from quicksand.cli import program
 from quicksand.cli.parser import CANNOT
 from quicksand.load.runs import RUNS
+from quicksand.tools.watching import continue_as_child
 
 
 def main() -> None:
     words = sys.argv[1:]
+    if os.getpid() == 1:
+        continue_as_child(" ".join(words[:1]))
     loads = words[:1] in (["load"], ["drill"]) and not {"list", *program.HELP} & {*words}
     with _load() if loads else nullcontext():
         program.main(in_container=True)

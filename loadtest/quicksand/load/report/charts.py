@@ -1,8 +1,7 @@
 """Which charts a run has: what visitors saw above, what the system did below, on one axis."""
 
 import json
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from html import escape
@@ -10,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.load import record, series
-from quicksand.load.results import PLACE
-from quicksand.load.statistics import PERCENTS, over_time, per_second
+from quicksand.load.statistics import PERCENTS
+from quicksand.load.tables import Tables
 from quicksand.observe.preview.words import value
 from quicksand.plot import COLOURS, Plot, Point, ceiling
 
@@ -77,11 +76,10 @@ def clock(at: float, seconds: float) -> str:
 class Charts:
     """Of one run's files. `seconds`: how long the axis is, the time until all was at rest included."""
 
-    def __init__(self, directory: Path, results: dict[str, Any]) -> None:
-        self._requests = record.requests(directory)
+    def __init__(self, directory: Path, results: dict[str, Any], run: Tables) -> None:
+        self._run = run
         self._generator = record.seconds(directory)
-        self._sagas = record.sagas(directory)
-        ended = max((saga.placed + (saga.seconds or 0) for saga in self._sagas), default=0.0)
+        ended = run.most("placed + coalesce(seconds, 0)", "sagas") or 0.0
         self.seconds = max(results["seconds"], ended, 1.0)
         self._every = max(1.0, round(self.seconds / MOST_POINTS))
         file = directory / "series.json"
@@ -91,19 +89,15 @@ class Charts:
 
     @property
     def client(self) -> list[Chart]:
-        placed = [request for request in self._requests if request.name == PLACE]
-        ended = [saga for saga in self._sagas if saga.seconds is not None]
-        asked = [(request.due, request.seconds) for request in placed]
-        completed = [(saga.placed, saga.seconds or 0.0) for saga in ended]
         orders = {
-            "offered": self._rate(request.due for request in placed),
-            "accepted": self._rate(request.due for request in placed if request.status == 202),
-            "at their end": self._rate(saga.placed + (saga.seconds or 0) for saga in ended),
+            "offered": self._rate("due", "placing"),
+            "accepted": self._rate("due", "placing WHERE status = 202"),
+            "at their end": self._rate("placed + seconds", "ended"),
         }
         return [
             self._chart("Orders", "a second", orders),
-            self._chart("Placing an order", "seconds, from when it was due", self._percents(asked)),
-            self._chart("From placed to confirmed or cancelled", "seconds", self._percents(completed)),
+            self._chart("Placing an order", "seconds, from when it was due", self._percents("due", "placing")),
+            self._chart("From placed to confirmed or cancelled", "seconds", self._percents("placed", "ended")),
             self._chart("All requests, by what came back", "a second", self._answers()),
         ]
 
@@ -126,16 +120,15 @@ class Charts:
             self._chart(title, "", lines) for title, lines in self._seen.items() if lines and title != series.FAULTS
         ]
 
-    def _percents(self, points: list[Point]) -> dict[str, list[Point]]:
-        return {f"p{percent}": over_time(points, percent, max(LEAST_SECONDS, self._every)) for percent in PERCENTS}
+    def _percents(self, at: str, rows: str) -> dict[str, list[Point]]:
+        every = max(LEAST_SECONDS, self._every)
+        return {f"p{percent}": self._run.over_time(at, rows, percent, every) for percent in PERCENTS}
 
     def _answers(self) -> dict[str, list[Point]]:
-        by_result: defaultdict[str, list[float]] = defaultdict(list)
-        for request in self._requests:
-            by_result[request.result].append(request.due + request.seconds)
-        return {result: self._rate(moments) for result, moments in sorted(by_result.items())}
+        results = self._run.counts("result", "requests")
+        return {result: self._rate("due + seconds", f"requests WHERE result = '{result}'") for result in results}
 
-    def _rate(self, moments: Iterable[float]) -> list[Point]:
+    def _rate(self, at: str, rows: str) -> list[Point]:
         every = self._every
-        counts = per_second((moment / every for moment in moments), int(self.seconds / every) + 1)
+        counts = self._run.per_stretch(at, rows, every, int(self.seconds / every) + 1)
         return [((index + 0.5) * every, count / every) for index, count in enumerate(counts)]

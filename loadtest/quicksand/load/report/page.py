@@ -10,6 +10,7 @@ from quicksand.load import results as figures
 from quicksand.load.capacity import growth, per_order
 from quicksand.load.plan import Plan
 from quicksand.load.report.charts import Charts
+from quicksand.load.tables import of_runs
 from quicksand.observe.preview.words import value
 
 
@@ -17,16 +18,17 @@ def write(directory: Path) -> Path:
     """Into the run's directory. Returns the file."""
     results = figures.read(directory)
     template = environment().get_template("page.html")
-    page = template.render(
-        plan=Plan.read(directory / "plan.json"),
-        manifest=json.loads((directory / "manifest.json").read_text()),
-        results=results,
-        verdict=results["verdict"],
-        charts=Charts(directory, results),
-        costs=per_order(results),
-        growth=growth(results),
-        knee=figures.knee_in_words(results["steps"]),
-    )
+    with of_runs(directory) as run:
+        page = template.render(
+            plan=Plan.read(directory / "plan.json"),
+            manifest=json.loads((directory / "manifest.json").read_text()),
+            results=results,
+            verdict=results["verdict"],
+            charts=Charts(directory, results, run),
+            costs=per_order(results),
+            growth=growth(results),
+            knee=figures.knee_in_words(results["steps"]),
+        )
     file = directory / "report.html"
     file.write_text(page)
     return file
