@@ -1,7 +1,7 @@
 """What components use, read from /proc. A tree's CPU time is that of its living processes, and what ended ones left."""
 
 import os
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from quicksand.native.processes import tree
@@ -21,6 +21,11 @@ def footprint(pids: Mapping[str, int]) -> tuple[dict[str, float], dict[str, floa
     memory = {name: sum(1024 * _field(pid, "smaps_rollup", "Pss:") for pid in found) for name, found in trees.items()}
     written = {name: sum(_field(pid, "io", "write_bytes:") for pid in found) for name, found in trees.items()}
     return memory, written
+
+
+def of(pids: Collection[int]) -> tuple[float, float]:
+    """CPU seconds and bytes written so far by these processes, and by their children that have ended."""
+    return sum(map(_cpu_seconds, pids)), sum(_field(pid, "io", "write_bytes:") for pid in pids)
 
 
 def _cpu_seconds(pid: int) -> float:
