@@ -23,9 +23,10 @@ from quicksand.topology.partitions import as_grown, extended
 from quicksand.verify import broker, database
 from quicksand.verify.addresses import Addresses
 
+# A lone replica writes no heartbeats. It is alive if the broker has its consumer: $1 are the consumed partitions.
 HOLDERS = """
-    SELECT number, active, name AS holder FROM partitions LEFT JOIN members ON name = holder AND expires_at > now()
-    ORDER BY number
+    SELECT number, active, CASE WHEN expires_at > now() OR number = ANY($1::int[]) THEN holder END AS holder
+    FROM partitions LEFT JOIN members ON name = holder ORDER BY number
 """
 PENDING = "SELECT partition, count(*) FROM orders WHERE status = 'pending' GROUP BY partition"
 MAXIMUM = 64
@@ -58,7 +59,11 @@ def table(
 async def run(stack: str | None) -> int:
     addresses = Addresses.load(stack)
     async with database.connect(addresses) as databases, broker.connect(addresses) as queues:
-        holders = await database.from_each(databases.primary, HOLDERS)
+        consumed = {name.rpartition("/")[2] for name in await queues.consumed()}
+        holders = {
+            service: await node.fetch(HOLDERS, [n for n in range(MAXIMUM) if f"{service}.p{n:02d}" in consumed])
+            for service, node in databases.primary.items()
+        }
         pending = {row["partition"]: row["count"] for row in await databases.primary["order"].fetch(PENDING)}
         print("\n".join(table(holders, await queues.ready(), pending)))
     return 0 if all(row["holder"] for rows in holders.values() for row in rows) else 1

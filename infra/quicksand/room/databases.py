@@ -87,6 +87,7 @@ class Databases:
         self._order = self._servers  # whom to ask first
         self._away: set[str] = set()
         self._leader = ""
+        self._caught_up = -math.inf
         self._new_until = 0.0  # so long the leader is a new one
         self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_LOOKS))
 
@@ -97,7 +98,7 @@ class Databases:
         nodes = [node for node, _ in found]
         for node in nodes:
             if node.name in beats and not node.leads:
-                node.behind = max(0.0, max(beats.values()) - beats[node.name])
+                node.behind = self._behind(max(beats.values()) - beats[node.name], compared=len(beats) > 1)
         self._note_leader(nodes)
         rank = {
             node.name: (node.state != "ready", node.behind > UP_TO_DATE_SECONDS, node.leads, node.name)
@@ -121,6 +122,13 @@ class Databases:
         for server in self._servers:
             server.close()
         self._leader = ""
+
+    def _behind(self, seconds: float, *, compared: bool) -> float:
+        """The standby's lag, given the difference of the heartbeats. An idle primary writes none, which is no lag."""
+        now = time.monotonic()
+        if compared and not seconds:
+            self._caught_up = now
+        return min(seconds, now - self._caught_up)
 
     def _note_leader(self, nodes: list[Node]) -> None:
         if leader := next((node for node in nodes if node.leads), None):

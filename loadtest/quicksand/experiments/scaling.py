@@ -31,7 +31,8 @@ POLL_SECONDS = 0.1
 LATEST_SECONDS = 60.0
 SHARES = """
     SELECT count(number) FROM members LEFT JOIN partitions ON holder = name AND active
-    WHERE expires_at > now() GROUP BY name
+    WHERE expires_at > now() OR name = ALL(SELECT holder FROM partitions)  -- a lone replica writes no heartbeats
+    GROUP BY name
 """
 LINE = "{:>8}{:>17}{:>24}"
 

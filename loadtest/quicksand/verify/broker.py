@@ -2,8 +2,8 @@
 
 Two sources for the queues, because neither is enough. A passive declaration over AMQP counts what is ready now, if the
 queue's leader answers (`count`), but not what a consumer holds unacknowledged. The management API counts both, but from
-statistics that are up to `STATISTICS_AGE_SECONDS` old (RabbitMQ's defaults: collected every 5 s; the native stack asks
-for 1 s).
+statistics that are up to `STATISTICS_AGE_SECONDS` old (RabbitMQ's defaults: collected every 5 s; our broker counts
+quorum queues every second).
 """
 
 import asyncio
@@ -96,6 +96,11 @@ class Broker:
                 raise StackError(f"nobody knows how full {', '.join(unknown)} is: the queue's leader does not answer")
             await asyncio.sleep(LEADER_SECONDS)
 
+    async def consumed(self) -> set[str]:
+        """The queues that have a consumer now, as `vhost/queue`."""
+        counts = {f"{row['vhost']}/{row['name']}": await self._count(row) for row in await self._queues()}
+        return {queue for queue, found in counts.items() if found and found.consumers}
+
     async def _queues(self) -> list[dict[str, Any]]:
         if not self._url:
             return self._declared
@@ -104,6 +109,10 @@ class Broker:
 
     async def _ready(self, row: Mapping[str, Any]) -> int | None:
         """How many messages wait, or `None` if the queue's leader does not answer."""
+        found = await self._count(row)
+        return None if found is None else found.ready
+
+    async def _count(self, row: Mapping[str, Any]) -> "Count | None":
         vhost, queue = row["vhost"], row["name"]
         try:
             channel = self._channels.get(vhost)
@@ -112,10 +121,10 @@ class Broker:
             found = await count(channel, queue)
         except ChannelNotFoundEntity:
             del self._channels[vhost]  # the broker closes a channel that asks for what is not there
-            return 0
+            return Count(0, 0)
         except (AMQPError, OSError, RuntimeError) as error:
             raise StackError(f"queue {vhost}/{queue} cannot be read: {error}; see make status") from None
-        return None if found is None or (found == Count(0, 0) and row.get("state") in UNREACHABLE) else found.ready
+        return None if found == Count(0, 0) and row.get("state") in UNREACHABLE else found
 
 
 class Count(NamedTuple):

@@ -84,9 +84,10 @@ async def instances_of(settings: SettingsOf, broker: Broker, name: str) -> Async
 
 
 async def shares(sql: Sql) -> dict[str, int]:
-    """How many partitions each live instance has, by its number."""
+    """How many partitions each live instance has, by its number. One that has all of them writes no heartbeats."""
     rows = await sql.fetch("""
         SELECT split_part(name, ':', 2) AS instance, count(number) AS count
-        FROM members LEFT JOIN partitions ON holder = name WHERE expires_at > now() GROUP BY name
+        FROM members LEFT JOIN partitions ON holder = name
+        WHERE expires_at > now() OR name = ALL(SELECT holder FROM partitions) GROUP BY name
     """)
     return {row["instance"]: row["count"] for row in rows}

@@ -12,6 +12,7 @@ from prometheus_client import REGISTRY
 from sqlalchemy import text
 
 import chassis.data.consistency
+from chassis.data.cluster import TIMELINE
 from chassis.data.consistency import ANYTHING, HEADER, PRIMARY_ONLY, Position, needed, token_of
 from chassis.data.database import Database, Transaction
 from chassis.data.ids import uuid7
@@ -214,9 +215,45 @@ async def test_the_heartbeat_tells_a_replica_that_stands_still_from_a_primary_at
 
     assert await eventually(judged) == "None", "nobody wrote for a minute, and the replica has it all"
     await replica.execute("SELECT pg_wal_replay_pause()")
+    await write(pair)
     await eventually(lambda: seen_as("lagging"))
     await replica.execute("SELECT pg_wal_replay_resume()")
     await eventually(lambda: seen_as("None"))
+
+
+@pytest.mark.parametrize("promoted", [False, True])
+async def test_a_replica_that_has_all_wal_needs_a_heartbeat_only_for_a_new_timeline(
+    pair: Database, sql: Sql, *, promoted: bool
+) -> None:
+    watch = replica_of(Reads(pair))
+    timeline = await sql.fetchval(f"SELECT {TIMELINE}")
+
+    async def beats() -> list[bool]:
+        """Whether a check has written a heartbeat. Empty if others have written WAL meanwhile."""
+        old = "UPDATE heartbeat SET at = '2000-01-01', timeline = $1 FROM set_config('synchronous_commit', 'on', true)"
+        await sql.execute(old, timeline - promoted)
+        shown = await watch._look()
+        beaten = await watch._beat(shown)
+        written = await sql.fetchval("SELECT at > '2000-01-01' FROM heartbeat")
+        return [written] if shown and beaten and shown.position == beaten.position else []
+
+    assert await eventually(beats) == [promoted]
+
+
+async def test_the_first_write_after_an_idle_time_is_no_lag(pair: Database, replica: Sql, sql: Sql) -> None:
+    watch = replica_of(Reads(pair))
+
+    async def caught_up() -> bool:
+        await sql.execute("UPDATE heartbeat SET at = '2000-01-01' FROM set_config('synchronous_commit', 'on', true)")
+        await watch._watch()
+        return watch._caught_up > 0
+
+    await eventually(caught_up)
+    await replica.execute("SELECT pg_wal_replay_pause()")
+    await write(pair)
+    await watch._watch()
+    await watch._watch()
+    assert REGISTRY.get_sample_value("replica_lag_seconds") < 3600
 
 
 async def _shows_same(replica: Sql, primary: Sql) -> bool:

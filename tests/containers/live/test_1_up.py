@@ -12,6 +12,7 @@ from outside.waiting import eventually
 from quicksand.checkout import CHECKOUT, PYTHON
 from quicksand.compose import Stack
 from quicksand.observe.prometheus import Prometheus, Series
+from quicksand.stack.waiting import until
 
 # Prometheus forgets an address that has gone after about 30 s: it looks for targets every 5 s and takes them over every
 # 5 s, a last scrape may take 4 s, and `up` ends two scrapes later.
@@ -33,6 +34,17 @@ def test_a_second_up_replaces_nothing(project: Stack) -> None:
     project.up()
     assert starts(project) == before
     assert project.find("localhost").ready
+
+
+def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
+    """Any periodic write costs a new 16 MB segment on both nodes at each `archive_timeout`."""
+    positions = []
+
+    def stands_still() -> bool:
+        positions.append(project.sql("SELECT pg_current_wal_insert_lsn()"))
+        return positions[-6:] == positions[-1:] * 6
+
+    assert until(stands_still, 90, poll_seconds=1), positions
 
 
 @pytest.mark.long

@@ -1,13 +1,14 @@
 """Checks whether the replica can be used, by comparing the heartbeat row on the primary and on the replica.
 
-One of the instances updates the row once a second. So a replica that does not replay can be distinguished from a
-primary without writes. Both timestamps come from the primary's clock.
+While the replica has not replayed all WAL, one of the instances updates the row once a second. The lag is the
+difference between the two timestamps, which both come from the primary's clock. A replica that has everything needs no
+heartbeat, so that an idle database writes no WAL.
 """
 
 import asyncio
+import math
 import time
 from collections.abc import Coroutine
-from datetime import timedelta
 from typing import Any, TypeVar
 
 from sqlalchemy import Row, text
@@ -36,11 +37,13 @@ SHOWN = """
     FROM heartbeat
 """
 # One of the instances updates the row. The others do not wait for its lock, and it does not wait for the standby.
-# Returns the row as it was before.
+# After a promotion it is always updated, because it tells a standby its timeline. Returns the row as it was before.
 BEAT = text(f"""
     WITH due AS (
         SELECT id FROM heartbeat, set_config('synchronous_commit', 'off', true)
-        WHERE at < clock_timestamp() - make_interval(secs => :seconds) FOR UPDATE OF heartbeat SKIP LOCKED
+        WHERE at < clock_timestamp() - make_interval(secs => :seconds)
+          AND (timeline <> {TIMELINE} OR pg_wal_lsn_diff(pg_current_wal_lsn(), '0/0') IS DISTINCT FROM :replayed)
+        FOR UPDATE OF heartbeat SKIP LOCKED
     ), beaten AS (
         UPDATE heartbeat SET at = clock_timestamp(), timeline = {TIMELINE} FROM due WHERE heartbeat.id = due.id
     ) {SHOWN}
@@ -57,6 +60,7 @@ class ReplicaReads(Looping):
 
     def __init__(self) -> None:
         self._suspected = 0.0
+        self._caught_up = -math.inf
         self.avoid: str | None = None
         self.loops = [Loop("replica watch", self._watch, BEAT_SECONDS)]
 
@@ -73,10 +77,14 @@ class ReplicaReads(Looping):
 
     async def _watch(self) -> None:
         began = time.monotonic()
-        beaten, shown = await _answer(self._beat()), await _answer(self._look())
+        shown = await _answer(self._look())
+        beaten = await _answer(self._beat(shown))
         avoid = "away" if shown is None else None
         if beaten is not None and shown is not None:
-            lag = max(timedelta(0), beaten.at - shown.at).total_seconds()
+            if beaten.position == shown.position:
+                self._caught_up = began
+            # The heartbeat before the first one after an idle time is old, but the replica was not behind meanwhile.
+            lag = max(0.0, min((beaten.at - shown.at).total_seconds(), began - self._caught_up))
             metrics.REPLICA_LAG.set(lag)
             metrics.REPLICA_LAG_BYTES.set(max(0, beaten.position - shown.position))
             avoid = "lagging" if lag > MAX_LAG_SECONDS else None
@@ -89,10 +97,11 @@ class ReplicaReads(Looping):
         self.avoid = avoid
         metrics.REPLICA_USABLE.set(avoid is None)
 
-    async def _beat(self) -> Row[Any] | None:
-        """Update the heartbeat. Returns the previous one with the primary's position."""
+    async def _beat(self, shown: Row[Any] | None) -> Row[Any] | None:
+        """Update the heartbeat unless the replica has all WAL. Returns the previous one with the primary's position."""
+        values = {"seconds": 0.9 * BEAT_SECONDS, "replayed": None if shown is None else shown.position}
         async with self._database.query("primary") as query:
-            return (await query.execute(BEAT, {"seconds": 0.9 * BEAT_SECONDS})).one_or_none()
+            return (await query.execute(BEAT, values)).one_or_none()
 
     async def _look(self) -> Row[Any] | None:
         """The heartbeat on the replica, or `None` if the pool found no replica."""

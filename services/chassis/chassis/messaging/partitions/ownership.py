@@ -19,8 +19,8 @@ HEARTBEAT_SECONDS = 1.0
 # Longer than a busy machine delays a heartbeat. Shorter than the two to three AMQP heartbeats after which the broker
 # takes a queue from a frozen consumer.
 LEASE_SECONDS = 8.0
-# All leases expire while the database is away. Their holders then have this time to renew them before others
-# take over; a loop tries again within 5 s.
+# All leases expire while the database is away, and so do those of an instance that is alone. Their holders have this
+# time to renew them before a new or returning member takes over; a loop tries again within 5 s.
 GRACE_SECONDS = 6.0
 
 # No statement waits for the standby, so that a frozen one holds nobody up. After a failover a lease may have its former

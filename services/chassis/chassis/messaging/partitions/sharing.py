@@ -3,6 +3,10 @@
 A partition moves when an instance joins or stops. Its holder finishes the running batch, closes the queues' channels,
 and then gives the lease away. The next holder expects it, and asks often. If an instance is lost, the others take its
 partitions when its leases expire.
+
+An instance that is alone and holds all partitions writes no heartbeats, so that an idle database writes no WAL. Its
+membership expires, but its leases stay valid until somebody takes them. An instance that joins must wait
+`GRACE_SECONDS` for that. Within this time the holder sees it, and renews its membership.
 """
 
 import asyncio
@@ -65,6 +69,7 @@ class Sharing:
         database.shared[Held] = self._held
         self._connected_at = time.monotonic()
         self._stops_at: float | None = None
+        self._alone = False
         self._beating = Loop("heartbeat", self._beat, HEARTBEAT_SECONDS)
         self._looking = Loop("sharing partitions", self._look, HEARTBEAT_SECONDS)
         self.loops = (self._beating, self._looking)
@@ -93,6 +98,8 @@ class Sharing:
         began = time.monotonic()
         if self._queues.connected:
             self._connected_at = began
+        if self._alone:
+            return
         connected = began - self._connected_at < LEASE_SECONDS
         await ownership.beat(self._database, self._name, available=connected and self._stops_at is None)
         self._beat_at = began
@@ -100,11 +107,17 @@ class Sharing:
 
     async def _look(self) -> None:
         """Compare what this instance holds with what it should hold, and take and give the difference."""
+        began = time.monotonic()
         view = await ownership.read(self._database)
         for partition in view.leases:
             metrics.PARTITION_HELD.labels(partition).set_function(partial(self._held.__contains__, partition))
         await self._drop({p for p, held in self._held.items() if view.leases.get(p) != Lease(self._name, held)})
-        if self._name not in view.live:
+        was_alone, self._alone = self._alone, view.live <= {self._name} and view.leases.keys() <= self._held.keys()
+        if self._alone:
+            self._beat_at = began
+        elif was_alone:
+            self._beating.wake()
+        if self._alone or self._name not in view.live:
             return
         holders = {partition: lease.holder for partition, lease in view.leases.items() if lease.holder in view.live}
         shares = fair_shares(view.active, view.available, holders)
@@ -123,12 +136,13 @@ class Sharing:
                 del self._held[partition]
 
     async def _take(self, wanted: Collection[int], view: View) -> None:
-        """Take these partitions, unless another live member still has them. After an outage, wait for their holders."""
+        """Take these partitions, unless another member has them, or may still renew its expired membership."""
         for partition in wanted:
             lease = view.leases[partition]
-            if lease.holder in view.live - {self._name}:
+            expired = lease.holder not in view.live and self._name in view.steady
+            if lease.holder not in (None, self._name) and not expired:
                 asyncio.get_running_loop().call_later(EXPECTING_SECONDS, self._looking.wake)
-            elif lease.holder in (None, self._name) or self._name in view.steady:
+            else:
                 generation = await ownership.take(self._database, self._name, partition, lease)
                 if generation is not None:
                     self._held[partition] = generation
