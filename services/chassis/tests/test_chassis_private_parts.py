@@ -80,6 +80,8 @@ def test_uvicorn_has_on_header_and_capture_signals() -> None:
     """`runtime/requests.py` and `runtime/server.py` override them."""
     assert "on_header" in vars(HttpToolsProtocol)
     assert "capture_signals" in Server._serve.__code__.co_names + Server.serve.__code__.co_names
+    assert "main_loop" in Server._serve.__code__.co_names
+    assert {"on_tick"} <= {*Server.main_loop.__code__.co_names}
 
 
 def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:

@@ -10,7 +10,7 @@ While the service starts, `/readyz` fails, and says under `waiting` what it wait
 import time
 from collections.abc import Awaitable, Callable, Mapping
 
-from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, generate_latest
+from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY
 from starlette.applications import Starlette
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
@@ -21,6 +21,7 @@ from chassis.runtime.metrics import CHECK_PASSING, STARTUP_WAITING
 from chassis.runtime.part import Part, Stage
 from chassis.runtime.server import Server
 from chassis.telemetry import get_logger
+from chassis.telemetry.exposition import Exposition
 
 Check = Callable[[], bool]
 # The gauges of parts that do not run yet are 0, which would raise alerts about the wrong causes.
@@ -70,6 +71,7 @@ class Health(Part):
         self._faults: dict[str, Callable[[], str | None]] = {}
         self._ejecting: set[str] = set()
         self._ejection = ejection.Ejection()
+        self._exposition = Exposition()
         self.startup = Startup()
         self.host = host
         routes = [Route("/healthz", _alive), Route("/readyz", self._ready), Route("/metrics", self._metrics)]
@@ -119,7 +121,7 @@ class Health(Part):
 
     async def _metrics(self, _: Request) -> Response:
         registry = REGISTRY.restricted_registry(WHILE_STARTING) if self.startup.pending else REGISTRY
-        return Response(generate_latest(registry), media_type=CONTENT_TYPE_LATEST)
+        return Response(self._exposition.text(registry.collect()), media_type=CONTENT_TYPE_LATEST)
 
 
 def _failing(checks: Mapping[str, Check]) -> list[str]:

@@ -7,6 +7,7 @@ import random
 import time
 from collections.abc import Awaitable, Callable
 
+from chassis.runtime import ticks
 from chassis.runtime.pacing import Pacing
 from chassis.telemetry import get_logger
 
@@ -107,7 +108,7 @@ class Loop:
         return filled or 0
 
     async def _rest(self) -> None:
-        due = min(self._wake_at, time.monotonic() + self.interval_seconds)
+        due = min(self._wake_at, ticks.due(self.interval_seconds, time.monotonic()))
         if self._window_seconds:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(self._window_seconds):

@@ -9,6 +9,7 @@ from typing import Any
 import uvicorn
 from starlette.applications import Starlette
 
+from chassis.runtime import ticks
 from chassis.runtime.requests import Connection, ignore_last_slash
 
 DRAIN_SECONDS = 5
@@ -21,6 +22,7 @@ class Server(uvicorn.Server):
     """Serves until `should_exit` is set, then waits up to `DRAIN_SECONDS` for running requests."""
 
     def __init__(self, app: Any, host: str, port: int, http: type[asyncio.Protocol] | str = "httptools") -> None:
+        self._exit = asyncio.Event()
         if isinstance(app, Starlette):
             ignore_last_slash(app.router)
         super().__init__(
@@ -39,6 +41,23 @@ class Server(uvicorn.Server):
                 server_header=False,
             )
         )
+
+    @property
+    def should_exit(self) -> bool:
+        """Set it, in the event loop's thread, to stop the server."""
+        return self._exit.is_set()
+
+    @should_exit.setter
+    def should_exit(self, value: bool) -> None:
+        if value:
+            self._exit.set()
+
+    async def main_loop(self) -> None:
+        """Renew the header `Date` once a second. uvicorn's own loop wakes ten times as often, to poll `should_exit`."""
+        while not await self.on_tick(0):
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(ticks.pause(1)):
+                    await self._exit.wait()
 
     @contextlib.contextmanager
     def capture_signals(self) -> Iterator[None]:
