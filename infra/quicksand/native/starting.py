@@ -33,7 +33,7 @@ class Start:
     was_up: bool = False  # the last `up` has succeeded
 
     def steps(self) -> Iterator[Step]:
-        """Servers first, jobs as soon as their server is there, services when every job is done, the edge last."""
+        """Servers first, jobs as soon as their server is there, services when the jobs are done, the edge last."""
         layout, plan = self.layout, self.plan
         yield from (_under_patroni if plan.patroni else _pair)(layout, plan, self.one)
         yield Step("rabbitmq-users", "are rendered", lambda _: rabbitmq.render_users(layout))
@@ -64,6 +64,11 @@ class Start:
         databases = (DATABASES, *(() if self.plan.patroni else (postgres.REPLICA,)))  # without it, commits would wait
         yield Step(migration, "is done", lambda _: self._migrate(service), databases)
         ready = [name for name in names if name not in self.outdated]
+        if (
+            self.was_up and not self.outdated
+        ):  # they wait for their database by themselves, and load their code meanwhile
+            yield Step(f"{service}-process", "is started", lambda _: self._launch(names), jobs)
+            jobs = (f"{service}-process",)
         for name in ready:
             yield self.one(name, migration, *jobs)
         stand_in = services.stand_in(self.layout, self.plan, service)
@@ -71,6 +76,10 @@ class Start:
             run = partial(launching.replace, self.layout, self.programs[name], stand_in)
             yield Step(name, "is replaced", run, (migration, *jobs, *ready))
             ready.append(name)
+
+    def _launch(self, names: list[str]) -> None:
+        for name in names:
+            Supervisor(self.layout).start(name)
 
     def _migrate(self, service: str) -> None:
         """While the outdated instances serve; they are stopped first if they cannot work with the new tables."""
