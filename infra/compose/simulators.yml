@@ -11,12 +11,12 @@ services:
     networks: [provider, monitoring]
     ports: ["127.0.0.1:${PROVIDER_PORT}:8080"]
     mem_limit: 160m
-    healthcheck: {test: [CMD, bash, /probe, "http://127.0.0.1:8080/healthz"], interval: 10s, timeout: 3s, retries: 5, start_period: 30s}
+    healthcheck: {test: [CMD, sh, /health, "10", bash, /probe, "http://127.0.0.1:8080/healthz"], retries: 5, start_period: 30s}
 
   # Mailpit, or the project's own SMTP sink (services/mailsink) where IMAGE_MAILPIT names that: each reads the variables
   # that are meant for it. `verify` compares all mails ever sent with the orders, so none may be thrown away.
   mail:
-    extends: {file: common.yml, service: contained}
+    extends: {file: common.yml, service: checked}
     image: ${IMAGE_MAILPIT}
     hostname: mail
     user: "10001:10001"
@@ -36,9 +36,7 @@ services:
     ports: ["127.0.0.1:${MAIL_PORT}:8025", "127.0.0.1:${MAIL_SMTP_PORT}:1025"]
     # Mailpit's image has wget, the sink's has bash.
     healthcheck:
-      test: [CMD-SHELL, "wget -q -O /dev/null http://127.0.0.1:8025/readyz 2> /dev/null || bash /probe http://127.0.0.1:8025/readyz"]
-      interval: 10s
-      timeout: 3s
+      test: [CMD, sh, /health, "10", sh, -c, "wget -q -T 3 -t 1 -O /dev/null http://127.0.0.1:8025/readyz 2> /dev/null || bash /probe http://127.0.0.1:8025/readyz"]
       retries: 5
       start_period: 30s
     stop_grace_period: 30s

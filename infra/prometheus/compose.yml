@@ -28,6 +28,7 @@ scrape_configs:
     static_configs: [{targets: ["rabbitmq:15692"], labels: {instance: rabbitmq}}]
 
   - job_name: edge
+    params: {no-maint: [empty]}  # without the unused slots for instances
     static_configs: [{targets: ["edge:8404"], labels: {instance: edge}}]
 
   - job_name: prometheus
@@ -49,6 +50,7 @@ scrape_configs:
 
   # Only here: natively nobody runs these.
   - job_name: postgres
+    scrape_interval: 30s  # each scrape opens new connections; a node's failure shows in the job patroni
     static_configs:
       - {targets: ["postgres-exporter-1:9187"], labels: {instance: postgres-1}}
       - {targets: ["postgres-exporter-2:9187"], labels: {instance: postgres-2}}

@@ -29,6 +29,7 @@ scrape_configs:
     file_sd_configs: [{files: [targets/rabbitmq.json]}]
 
   - job_name: edge
+    params: {no-maint: [empty]}  # without the unused slots for instances
     file_sd_configs: [{files: [targets/edge.json]}]
 
   - job_name: redis

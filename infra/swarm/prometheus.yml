@@ -35,6 +35,8 @@ scrape_configs:
   - targets: ['rabbitmq-3:15692']
     labels: {instance: rabbitmq-3}
 - job_name: edge
+  params:
+    no-maint: [empty]
   dns_sd_configs:
   - names: [edge]
     type: A
@@ -65,6 +67,7 @@ scrape_configs:
   - files: [/loadtest/targets-*.json]
     refresh_interval: 5s
 - job_name: postgres
+  scrape_interval: 30s
   static_configs:
   - targets: ['postgres-exporter-1:9187']
     labels: {instance: postgres-1}

@@ -13,7 +13,7 @@ from quicksand.native import passwords
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
 from quicksand.native.postgres import NODES
-from quicksand.native.program import Program, installed
+from quicksand.native.program import ONE_THREAD, Program, installed
 from quicksand.services import SERVICES
 from quicksand.stack import probes
 from quicksand.stack.ports import HOST
@@ -81,6 +81,7 @@ def _program(
         waits_for=f"answers {answers}",
         ready=lambda: probes.http_ok(port, answers),
         ports={name: port},
+        environment=ONE_THREAD,
         files=files,
         reload=reload,
     )

@@ -16,7 +16,7 @@ from quicksand.native import jobs, passwords, postgres
 from quicksand.native.layout import Layout
 from quicksand.native.plan import Plan
 from quicksand.native.postgres import CONFIGURATION, NODES, binaries, cluster, directory, user
-from quicksand.native.program import Program, installed
+from quicksand.native.program import ONE_THREAD, Program, installed
 from quicksand.stack import StackError, probes
 from quicksand.stack.passwords import POSTGRES_ROLES
 from quicksand.stack.ports import HOST
@@ -130,8 +130,9 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
         "listen-peer-urls": peers,
         "initial-advertise-peer-urls": peers,
         "initial-cluster": f"etcd={peers}",
-        "auto-compaction-mode": "periodic",  # the leader's key is written every second: old versions go
+        "auto-compaction-mode": "periodic",  # under load Patroni writes every second: old versions go
         "auto-compaction-retention": "1h",
+        "backend-batch-interval": "1s",  # a timer; its WAL has each write before the response
         "logger": "zap",
         "log-level": "warn",
     }
@@ -141,6 +142,7 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
         waits_for="answers /health",
         ready=lambda: probes.http_ok(plan.ports[ETCD], "/health"),
         ports={ETCD: plan.ports[ETCD], "etcd-peers": plan.ports["etcd-peers"]},
+        environment=ONE_THREAD,
     )
 
 

@@ -21,6 +21,10 @@ def installed(binary: str) -> str:
     return found
 
 
+# For servers written in Go. With more threads, each timer wakes several of them, which then look for work.
+ONE_THREAD = {"GOMAXPROCS": "1"}
+
+
 @dataclass(frozen=True)
 class Program:
     """One supervised process. `ready` tells, without waiting, whether it serves; `waits_for` says that in words.

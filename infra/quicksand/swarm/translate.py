@@ -29,6 +29,7 @@ LABEL = "node.labels.quicksand"
 # process asks for ten seconds: for so much longer nobody would lead Postgres.
 BRIEF = {"RES_OPTIONS": "timeout:1 attempts:1"}
 START = "180s"  # so long may a container take on a machine that starts everything at once, before it is replaced
+HEALTH = "/health"
 ONCE = ["CMD", "bash", "/ready-once"]
 TOKEN_KEYS = {"source": "token-keys", "target": "/token-keys/token_keys.json"}  # Compose mounts their directory
 
@@ -57,6 +58,8 @@ def _mounts(one: Row, sources: Row) -> Row:
     volumes: list[Row] = []
     configs: list[Row] = []
     for each in map(_long, one.get("volumes", [])):
+        if each["target"] == HEALTH:
+            continue
         if each["type"] == "volume":
             volumes.append(each)
         elif "${SECRETS}" in each["source"]:
@@ -102,11 +105,14 @@ def _health(name: str, one: Row) -> Row:
 
     So members of a cluster have no check: they need each other's names to become healthy. The monitoring has none
     either, as each check is a process in the container. The edge is asked whether it answers, and a service whether it
-    has been ready once and lives since.
+    has been ready once and lives since. Each check runs its command once, without `infra/compose/health`.
     """
     if is_member(name) or name.startswith(MONITORING):
         return {"disable": True}
     check: Row = one["healthcheck"] | {"start_period": START}
+    if HEALTH in check["test"]:
+        seconds, *command = check["test"][check["test"].index(HEALTH) + 1 :]
+        check |= {"test": ["CMD", *command], "interval": f"{seconds}s", "timeout": "3s"}
     if name == EDGE:
         return check | {"test": ["CMD", "bash", "/probe", "http://127.0.0.1:8404/"]}
     return check | {"test": ONCE} if name in SERVICES else check
