@@ -37,7 +37,7 @@ from chassis.messaging.publishing.message import OutboxRow
 from chassis.messaging.publishing.outbox import take_stored
 from chassis.messaging.publishing.recovery import LOCK_CLASS, Recovery
 from chassis.messaging.publishing.sending import Pass, Sender
-from chassis.runtime import Loop, crash_points
+from chassis.runtime import Loop, crash_points, ticks
 from chassis.telemetry import get_logger
 
 HUNG_SECONDS = 60.0  # the relay hangs if a step takes longer; a step normally ends within 30 s
@@ -190,7 +190,7 @@ class Relay:
         filled = (await self.publish(claimable_only=True))[1] if overdue else 0
         self._fault.end()
         if filled < 1:
-            self._poll_at = time.monotonic() + self.loop.interval_seconds
+            self._poll_at = ticks.due(self.loop.interval_seconds, time.monotonic())
         return filled
 
     async def publish_handed_over(self) -> float:
