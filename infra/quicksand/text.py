@@ -1,6 +1,8 @@
 """Text files as editors and shells save them. Needs the standard library only."""
 
 import codecs
+from collections.abc import Iterator
+from io import TextIOWrapper
 from pathlib import Path
 
 from quicksand.errors import StackError
@@ -26,3 +28,14 @@ def read(file: Path) -> str:
     except UnicodeDecodeError as error:
         line = error.object.count(b"\n", 0, error.start) + 1
         raise StackError(f"{file}, line {line}, is not UTF-8: save the file as UTF-8") from None
+
+
+def lines(file: Path) -> Iterator[tuple[int, str]]:
+    """The lines that are not blank, each after its number from 1, without holding the whole file in memory.
+
+    The encodings are those of `read`; a byte of another becomes U+FFFD. Raises `OSError`.
+    """
+    with file.open("rb") as content:  # opened once: it may be a pipe
+        codec = encoding(content.peek(len(codecs.BOM_UTF16)))
+        with TextIOWrapper(content, codec, errors="replace") as decoded:
+            yield from ((number, line) for number, line in enumerate(decoded, start=1) if line.strip())

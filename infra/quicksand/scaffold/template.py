@@ -34,5 +34,5 @@ def made_from(folder: Path) -> Answers | None:
     file = folder / RECORD
     if not file.is_file():
         return None
-    told = {name: value for name, value in yaml.safe_load(file.read_text()).items() if not name.startswith("_")}
+    told = {name: value for name, value in yaml.safe_load(file.read_bytes()).items() if not name.startswith("_")}
     return Answers(**told) if told.keys() == {field.name for field in fields(Answers)} else None

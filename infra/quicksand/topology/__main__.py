@@ -40,7 +40,7 @@ def main() -> int:
         return users.run(definitions)
     if options.command == "definitions":
         return export.run(definitions, options.vhosts)
-    rendered = json.loads(options.users.read_text())["users"] if options.users else []
+    rendered = json.loads(options.users.read_bytes())["users"] if options.users else []
     return apply.run(
         definitions,
         change=not options.check,

@@ -300,7 +300,7 @@ def _ids(placed: Iterable[Placed]) -> set[UUID]:
 
 def _describe(directory: Path) -> str:
     """A run in words, from its manifest."""
-    run = json.loads((directory / "manifest.json").read_text())
+    run = json.loads((directory / "manifest.json").read_bytes())
     machine, stack = run["machine"], run["stack"]
     return (
         f"{run['started'][:10]}, commit {run['commit'][:7]}, {run['phases'][0]['per_second']:.0f} orders/s,"

@@ -27,7 +27,7 @@ def draw_all(run: Path) -> int:
     Raises `StackError` where the run has no drills.
     """
     try:
-        seen: dict[str, series.Lines] = json.loads((run / "series.json").read_text())
+        seen: dict[str, series.Lines] = json.loads((run / "series.json").read_bytes())
         started = float((run / "started").read_text())
         faults = [
             fault for line in (run / TOLD).read_text().splitlines() if (fault := json.loads(line))["kind"] == "fault"

@@ -95,7 +95,7 @@ def lines(directory: Path, orders_per_day: float, peak_factor: float) -> Iterato
     costs = per_order(found)
     if not costs["orders"]:
         raise StackError(f"run {directory.name} has no orders: measure with make load PROFILE=steady")
-    replicas = int(json.loads((directory / "manifest.json").read_text())["stack"].get("replicas", 1))
+    replicas = int(json.loads((directory / "manifest.json").read_bytes())["stack"].get("replicas", 1))
     peak = peak_factor * orders_per_day / DAY_SECONDS
     cpu_ms = {row["name"]: row["cpu_ms"] for row in costs["components"]}
     yield f"{orders_per_day:,.0f} orders a day, {peak:,.1f} a second at the peak ({peak_factor:g} times the average)"

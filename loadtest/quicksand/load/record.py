@@ -8,6 +8,7 @@ from typing import IO, Any, NamedTuple, Self, TypeVar
 
 import asyncpg
 
+from quicksand import text
 from quicksand.meters.load import Result, result_of
 
 REQUESTS, SECONDS, SAGAS, TOLD = "requests.csv", "generator.csv", "sagas.csv", "told.jsonl"
@@ -111,14 +112,13 @@ def sagas(directory: Path) -> Iterator[Saga]:
 
 def _rows(file: Path, kind: type[RowT]) -> Iterator[RowT]:
     types = tuple(kind.__annotations__.values())
-    return (kind(*(make(text) for make, text in zip(types, row, strict=True))) for row in _texts(file))
+    return (kind(*(make(cell) for make, cell in zip(types, row, strict=True))) for row in _texts(file))
 
 
 def _texts(file: Path) -> Iterator[list[str]]:
-    with file.open() as lines:
-        rows = csv.reader(lines)
-        next(rows, None)  # the columns' names
-        yield from rows
+    rows = csv.reader(line for _, line in text.lines(file))
+    next(rows, None)  # the columns' names
+    yield from rows
 
 
 async def write_sagas(directory: Path, connection: "asyncpg.Connection[Any]", run: str, started: float) -> None:

@@ -56,7 +56,7 @@ def figures(directory: Path) -> dict[str, Any]:
 
 
 def read(directory: Path) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads((directory / FILE).read_text())
+    found: dict[str, Any] = json.loads((directory / FILE).read_bytes())
     return found
 
 

@@ -7,6 +7,7 @@ import sys
 from contextlib import nullcontext
 from pathlib import Path
 
+from quicksand import text
 from quicksand.command import Parser, sentences
 from quicksand.errors import StackError
 from quicksand.verify import checks, client_record
@@ -35,7 +36,7 @@ async def _check(arguments: argparse.Namespace) -> Report:
 
 def _ids(file: Path) -> list[str]:
     try:
-        return ORDER_ID.findall(file.read_text(errors="replace"))
+        return [id_ for _, line in text.lines(file) for id_ in ORDER_ID.findall(line)]
     except OSError as error:
         raise StackError(f"cannot read {file}: {error.strerror}") from None
 

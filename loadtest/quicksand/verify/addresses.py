@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Self
 
-from quicksand import own_servers, runtime
+from quicksand import own_servers, runtime, text
 from quicksand.errors import StackError
 from quicksand.stack import addresses, passwords
 
@@ -114,7 +114,7 @@ def _secrets(given: Mapping[str, str]) -> dict[str, str]:
     for field in SECRETS:
         file = Path(given.get("QS_SECRETS_DIR", "/run/secrets"), field)
         try:
-            found[field] = given.get(field.upper()) or file.read_text().strip()
+            found[field] = given.get(field.upper()) or next((line.strip() for _, line in text.lines(file)), "")
         except (FileNotFoundError, NotADirectoryError):
             continue
         except OSError as error:

@@ -14,6 +14,7 @@ from uuid import UUID
 
 from pydantic import ValidationError
 
+from quicksand import text
 from quicksand.errors import StackError
 from quicksand.verify import lines
 from quicksand.verify.lines import LINE, OK, Line, Placed, ProductPut, unknown
@@ -110,13 +111,12 @@ def read(file: Path) -> Record:
 def stream(file: Path) -> Iterator[Line]:
     """The record line by line. Raises `StackError` naming the line that is wrong."""
     try:
-        with file.open("rb") as written:
-            yield from (_line(file, number, line) for number, line in enumerate(written, start=1))
+        yield from (_line(file, number, line) for number, line in text.lines(file))
     except OSError as error:
         raise StackError(f"cannot read {file}: {error}") from None
 
 
-def _line(file: Path, number: int, line: bytes) -> Line:
+def _line(file: Path, number: int, line: str) -> Line:
     try:
         return LINE.validate_json(line)
     except ValidationError as error:

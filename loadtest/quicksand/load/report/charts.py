@@ -83,7 +83,7 @@ class Charts:
         self.seconds = max(results["seconds"], ended, 1.0)
         self._every = max(1.0, round(self.seconds / MOST_POINTS))
         file = directory / "series.json"
-        self._seen: dict[str, series.Lines] = json.loads(file.read_text()) if file.exists() else {}
+        self._seen: dict[str, series.Lines] = json.loads(file.read_bytes()) if file.exists() else {}
         bands = series.bands(self._seen.get(series.FAULTS, {}))
         self._chart = partial(Chart, seconds=self.seconds, bands=bands)
 

@@ -21,7 +21,7 @@ def write(directory: Path) -> Path:
     with of_runs(directory) as run:
         page = template.render(
             plan=Plan.read(directory / "plan.json"),
-            manifest=json.loads((directory / "manifest.json").read_text()),
+            manifest=json.loads((directory / "manifest.json").read_bytes()),
             results=results,
             verdict=results["verdict"],
             charts=Charts(directory, results, run),

@@ -1,0 +1,47 @@
+"""A file is read as the clean one after an editor or PowerShell has saved it."""
+
+import json
+
+import pytest
+
+from quicksand.errors import StackError
+from quicksand.load import record, results
+from quicksand.verify import __main__ as verify
+from quicksand.verify import addresses, client_record, told
+
+ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
+FAULT = json.dumps({"kind": "fault", "at": 1.0, "name": "für"}, ensure_ascii=False)
+
+
+@pytest.fixture(params=["utf-8", "utf-8-sig", "utf-16"])
+def saved(request, tmp_path):
+    def save(name, content):
+        (tmp_path / name).write_text(f"{content}\n\n", encoding=request.param, newline="\r\n")
+        return tmp_path / name
+
+    return save
+
+
+def test_explained_ids(saved):
+    assert verify._ids(saved("ids", f"{ID}: für")) == [ID]
+
+
+def test_a_client_history(saved):
+    assert [fault.name for fault in client_record.read(saved("told", f"{FAULT}\n\n{FAULT}")).faults] == ["für"] * 2
+    with pytest.raises(StackError, match="told, line 3: "):
+        client_record.read(saved("told", f"{FAULT}\n\nwrong"))
+
+
+def test_the_observers_password_while_it_is_rotated(saved):
+    directory = saved("verifier_password", "new\nold").parent
+    assert addresses._secrets({"QS_SECRETS_DIR": str(directory)}) == {"verifier_password": "new"}
+
+
+def test_the_files_of_a_run(saved):
+    directory = saved(record.SAGAS, "placed,seconds,status,reason\n1.5,,pending,").parent
+    assert list(record.sagas(directory)) == [(1.5, None, "pending", "")]
+    assert results.read(saved(results.FILE, '{"a": 1}').parent) == {"a": 1}
+
+
+def test_the_recorder_has_its_released_name():
+    assert told.Recorder is client_record.Recorder
