@@ -2,6 +2,8 @@
 
 A package of `quicksand` takes part by its module `generated`: `files()` has the text or bytes of each file by its path
 below the repository, and `PATTERNS` says where nothing else may be.
+
+During a merge it resolves the conflicts in generated text.
 """
 
 import difflib
@@ -11,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import quicksand
+from quicksand import conflicts
 from quicksand.checkout import CHECKOUT
 from quicksand.cli.parser import Parser
 from quicksand.errors import StackError
@@ -27,12 +30,23 @@ def main() -> None:
         if lines := list(drift()):
             raise SystemExit("\n".join(lines))
         return
-    files, stale = generated()
+    conflicts.resolve(CHECKOUT)
+    try:
+        files, stale = generated()
+    except Exception:
+        _refuse_conflicts()  # the likely cause
+        raise
     for path, content in files.items():
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content)
     for path in stale:
         path.unlink()
+    _refuse_conflicts()
+
+
+def _refuse_conflicts() -> None:
+    if left := ", ".join(str(file.relative_to(CHECKOUT)) for file in conflicts.unresolved(CHECKOUT)):
+        raise StackError(f"the merge has left conflicts in {left}: resolve those in your own text, then run {COMMAND}")
 
 
 def generated() -> tuple[dict[Path, bytes], set[Path]]:

@@ -10,7 +10,7 @@ from quicksand.observe.declared import FOREIGN, declared
 from quicksand.reference.settings import SIMULATORS, Setting, of_processes, of_stack
 from quicksand.services import SERVICES
 
-PATTERNS = ["docs/reference.md"]
+PATTERNS = ["docs/reference.md", "docs/metrics.md"]  # a merge can bring back the second, which a release generated
 PAGE = Path(__file__).with_name("reference.md.jinja")
 GROUPS = {(*SERVICES, *SIMULATORS): "all", tuple(SERVICES): "services", SIMULATORS: "simulators"}
 
