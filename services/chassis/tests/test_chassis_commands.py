@@ -274,6 +274,23 @@ async def test_reads_that_are_asked_for_together_are_one_query(database: Databas
     assert len(statements) == 1
 
 
+async def test_a_command_that_locks_a_row_gets_a_transaction_of_its_own(
+    shop: Shop, database: Database, sql: Sql
+) -> None:
+    known = UUID((await shop.make("known")).body["id"])
+
+    async def relabel(changes: Changes) -> None:
+        thing = await changes.locked(Thing, known)
+        thing.label += "!"
+
+    shop.plan(database, noting("held"), nothing, relabel, nothing, relabel)
+    answers = await together(shop, sql, "a", "locks", "b")
+    assert [answer.status for answer in answers] == [201] * 3
+    assert (await shop.make("locks")).headers["idempotent-replayed"] == "true"
+    assert await sql.fetchval("SELECT label FROM things WHERE id = $1", known) == "a!"
+    assert await sql.fetchval("SELECT count(*) FROM things") == 5
+
+
 async def test_a_command_that_runs_statements_of_its_own_is_told_to_do_so_alone(shop: Shop, database: Database) -> None:
     async def read(changes: Changes) -> None:
         with pytest.raises(AttributeError, match="take a `Transaction` instead of `Changes`"):

@@ -8,11 +8,12 @@ import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import Row
 
 from chassis.data.aggregate import Base
-from chassis.data.changes import Cause, Changes, Rule
+from chassis.data.changes import AggregateT, Cause, Changes, Rule
 from chassis.data.consistency import Position, written
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.transaction import Transaction
@@ -20,6 +21,10 @@ from chassis.data.writes import Write, write_all
 from chassis.runtime import crash_points
 
 Refused = dict[Changes, Exception]
+
+
+class NeedsOwnTransactionError(Exception):
+    """A command that shares its transaction has asked for a lock. Its route runs it again, alone."""
 
 
 class CommandTransaction(Transaction):
@@ -131,6 +136,10 @@ class Member(Changes):
     def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
         super().__init__(cause, shared)
         self._loader = loader
+
+    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
+        """Members would overwrite each other's changes of a row, and all would wait for its lock."""
+        raise NeedsOwnTransactionError
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query for all commands that ask at the same time."""

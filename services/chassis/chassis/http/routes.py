@@ -10,7 +10,7 @@ repeated.
 """
 
 from collections.abc import Callable, Collection, Coroutine
-from contextlib import AbstractAsyncContextManager, AsyncExitStack, nullcontext
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, nullcontext, suppress
 from functools import partial
 from typing import Annotated, Any, TypeVar, overload
 from uuid import UUID
@@ -21,6 +21,7 @@ from fastapi.routing import APIRoute
 from starlette.responses import Response
 
 from chassis.data import Cause, Changes, Database, Query, Transaction, consistency
+from chassis.data.group import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, Reads
 from chassis.data.shims import deprecated
@@ -71,7 +72,8 @@ class ServiceRoute(APIRoute):
                         metrics.TRANSACTION_RETRIES.labels("http").inc()
                     if key is not None and shares:
                         run = partial(_run, request, endpoint)
-                        return await shared.get(Commands).answer(Command(key, cause, run))
+                        with suppress(NeedsOwnTransactionError):
+                            return await shared.get(Commands).answer(Command(key, cause, run))
                     async with shared.get(Admission).places if keyed else nullcontext():
                         return await _alone(request, endpoint, cause, key)
             raise AssertionError("retrying() returns or raises")
@@ -110,7 +112,7 @@ def idempotent(
     """Mark a command that requires an `Idempotency-Key`. Repeated requests get the first response.
 
     Commands that arrive together share a transaction (`chassis.http.commands`), unless they take a
-    `CurrentTransaction`. Requests whose texts have the same `meaning` are the same request.
+    `CurrentTransaction` or lock a row. Requests whose texts have the same `meaning` are the same request.
     """
 
     def mark(endpoint: EndpointT) -> EndpointT:
