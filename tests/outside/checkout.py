@@ -17,9 +17,17 @@ from quicksand.scaffold.trial import LEFT_OUT
 @contextmanager
 def copied(directory: Path) -> Iterator[Path]:
     """The copy, for as long as the block. It has no history."""
-    make("dev")  # the copy takes over its stamps; without current ones it would install everything again
     checkout = directory / "quicksand"
     shutil.copytree(CHECKOUT, checkout, ignore=shutil.ignore_patterns(*LEFT_OUT), symlinks=True)
+    with_environment(checkout)
+    run(checkout, "infra/native/bootstrap", "dev")
+    yield checkout
+    shutil.rmtree(checkout)
+
+
+def with_environment(checkout: Path) -> Path:
+    """Give it a `.venv` that borrows this one's libraries. Returns its site-packages."""
+    make("dev")  # the copy takes over its stamps; without current ones it would install everything again
     environment = checkout / ".venv"
     venv.create(environment, symlinks=True, with_pip=False)
     for file in (CHECKOUT / ".venv").glob("installed-*"):
@@ -29,9 +37,7 @@ def copied(directory: Path) -> Iterator[Path]:
             (environment / "bin" / program.name).symlink_to(program)
     [packages] = environment.glob("lib/python*/site-packages")
     (packages / "libraries.pth").write_text(sysconfig.get_path("purelib") + "\n")
-    run(checkout, "infra/native/bootstrap", "dev")
-    yield checkout
-    shutil.rmtree(checkout)
+    return packages
 
 
 def run(checkout: Path, *command: str, status: int = 0, variables: Mapping[str, str] | None = None) -> str:

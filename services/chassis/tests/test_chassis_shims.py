@@ -4,10 +4,10 @@ import importlib
 
 import pytest
 from chassis_calls import Call
-from chassis_kit import Note, Noted, Sql, Thing, contract_of
+from chassis_kit import Note, Noted, Sql, Thing, contract_of, make
 from sqlalchemy import select
 
-from chassis.data import Database, Query, Transaction
+from chassis.data import Database, Query, Transaction, Verdict
 from chassis.data.ids import uuid7
 from chassis.effects import Attempt
 from chassis.messaging import Consumer, emit
@@ -71,3 +71,15 @@ async def test_a_performer_may_override_settle_and_call_that_of_its_base_class(t
     assert warned[0].filename == __file__
     await Former().apply_outcome(attempt_at(uuid7()), "ok", transaction)
     assert [note.word for note in transaction.session.new] == ["OK"]
+
+
+async def test_a_transaction_tells_which_rows_are_in_it(transaction: Transaction) -> None:
+    created, note = make(transaction, "new"), Note(subject=uuid7(), word="said")
+    transaction.session.add(note)
+    with pytest.warns(DeprecationWarning, match="`in` of a transaction"):
+        found = [row in transaction for row in (created, note, Thing(id=uuid7()), Note())]
+    assert found == [True, True, False, False]
+
+
+def test_record_is_a_verdict_of_its_own() -> None:
+    assert [verdict.name for verdict in map(Verdict, ("record", "ignore"))] == ["RECORD", "IGNORE"]

@@ -60,6 +60,9 @@ class Query:
         def __getattr__(self, name: str) -> Any:
             return of_query(self, name)
 
+        def __contains__(self, row: object) -> bool:
+            return bool(of_query(self, "__contains__")(row))
+
 
 @cache
 def _reader(mapper: Any) -> tuple[str, Callable[[Any], Any]] | None:

@@ -13,7 +13,7 @@ from chassis.data.access import SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener, Rule
 from chassis.data.rows import find, inserts, is_loadable, is_plain, lock_detached, locking, timeout_of, updates
-from chassis.data.shims import of_transaction
+from chassis.data.shims import deprecated, of_transaction
 from chassis.data.writes import Write, write_all
 from chassis.runtime import crash_points
 
@@ -190,3 +190,7 @@ class Transaction(Changes):
             if name in ("execute", "scalar", "scalars"):
                 return getattr(self.session, name)
             return of_transaction(self, name)
+
+        def __contains__(self, row: object) -> bool:
+            deprecated("`in` of a transaction", "`has`")
+            return self.has(row) if isinstance(row, Aggregate) else row in self.session

@@ -20,7 +20,7 @@ class Verdict(Enum):
     """What happens if the state does not change."""
 
     IGNORE = "ignore"  # expected, maybe late: there is nothing left to do
-    RECORD = IGNORE  # its other name in released state tables
+    RECORD = "record"  # has the same effect; released state tables use both
     PARK = "park"  # impossible: the event is parked for manual handling
 
 

@@ -1,7 +1,7 @@
 """Performers: a class for each kind of effect that makes the call and applies the outcome."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Self, TypeAlias, TypeVar
 
@@ -17,6 +17,7 @@ QUEUED_PER_CALL = 8  # calls that may wait, for each that may run; the leases of
 SLOW_SHARE = 0.8  # of the timeout: from then on the circuit breaker counts a call as slow
 EffectT = TypeVar("EffectT", bound=Effect)
 OutcomeT = TypeVar("OutcomeT")
+MethodT = TypeVar("MethodT", bound=Callable[..., Any])
 
 
 class EffectSettings(SettingsGroup):
@@ -57,6 +58,11 @@ class Unanswered(Generic[OutcomeT]):
 
     answer: Awaitable[OutcomeT]
     seconds: float
+
+
+def _required(method: MethodT) -> MethodT:
+    """Abstract at run time only. A type checker does not see that a released class has it under its former name."""
+    return abstractmethod(method)
 
 
 class Performer(ABC, Generic[EffectT, OutcomeT]):
@@ -108,7 +114,7 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         key that is made from the attempt's `subject` or `id`.
         """
 
-    @abstractmethod
+    @_required
     async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Transaction, /) -> None:
         """Apply the outcome to the aggregate, which is already locked."""
 

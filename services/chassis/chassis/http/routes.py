@@ -12,7 +12,7 @@ repeated.
 from collections.abc import Callable, Collection, Coroutine
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, nullcontext, suppress
 from functools import partial
-from typing import Annotated, Any, TypeVar, overload
+from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, TypeVar, overload
 from uuid import UUID
 
 from fastapi import Depends, Request
@@ -231,7 +231,14 @@ Admin = Depends(admin_of)  # for a router's `dependencies`: all its routes need 
 AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the scope `admin`
 
 # What released programs call them.
-TransactionSession = Annotated[Transaction, _of_request("changes")]  # it may be shared
-QuerySession = CurrentQuery
-FreshQuerySession = FreshQuery
+if TYPE_CHECKING:
+    from chassis.data.session import Session
+
+    TransactionSession: TypeAlias = Session
+    QuerySession: TypeAlias = Session
+    FreshQuerySession: TypeAlias = Session
+else:
+    TransactionSession = Annotated[Transaction, _of_request("changes")]  # it may be shared
+    QuerySession = CurrentQuery
+    FreshQuerySession = FreshQuery
 Principal = CallerId
