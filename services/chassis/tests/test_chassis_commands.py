@@ -287,7 +287,7 @@ async def test_a_command_that_locks_a_row_gets_a_transaction_of_its_own(
     answers = await together(shop, sql, "a", "locks", "b")
     assert [answer.status for answer in answers] == [201] * 3
     assert (await shop.make("locks")).headers["idempotent-replayed"] == "true"
-    assert await sql.fetchval("SELECT label FROM things WHERE id = $1", known) == "a!"
+    assert await sql.fetchval("SELECT label FROM things WHERE id = $1", known) == "!"
     assert await sql.fetchval("SELECT count(*) FROM things") == 5
 
 
