@@ -1,6 +1,7 @@
 """infra/compose/health: one check of the engine runs its command many times, and ends when there is a change."""
 
 import os
+import socket
 import subprocess
 from pathlib import Path
 
@@ -15,8 +16,8 @@ class Check:
         self.state, self._runs = directory / "state", directory / "runs"
 
     def succeeded(self, seconds_ago):
-        now = int(float(Path("/proc/uptime").read_text().split()[0]))
-        self.state.write_text(f"{now - seconds_ago} 300\n")
+        now = float(Path("/proc/uptime").read_text().split()[0])
+        self.state.write_text(f"{100 * (now - seconds_ago):.0f} 300\n")
 
     def run(self, seconds, healthy):
         """The exit status, the runs of the command, and the output. `healthy` compares the run's number."""
@@ -55,8 +56,14 @@ def test_the_checks_of_a_healthy_container_become_long(check):
 
 
 def test_after_a_pause_the_first_success_is_reported(check):
-    check.succeeded(seconds_ago=10)
+    check.succeeded(seconds_ago=2)
     assert check.run(0, "-lt 20") == (0, 1, "")
+
+
+def test_the_probe_gives_up_on_a_server_that_accepts_no_connection():
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as frozen, socket.create_connection(frozen.getsockname()):
+        url = f"http://127.0.0.1:{frozen.getsockname()[1]}/"
+        assert subprocess.run(["bash", INFRA / "compose" / "probe", url], check=False, timeout=60).returncode == 124
 
 
 def test_the_engine_starts_no_check_for_each_run_of_a_command():

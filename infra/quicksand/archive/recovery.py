@@ -43,7 +43,10 @@ def recover(backup: Backup, moment: str, timelines: Sequence[str], newest: int, 
                 with _reserved(place, newest), _server(backup, place, moment, timeline) as socket:
                     node.sql(script, socket)
                 return _announce(place)
-        raise NotReachedError(f"the archived log ends before {moment}: choose an earlier time, or: --to latest")
+        raise NotReachedError(
+            f"the archived log ends before {moment}, also if the stack was idle from then on: choose an earlier time,"
+            " or for all that was archived: --to latest"
+        )
 
 
 def export() -> None:

@@ -1,6 +1,7 @@
 """An instance that is alone writes no heartbeats, and still neither loses its partitions nor keeps them when dead."""
 
 import pytest
+from sqlalchemy.exc import DBAPIError
 
 from chassis.data import Database
 from chassis.messaging.partitions import ownership
@@ -52,6 +53,19 @@ async def test_an_instance_that_joins_takes_nothing_and_is_given_its_share(first
     await lone_sql.execute(EXPIRE)
     await run(first, second, rounds=1)
     assert (await ownership.read(lone)).live == {"first", "second"}, "both write heartbeats"
+
+
+async def test_an_outage_does_not_count_towards_the_wait_of_an_instance_that_joins(first, lone, lone_sql):
+    second = Sharing(lone, "second", Queues())
+    await run(second)
+    await lone_sql.execute("ALTER TABLE members RENAME TO away")
+    try:
+        with pytest.raises(DBAPIError):
+            await second._look()
+    finally:
+        await lone_sql.execute("ALTER TABLE away RENAME TO members")
+    await lone_sql.execute("UPDATE members SET since = now() - interval '1 hour'")
+    assert await run(second) == [0]
 
 
 async def test_if_it_was_frozen_it_is_replaced_and_then_joins_again(first, lone, monkeypatch):

@@ -10,6 +10,7 @@ membership expires, but its leases stay valid until somebody takes them. An inst
 """
 
 import asyncio
+import math
 import time
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
@@ -70,6 +71,7 @@ class Sharing:
         self._connected_at = time.monotonic()
         self._stops_at: float | None = None
         self._alone = False
+        self._failed_at = -math.inf
         self._beating = Loop("heartbeat", self._beat, HEARTBEAT_SECONDS)
         self._looking = Loop("sharing partitions", self._look, HEARTBEAT_SECONDS)
         self.loops = (self._beating, self._looking)
@@ -108,7 +110,11 @@ class Sharing:
     async def _look(self) -> None:
         """Compare what this instance holds with what it should hold, and take and give the difference."""
         began = time.monotonic()
-        view = await ownership.read(self._database)
+        try:
+            view = await ownership.read(self._database)
+        except Exception:
+            self._failed_at = time.monotonic()
+            raise
         for partition in view.leases:
             metrics.PARTITION_HELD.labels(partition).set_function(partial(self._held.__contains__, partition))
         await self._drop({p for p, held in self._held.items() if view.leases.get(p) != Lease(self._name, held)})
@@ -137,9 +143,11 @@ class Sharing:
 
     async def _take(self, wanted: Collection[int], view: View) -> None:
         """Take these partitions, unless another member has them, or may still renew its expired membership."""
+        # During an outage of the database the holder could not see this instance, so that time does not count.
+        steady = self._name in view.steady and time.monotonic() - self._failed_at >= ownership.GRACE_SECONDS
         for partition in wanted:
             lease = view.leases[partition]
-            expired = lease.holder not in view.live and self._name in view.steady
+            expired = lease.holder not in view.live and steady
             if lease.holder not in (None, self._name) and not expired:
                 asyncio.get_running_loop().call_later(EXPECTING_SECONDS, self._looking.wake)
             else:
