@@ -4,9 +4,11 @@ import csv
 import io
 import json
 import os
+import re
 import subprocess
 import sys
 import time
+from pathlib import Path
 from typing import Any
 
 import aiohttp
@@ -125,8 +127,8 @@ def test_every_drill_has_a_curve_that_prometheus_can_draw(stack: Stack) -> None:
 
 
 def test_every_rule_of_verify_has_its_words() -> None:
-    assert len(RULES) == len(checks.CHECKS) + 3  # rest, liveness and the replica's are called by themselves
-    assert sorted(RULES) == list(range(len(RULES)))
+    source = "".join(file.read_text() for file in Path(checks.__file__).parent.glob("*.py"))
+    assert {int(number) for number in re.findall(r"\bResult\(\s*(\d+),", source)} == RULES.keys()
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 """The three databases, read as `verifier`, who may only look."""
 
+import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -10,6 +11,7 @@ from uuid import UUID
 import asyncpg
 
 from chassis.messaging.events import Contract, Envelope
+from chassis.messaging.publishing.handover import Handover
 from notification.events import CONTRACT as NOTIFICATION
 from order.events import CONTRACT as ORDER
 from outside.waiting import eventually
@@ -56,7 +58,8 @@ class Receipt:
 class Books:
     """A connection to each database."""
 
-    def __init__(self, connections: dict[str, asyncpg.Pool]) -> None:
+    def __init__(self, connections: dict[str, asyncpg.Pool], stack: Stack) -> None:
+        self._stack = stack
         self._pools = connections
 
     async def fetch(self, database: str, query: str, *arguments: object) -> list[asyncpg.Record]:
@@ -133,11 +136,19 @@ class Books:
 
     @asynccontextmanager
     async def silence(self, database: str) -> AsyncIterator[None]:
-        """Inside, nothing leaves this outbox: the relay finds every shard taken."""
-        async with self._pools[database].acquire() as connection, connection.transaction():
-            for shard in range(PARTITIONS):
-                await connection.execute("SELECT pg_advisory_xact_lock($1, $2)", RELAY_LOCKS, shard)
-            yield
+        """Inside, nothing leaves this outbox.
+
+        New events are too old to be sent from memory, and a pass finds every partition locked.
+        """
+        dated = "ALTER TABLE outbox ALTER created_at SET DEFAULT now()"
+        await asyncio.to_thread(self._stack.sql, f"{dated} - interval '{Handover.seconds / 2} s'", database)
+        try:
+            async with self._pools[database].acquire() as connection, connection.transaction():
+                for shard in range(PARTITIONS):
+                    await connection.execute("SELECT pg_advisory_xact_lock($1, $2)", RELAY_LOCKS, shard)
+                yield
+        finally:
+            await asyncio.to_thread(self._stack.sql, dated, database)
 
 
 def subscribers(event_type: str) -> list[str]:
@@ -158,7 +169,7 @@ async def open_books(stack: Stack) -> AsyncIterator[Books]:
         for database in DATABASES:
             pool = asyncpg.create_pool(stack.dsn("verifier", database), min_size=1, max_size=2, init=_read_json)
             pools[database] = await opened.enter_async_context(pool)
-        yield Books(pools)
+        yield Books(pools, stack)
 
 
 async def _read_json(connection: "asyncpg.Connection[asyncpg.Record]") -> None:
