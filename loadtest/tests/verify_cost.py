@@ -69,14 +69,15 @@ class Copies:
 
     def grow(self, count: int) -> None:
         """To so many orders: in the databases, at the provider and the mail server, and in the record."""
-        about = [line for line in self.told.open() if str(self.order) in line]
+        about = [line for line in self.told.read_text().splitlines(keepends=True) if str(self.order) in line]
         lines = [about[0], about[-1]]  # placed, and seen at its end
         while self.count < count:
             numbers = range(self.count, min(count, self.count + AT_A_TIME))
             for database, tables in TABLES.items():
                 inserts = "".join(self._insert(database, *table, numbers) for table in tables.items())
                 self.stack.sql(f'CREATE EXTENSION IF NOT EXISTS "uuid-ossp"; {inserts}', database)
-            self.stack.sql(f"UPDATE stock SET available = available - {len(numbers)}, sold = {numbers.stop}", "orders")
+            sold = f"available = available - {len(numbers)}, sold = {numbers.stop}"
+            self.stack.sql(f"UPDATE stock SET {sold} WHERE stocked = {MOST}", "orders")
             self._copy_outside(numbers)
             with self.told.open("a") as file:
                 file.writelines(self._copied(line, number) for number in numbers for line in lines)
