@@ -13,9 +13,9 @@ CAPACITY = 32
 class Stage:
     """A batch takes `batch_seconds`, and a tenth of that more for each item."""
 
-    def __init__(self, kind: type[Pacing], batch_seconds: float = 0.005) -> None:
+    def __init__(self, kind: type[Pacing], batch_seconds: float = 0.005, capacity: int = CAPACITY) -> None:
         self.now, self.batch_seconds = 0.0, batch_seconds
-        self.pacing = kind(CAPACITY, lambda: self.now)
+        self.pacing = kind(capacity, lambda: self.now)
         self.delays, self.sizes, self.busy_seconds = [], [], 0.0
 
     async def run(self, per_second: float, count: int = 2000) -> None:
@@ -27,7 +27,7 @@ class Stage:
             self.delays.append(self.pacing.delay_seconds)
             self.now += self.delays[-1]
             size = 0
-            while arrivals and arrivals[0] <= self.now and size < CAPACITY:
+            while arrivals and arrivals[0] <= self.now and size < self.pacing.capacity:
                 arrivals.popleft()
                 size += 1
             await self.batch(size, self.batch_seconds * (1 + size / 10))
@@ -66,6 +66,14 @@ async def test_delays_end_with_the_load(kind):
     assert median(stage.delays) > 0
     await stage.run(20, 100)
     assert max(stage.delays[50:]) == 0
+
+
+async def test_large_batches_do_not_sustain_themselves_after_a_peak():
+    calm, recovering = Stage(Linger, 0.02, 100), Stage(Linger, 0.02, 100)
+    await calm.run(120)
+    await recovering.run(350)
+    await recovering.run(120)
+    assert median(recovering.sizes) <= median(calm.sizes) + 1
 
 
 @pytest.mark.parametrize("kind", [DutyCycle, Linger])

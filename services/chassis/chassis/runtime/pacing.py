@@ -23,10 +23,11 @@ class Pacing(ABC):
     def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
         self.capacity = capacity
         self._clock = clock
-        self._began = clock()
+        self._began = self._ended = clock()
         self._full = False
         self._average_items = 1.0
-        self._average_seconds = 0.005
+        self._average_seconds = self._seconds = 0.005  # the latter of the last batch
+        self._backlog = 0.0  # the items that arrive during a batch; unlike its size, a delay does not increase that
 
     @property
     def delay_seconds(self) -> float:
@@ -43,8 +44,11 @@ class Pacing(ABC):
         """Record that a batch of so many items has ended."""
         self._full = items >= self.capacity
         if items:
-            seconds = min(self._clock() - self._began, OUTLIER * self._average_seconds)
-            self._average_seconds += SMOOTHING * (seconds - self._average_seconds)
+            now = self._clock()
+            self._seconds = min(now - self._began, OUTLIER * self._average_seconds)
+            self._backlog = items * self._seconds / max(now - self._ended, 1e-6)
+            self._ended = now
+            self._average_seconds += SMOOTHING * (self._seconds - self._average_seconds)
             self._average_items += SMOOTHING * (items - self._average_items)
 
     @abstractmethod
@@ -69,7 +73,7 @@ class DutyCycle(Pacing):
         super().end(items)
         rest = (1 / self.share - 1) * max(0, 1 - items / self.capacity)
         latest = self._clock() + self._burst_seconds + MAX_DELAY_SECONDS
-        self._paid_at = min(latest, max(self._paid_at, self._began) + self._average_seconds * (1 + rest))
+        self._paid_at = min(latest, max(self._paid_at, self._began) + self._seconds * (1 + rest))
 
     @property
     def _burst_seconds(self) -> float:
@@ -82,19 +86,19 @@ class DutyCycle(Pacing):
 class Linger(Pacing):
     """For a later stage: while items come in groups, it waits briefly for the rest of a group, as Kafka's `linger.ms`.
 
-    One batch of the stage before arrives in parts: in a message for each partition, or as the responses to calls. Large
-    batches mean that the system is near saturation. Then it waits longer, which trades latency for throughput.
+    One batch of the stage before arrives in parts: in a message for each partition, or as the responses to calls. If
+    many items arrive during a batch, the system is near saturation. Then it waits longer, which gains throughput.
     """
 
     share = 0.4  # of a batch's duration
     from_items = 1.5  # the average batch size from which items count as coming in groups
-    saturated_items = 14  # above this average batch size, every `items_per_share` add a batch's duration
-    items_per_share = 4
+    saturated_backlog = 6  # above so many items, every further `backlog_per_share` add a batch's duration
+    backlog_per_share = 3
     max_share = 5
 
     def _delay_seconds(self) -> float:
-        items = self._average_items
-        if items <= self.from_items:
+        if self._average_items <= self.from_items:
             return 0
-        share = min(self.max_share, self.share + max(0, items - self.saturated_items) / self.items_per_share)
-        return share * max(0, 1 - items / self.capacity) * self._average_seconds
+        share = self.share + max(0, self._backlog - self.saturated_backlog) / self.backlog_per_share
+        room = max(0, 1 - self._average_items / self.capacity)
+        return min(self.max_share, share) * room * min(self._seconds, self._average_seconds)
