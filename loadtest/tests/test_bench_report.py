@@ -49,8 +49,8 @@ def sample(rate: float, seconds: float, growth: float = 0.0, rejected: int = 0) 
 
 
 def test_a_rate_is_not_sustained_if_the_backlog_grows_or_an_order_is_rejected() -> None:
-    samples = sample(100, 2), sample(100, 0.1, growth=0.3), sample(100, 0.1, rejected=1)
-    assert [each.sustained for each in samples] == [True, False, False]
+    samples = sample(100, 2), sample(100, 0.1, growth=0.3), sample(100, 0.1, rejected=1), Sample(100, [], [])
+    assert [each.sustained for each in samples] == [True, False, False, False]
 
 
 def test_latency_is_the_median_of_the_rounds_and_only_of_sustained_rates() -> None:

@@ -36,7 +36,7 @@ def test_the_tools_get_the_directory_and_no_address_of_our_servers(tmp_path: Pat
     mounted = {volume["target"]: volume for volume in tools["volumes"]}
     directory = mounted.pop(tools["environment"]["OWN_SERVERS"])
     assert (directory["source"], directory["read_only"]) == (str(tmp_path), True)
-    assert [*mounted] == ["/opt/quicksand/loadtest/runs", "/var/tmp"]
+    assert [*mounted] == ["/opt/quicksand/loadtest/runs", "/var/tmp"]  # noqa: S108  a volume
     assert {"EDGE_URL", "PROVIDER_URL", "PROMETHEUS_URL", "QUICKSAND_SECRETS"} <= {*tools["environment"]}
     assert [value for value in tools["environment"].values() if "postgres" in value or "rabbitmq" in value] == []
 

@@ -39,8 +39,8 @@ class Sample:
 
     @property
     def sustained(self) -> bool:
-        """Whether every order was accepted, and the backlog did not grow from the second quarter to the last."""
-        if self.rejected:
+        """Whether all orders were accepted, and the backlog did not grow from the second quarter to the last."""
+        if self.rejected or not self.saga:
             return False
         if (quarter := len(self.saga) // 4) == 0:
             return True
@@ -55,15 +55,18 @@ def orders_at(rate: float, most: int) -> int:
 
 
 async def curve(
-    shop: Shop, watch: Watch | MailWatch, rates: Sequence[float], most_orders: int, seed: int
+    shop: Shop, watch: Watch | MailWatch, rates: Sequence[float], most_orders: int, *, seed: int, saturation: float
 ) -> tuple[list[Sample], list[Order]]:
     """Measure the rates in ascending order, up to the first that is not sustained. Also returns the placed orders.
 
+    A rate above `saturation`, the closed-loop throughput, is not measured: a short run could hide its backlog.
     The same seed gives the same arrivals. Raises `StackError` if an accepted order gets no email.
     """
     samples: list[Sample] = []
     placed: list[Order] = []
     for rate in sorted(rates):
+        if rate > saturation:
+            return [*samples, Sample(rate, [], [])], placed
         offsets = islice(arrivals([Phase(rate, inf)], f"{seed}/{rate}"), orders_at(rate, most_orders))
         watch.mark()
         start = time.time()

@@ -111,7 +111,9 @@ async def run(
         async def load() -> None:
             placed.extend(await settled(shop, watch, WARM_UP_ORDERS, concurrency))
             own.append(await under_load(stack, shop, watch, orders // rounds, concurrency))
-            samples, paced = await latency.curve(shop, watch, rates, orders // rounds, seed=len(curves))
+            samples, paced = await latency.curve(
+                shop, watch, rates, orders // rounds, seed=len(curves), saturation=own[-1].sagas_per_second
+            )
             curves.append(samples)
             placed.extend(paced)
 
@@ -150,7 +152,9 @@ async def _usual_way(
             with stack.frozen(*SERVICES):
                 await settled(shop, watch, WARM_UP_ORDERS, concurrency)
                 load = await under_load(usual, shop, watch, orders // USUAL_SHARE, concurrency)
-                samples, _ = await latency.curve(shop, watch, rates, orders, seed)
+                samples, _ = await latency.curve(
+                    shop, watch, rates, orders, seed=seed, saturation=load.sagas_per_second
+                )
     if not until(lambda: probes.http_ok(stack.published["edge"], "/products"), READY_SECONDS):
         raise StackError("the shop does not answer after its services were frozen: see make logs C=order")
     return load, samples
