@@ -12,7 +12,7 @@ from quicksand.plot import STYLE, Plot
 PERCENTS = (50, 99)
 COLUMNS = [(kind, percent) for kind in ("post", "saga") for percent in PERCENTS]
 TITLES = {"post": "POST", "saga": "POST to email"}
-WIDTH, HEIGHT = 880, 330  # pixels
+WIDTH, HEIGHT, LEFT = 880, 330, 52  # pixels
 LOWEST_MS, HIGHEST_MS = 2, 2000
 
 Curves = Mapping[str, Sequence[Sequence[Sample]]]  # by system, one for each round
@@ -74,11 +74,11 @@ def chart(curves: Curves) -> str:
     rates = sorted({point.rate for each in sustained.values() for point in each}) or [1.0]
     parts = [f'<rect width="{WIDTH}" height="{HEIGHT}" rx="6" fill="var(--paper)"/>']
     for column, kind in enumerate(TITLES):
-        left = 52 + column * WIDTH / 2
+        left = LEFT + column * WIDTH / 2
         x_range = math.log(rates[0]) - 0.2, math.log(rates[-1]) + 0.2
         plot = Plot(left, 56, WIDTH / 2 - 72, HEIGHT - 100, *x_range, math.log(HIGHEST_MS), math.log(LOWEST_MS))
         parts += [
-            f'<text x="{left:g}" y="24" fill="var(--ink)" font-weight="600">{TITLES[kind]}: latency in ms</text>',
+            f'<text x="{left:g}" y="44" fill="var(--ink)" font-weight="600">{TITLES[kind]}: latency in ms</text>',
             f'<text class="tick" x="{left + plot.width / 2:g}" y="{HEIGHT - 10}" text-anchor="middle">orders/s</text>',
             *plot.scale({math.log(ms): str(ms) for ms in (2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000)}),
             *plot.clock({math.log(rate): f"{rate:g}" for rate in rates}),
@@ -94,13 +94,14 @@ def chart(curves: Curves) -> str:
 
 
 def _series(plot: Plot, name: str, found: Sequence[Point], kind: str, number: int) -> Iterator[str]:
-    """One system's lines, with their entries in the legend. The line of p99 is dashed."""
+    """One system's lines; the first plot has the legend, too. The line of p99 is dashed."""
     for index, percent in enumerate(PERCENTS):
         medians = [(point.rate, median(point.milliseconds(kind, percent))) for point in found]
         line = [(math.log(rate), math.log(min(max(ms, LOWEST_MS), HIGHEST_MS))) for rate, ms in medians]
-        x = plot.left + (number * len(PERCENTS) + index) * 98
+        x = LEFT + (number * len(PERCENTS) + index) * 130
         yield f'<g class="c{number}" stroke-dasharray="{"4 3" if index else "none"}">{plot.line(line, "")}'
-        yield f'<path d="M{x:g},40h14"/><text class="tick" x="{x + 17:g}" y="44">{name} p{percent}</text>'
+        if plot.left == LEFT:
+            yield f'<path d="M{x:g},16h18"/><text class="tick" x="{x + 22:g}" y="20">{name} p{percent}</text>'
         yield from (
             f'<circle cx="{plot.x(at):.1f}" cy="{plot.y(y):.1f}" r="2.5" fill="currentColor"/>' for at, y in line
         )
