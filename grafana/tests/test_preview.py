@@ -60,7 +60,7 @@ def test_a_panel_of_an_unknown_type_is_refused() -> None:
 
 
 def test_a_server_that_does_not_answer_is_named() -> None:
-    with pytest.raises(StackError, match=r"no Prometheus answers at http://127\.0\.0\.1:1"):
+    with pytest.raises(StackError, match=r"no Prometheus responds at http://127\.0\.0\.1:1"):
         Prometheus("http://127.0.0.1:1").at("up", 0)
 
 

@@ -1,7 +1,7 @@
 title: The provider's responses are lost
 pattern: Unknown outcome
 question: Is a customer charged twice if the first charge's outcome is unknown?
-button: Lose the answers
+button: Lose the responses
 seen: Charges are retried. No card is charged twice.
 fault: {simulator: provider, faults: {lost_answer_rate: 0.6}}
 symptom:

@@ -1,7 +1,7 @@
 title: The mail server rejects every email
 pattern: Retry with backoff and jitter
 question: Is an email lost after a temporary rejection?
-button: Refuse all mails
+button: Reject all emails
 seen: Emails wait at notification, and are sent later.
 fault: {simulator: mailsink, faults: {Recipient: {ErrorCode: 451, Probability: 100}}}
 symptom:

@@ -14,5 +14,5 @@ symptom:
 recovery: 30
 holds: >-
   A refund that is pending is not taken as done. When it fails, payment requests another one, and the customer gets the
-  email only when the money is back. After three failures the call is parked for a person.
+  email only when the money is back. After three failures the call is parked for an operator.
 without: The shop would announce a refund and keep the money.

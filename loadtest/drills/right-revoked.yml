@@ -14,4 +14,4 @@ fault:
 holds: >-
   Events that move stock are set aside and retried, and succeed after the repair without a replay. New orders get 503
   with `Retry-After`.
-without: Every event that moves stock would be parked, and its order would expire until a person replays it.
+without: Every event that moves stock would be parked, and its order would expire until an operator replays it.

@@ -105,7 +105,7 @@ async def _look(target: Target) -> float:
     started = time.perf_counter()
     answered = sum(await asyncio.gather(*(_looker(target, numbers) for _ in range(LOOKERS))))
     if not answered:
-        raise StackError(f"the shop answered none of {LOOKS} looks: see quicksand logs order")
+        raise StackError(f"the shop responded to none of {LOOKS} reads: see quicksand logs order")
     return answered / (time.perf_counter() - started)
 
 

@@ -96,7 +96,7 @@ async def test_the_usual_way_serves_every_order_while_nothing_breaks_and_leaves_
 
 
 def test_beside_containers_the_usual_way_says_what_it_needs() -> None:
-    with pytest.raises(StackError, match="needs plain processes beside it"), usual_way(compose.Stack("contained")):
+    with pytest.raises(StackError, match="needs the native runtime"), usual_way(compose.Stack("contained")):
         pass
 
 

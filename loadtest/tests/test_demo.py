@@ -77,7 +77,7 @@ def test_it_orders_the_sample_products_at_their_prices() -> None:
 def test_interrupted_it_leaves_nothing_frozen_and_no_faults(stack: Stack, faults: dict[str, float]) -> None:
     demo = start(stack)
     assert demo.stdout is not None
-    while "Nobody answers" not in demo.stdout.readline():
+    while "No response in time" not in demo.stdout.readline():
         assert demo.poll() is None
     payments = [stack.pid(instance) for instance in stack.plan.instances("payment")]
     while not all(map(is_frozen, payments)):

@@ -198,7 +198,7 @@ def test_one_drill_at_a_time_and_none_on_what_is_not_there(
 ) -> None:
     with alone(stack.name):
         status, said = drill("run", "payment-killed", "--stack", stack.name)
-    assert (status, "is under way" in said) == (2, True), said
+    assert (status, "is running" in said) == (2, True), said
     declare(tmp_path, monkeypatch, fault={"action": "kill", "targets": ["shipping"]})
     status, said = drill("run", NAME, "--stack", stack.name)
     assert (status, f"'{stack.name}' has no component 'shipping'" in said) == (2, True), said

@@ -87,8 +87,8 @@ def test_a_good_run_passes(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("spoil", "named"),
     [
-        ({"errors": 0.01}, "requests with 5xx or without an answer"),
-        ({"refused": 0.01}, "requests refused (429, 503)"),
+        ({"errors": 0.01}, "requests with 5xx or without a response"),
+        ({"refused": 0.01}, "requests shed (429, 503)"),
         ({"rejected": 0.01}, "orders rejected (4xx but 429)"),
         ({"late": {"orders-latency": 0.02}}, "orders-latency: not within 0.3 s"),
         ({"late": {"sagas-in-time": 0.02}}, "sagas-in-time: not within 10 s"),
@@ -206,7 +206,7 @@ def test_the_knee_is_the_last_step_that_was_carried() -> None:
     steps = [{"offered": n, "carried": n not in (3, 4)} for n in range(1, 6)]
     assert results.knee(steps) == steps[1]
     assert results.knee([]) is None
-    assert results.knee_in_words(steps) == "the knee: 2.0 orders a second are the most that were carried"
+    assert results.knee_in_words(steps) == "the knee: 2.0 orders a second is the highest sustained throughput"
 
 
 def test_a_step_is_carried_when_its_orders_end_as_fast_as_they_came_however_long_each_takes() -> None:
@@ -301,7 +301,7 @@ def test_capacity_multiplies_the_cost_of_an_order(tmp_path: Path) -> None:
     assert "30.0 a second at the peak" in said
     assert "order             0.50   (10.00 ms an order, so 1 instances)" in said  # 30 x 10 ms / 60 %
     assert "disk in a month, if nothing is dropped: 129.6 GB" in said  # 5 KB x 864,000 x 30
-    assert "saturated first: the machine, with its 2 cores: 34 orders a second, enough" in said
+    assert "saturated first: the host, with its 2 cores: 34 orders a second, enough" in said
 
 
 def test_a_ramp_ends_with_the_step_in_which_visitors_no_longer_get_what_they_came_for(tmp_path: Path) -> None:

@@ -81,7 +81,7 @@ def test_a_run_passes_and_has_a_report(finished: Path) -> None:
     assert {put.sku for put in record.products_put} == set(skus(finished))
     assert len(record.products_seen) == results["by_name"]["GET /products/{sku}"]["count"] > 0
     assert all(look.token for look in record.orders_seen)
-    assert "What visitors saw" in (finished / "report.html").read_text()
+    assert "Client-side results" in (finished / "report.html").read_text()
 
 
 def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lost_order(
@@ -157,7 +157,7 @@ def test_what_cannot_be_done_is_refused_in_a_sentence(words: tuple[str, ...], se
 def test_a_stack_is_loaded_by_one_run_at_a_time(stack: Stack, load: Load) -> None:
     with alone(stack.name):
         status, said = load("run", "smoke", "--stack", stack.name, "--rate", "5", "--id", NAME + "-second")
-    assert (status, f"another load test of '{stack.name}' is under way" in said) == (2, True), said
+    assert (status, f"another load test of '{stack.name}' is running" in said) == (2, True), said
     assert not (RUNS / f"{NAME}-second").exists()
 
 

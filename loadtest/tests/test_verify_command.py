@@ -16,7 +16,7 @@ from verify_world import World, harmed
 
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import SECRETS, SIMULATED, VARIABLES, Addresses
-from quicksand.verify.report import Report, Result
+from quicksand.verify.report import Report, Result, Wording
 from shop.history import client_record
 from shop.invariants import closed
 
@@ -43,7 +43,7 @@ def test_green_is_one_line_per_invariant_and_status_0(world: World) -> None:
     assert lines[-1].startswith("every invariant holds")
     assert done.returncode == 0
     # The last acknowledgements may still be on their way: progress is told, apart from the report.
-    assert all(line.startswith("waiting for rest: ") for line in done.stderr.splitlines())
+    assert all(line.startswith("waiting for quiescence: ") for line in done.stderr.splitlines())
 
 
 def test_a_terminal_shows_the_progress(world: World) -> None:
@@ -78,7 +78,7 @@ async def test_an_edge_without_an_instance_of_the_order_service_is_a_closed_shop
 
     async with await asyncio.start_server(answer, "127.0.0.1", 0) as edge:
         port = edge.sockets[0].getsockname()[1]
-        assert await closed.reason(f"http://127.0.0.1:{port}") == "the edge answers 503 to an order"
+        assert await closed.reason(f"http://127.0.0.1:{port}") == "the edge responds 503 to an order"
 
 
 async def test_a_closed_shop_is_said_even_if_every_invariant_holds(world: World) -> None:
@@ -86,7 +86,7 @@ async def test_a_closed_shop_is_said_even_if_every_invariant_holds(world: World)
     addresses = Addresses(**{**vars(world.addresses), "edge": "http://127.0.0.1:1"})
     report = await World(**{**vars(world), "addresses": addresses}).check()
     assert report.ok
-    assert "the shop is closed: nobody answers at http://127.0.0.1:1; quicksand status" in report.lines[-2]
+    assert "the shop is down: nothing responds at http://127.0.0.1:1; quicksand status" in report.lines[-2]
 
 
 def test_a_stack_that_does_not_run_is_status_2_and_one_sentence() -> None:
@@ -149,3 +149,10 @@ def test_ten_names_are_shown_and_the_rest_counted() -> None:
     assert lines[1].strip() == "charged twice:"
     assert [line.strip() for line in lines[2:13]] == [*(f"order-{number:02}" for number in range(10)), "+3 more"]
     assert lines[-1] == "RED: 3 (1.0 s)"
+
+
+def test_the_guarantee_and_labels_are_printed_and_the_json_keeps_the_name_and_keys() -> None:
+    counts = {"events": 3, "backwards": 0}
+    result = Result(7, "sequence", counts, wording=Wording("Events in order", {"backwards": "out of order"}))
+    assert list(result.lines) == ["ok    7  Events in order: 3 events, 0 out of order"]
+    assert result.document == Result(7, "sequence", counts).document

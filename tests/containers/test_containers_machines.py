@@ -73,13 +73,13 @@ def closed(tmp_path: Path) -> Path:
 def test_make_up_refuses_a_checkout_that_is_closed_to_containers(closed: Path) -> None:
     file = closed / "infra" / "edge" / "haproxy.cfg"
     with pytest.raises(
-        StackError, match=r"haproxy.cfg is closed to the containers' users: chmod -R go\+rX /.*edge, and"
+        StackError, match=r"haproxy.cfg is not readable by the containers' users: chmod -R go\+rX /.*edge, and"
     ):
         preflight.refuse_closed([file.parent])
     file.chmod(0o644)
     preflight.refuse_closed([file.parent])
     file.parent.chmod(0o750)
-    with pytest.raises(StackError, match=r"infra/edge is closed"):
+    with pytest.raises(StackError, match=r"infra/edge is not readable"):
         preflight.refuse_closed([file.parent])
 
 
@@ -96,7 +96,9 @@ def test_the_first_job_refuses_what_it_cannot_read(closed: Path, monkeypatch: py
     monkeypatch.setattr(os, "access", access)  # root may read everything, the job's user may not
     (closed / "infra").chmod(0o755)
     (closed / "infra" / "edge").chmod(0o755)
-    with pytest.raises(SystemExit, match=r"the checkout's infra/edge/haproxy.cfg is closed .*: chmod -R go\+rX infra"):
+    with pytest.raises(
+        SystemExit, match=r"the checkout's infra/edge/haproxy.cfg is not readable .*: chmod -R go\+rX infra"
+    ):
         prepare.check_readable(closed)
     (closed / "infra" / "edge" / "haproxy.cfg").chmod(0o644)
     prepare.check_readable(closed)

@@ -126,7 +126,7 @@ def test_services_accept_a_new_key_and_the_one_before_without_a_restart(
 
 def test_the_committed_key_is_not_rotated() -> None:
     first = files(COMMITTED)
-    with pytest.raises(StackError, match=r"is development's and stays: make secrets of your own .quicksand secrets"):
+    with pytest.raises(StackError, match=r"is development's and stays: generate production secrets .quicksand secrets"):
         rotate_key(COMMITTED.parent / "secrets")
     assert files(COMMITTED) == first
 

@@ -81,7 +81,7 @@ def test_no_docker_command(docker: Path) -> None:
 
 def test_no_engine(docker: Path) -> None:
     (docker / "info").unlink()
-    with pytest.raises(StackError, match=r"no Docker engine answers .*Cannot connect.*: start it"):
+    with pytest.raises(StackError, match=r"no Docker engine responds .*Cannot connect.*: start it"):
         engine.refuse_unfit()
 
 
@@ -101,7 +101,7 @@ def test_an_engine_that_lets_neighbours_in_is_warned_of(
     warned: bool,  # noqa: FBT001  a table's column
 ) -> None:
     answers(docker, version=version + "\n")
-    assert engine.exposed().startswith("warning: before Docker 28, other machines") is warned
+    assert engine.exposed().startswith("warning: before Docker 28, other hosts") is warned
 
 
 def test_in_production_no_native_stack_takes_the_containers_place(
@@ -109,7 +109,7 @@ def test_in_production_no_native_stack_takes_the_containers_place(
 ) -> None:
     (docker / "info").unlink()
     monkeypatch.setenv("ENVIRONMENT", "production")
-    with pytest.raises(StackError, match=r"no Docker engine answers .*; plain processes are for development, and"):
+    with pytest.raises(StackError, match=r"no Docker engine responds .*; the native runtime is for development, and"):
         for_up("there-is-none")
 
 
@@ -139,7 +139,7 @@ def test_an_old_or_missing_compose(docker: Path, version: str | None, words: str
 
 def test_no_image_and_no_registry(docker: Path) -> None:
     answers(docker, image="")
-    with pytest.raises(StackError, match=r"is not here and no registry has answered .*infra/offline/build"):
+    with pytest.raises(StackError, match=r"is not here and no registry has responded .*infra/offline/build"):
         images.choose()
 
 
@@ -194,7 +194,7 @@ def test_a_project_that_has_stopped_may_become_a_native_stack(docker: Path) -> N
     running(docker, "redis:8.0.3", "exited")
     chosen, why = for_up("there-is-none")
     assert chosen == "native"
-    assert "no registry has answered" in why
+    assert "no registry has responded" in why
 
 
 @pytest.mark.parametrize(
@@ -222,7 +222,7 @@ def test_without_an_engine_make_up_starts_the_native_stack_and_says_why(docker: 
     (docker / "info").unlink()
     chosen, why = for_up("there-is-none")
     assert chosen == "native"
-    assert "no Docker engine answers" in why
+    assert "no Docker engine responds" in why
 
 
 @pytest.fixture
@@ -351,13 +351,13 @@ def test_a_missing_secret(secrets: Path) -> None:
 
 def test_a_secret_that_containers_cannot_read(secrets: Path) -> None:
     (secrets / "rabbitmq" / "order").chmod(0o600)
-    with pytest.raises(StackError, match=r"rabbitmq/order is closed to the containers' users: chmod 644"):
+    with pytest.raises(StackError, match=r"rabbitmq/order is not readable by the containers' users: chmod 644"):
         preflight.refuse_secrets(secrets)
 
 
 def test_a_directory_that_containers_cannot_enter(secrets: Path) -> None:
     (secrets / "token-keys").chmod(0o700)
-    with pytest.raises(StackError, match=r"token-keys is closed to the containers' users, .*: chmod 755"):
+    with pytest.raises(StackError, match=r"token-keys is not readable by the containers' users, .*: chmod 755"):
         preflight.refuse_secrets(secrets)
 
 

@@ -56,18 +56,18 @@ def with_secrets(managed: Managed) -> dict[str, str]:
 async def test_what_check_prints_makes_all_that_is_missing(managed: Managed) -> None:
     said = {service: await check(managed, service) for service in SERVICES}
     observer = quicksand(with_secrets(managed), "check", "--observer")
-    assert "refuses user order with this password" in missing(said["order"][1])
+    assert "rejects user order with this password" in missing(said["order"][1])
     assert "vhost 'shop/payments'" in missing(said["payment"][1])
     for service, (status, script) in said.items():
         assert status == 1
         assert f"does not let Shop {service} app into {DATABASES[service]}" in missing(script)
-        assert f"refuses user shop-{service}" in missing(script)
+        assert f"rejects user shop-{service}" in missing(script)
         assert managed.stack.secret(f"{service}_app") not in script
         paste(script, **managed.administrator)
     status, script = observer
     assert status == 1
     assert all(f"does not let {OBSERVER} into {database}" in missing(script) for database in DATABASES.values())
-    assert "refuses user monitor with this password" in missing(script)
+    assert "rejects user monitor with this password" in missing(script)
     assert managed.stack.secret("verifier") not in script
     paste(script, **managed.administrator)
 
@@ -101,7 +101,7 @@ async def test_rights_that_were_taken_away_are_named_and_given_back(managed: Man
     assert status == 1
     assert "Shop payment app lacks UPDATE on outbox" in missing(script)
     assert all(f"vhost '{VHOSTS[vhost]}'" in missing(script) for vhost in ("orders", "payments"))
-    assert "refuses user shop-payment" in missing(script)
+    assert "rejects user shop-payment" in missing(script)
     paste(script, **managed.administrator)
     assert (await check(managed, "payment"))[0] == 0
 
@@ -143,7 +143,7 @@ async def test_orders_flow_and_every_invariant_holds(managed: Managed) -> None:
     status, said = await asyncio.to_thread(quicksand, managed.operator, "verify")
     assert status == 0
     assert f"{RATE * SECONDS} confirmed" in said
-    assert "ok    8  replica" in said
+    assert "ok    8  Replica matches primary" in said
     assert "every invariant holds (" in said
 
 

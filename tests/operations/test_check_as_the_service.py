@@ -85,7 +85,7 @@ async def test_a_collectors_error_status_is_named(monkeypatch):
     monkeypatch.setenv("no_proxy", "*")
     with Collector() as there:
         [finding] = await collector.check("traces", f"http://{HOST}:{there.port}/wrong")
-    assert (finding.ok, "answers 404" in finding.sentence) == (False, True)
+    assert (finding.ok, "responds with 404" in finding.sentence) == (False, True)
 
 
 @pytest.fixture(scope="module")

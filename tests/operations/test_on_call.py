@@ -154,11 +154,11 @@ async def test_an_orders_story_is_told_in_causal_order_from_any_of_its_ids(
     chain = [
         "order emitted order.placed.v1",
         "payment handled order.placed.v1",
-        "payment asked for a charge",
+        "payment requested a charge",
         "payment emitted payment.captured.v1",
         "order handled payment.captured.v1",
         "order emitted order.confirmed.v1",
-        "notification asked for a mail",
+        "notification requested a mail",
     ]
     assert status == 0
     assert [found for step in steps for found in chain if step.startswith(found)] == chain

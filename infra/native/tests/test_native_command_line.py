@@ -51,7 +51,7 @@ def test_production_is_refused(state: Path, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setenv("ENVIRONMENT", "production")
     result = native(state, "up")
     assert result.returncode == 1
-    assert result.stderr.startswith("plain processes are for development, and ENVIRONMENT=production: ")
+    assert result.stderr.startswith("the native runtime is for development, and ENVIRONMENT=production: ")
     assert not (state / "unit").exists()
 
 

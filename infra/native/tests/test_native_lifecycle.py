@@ -19,5 +19,5 @@ def test_of_two_ups_at_once_one_starts_what_is_missing_and_the_other_says_that_i
 
     with ThreadPoolExecutor() as pool:
         assert sorted(pool.map(up, range(2))) == [False, True]
-    assert f"somebody else starts or stops '{stack.name}' just now: waiting until that is done" in said
+    assert f"another command is starting or stopping '{stack.name}': waiting until it has finished" in said
     assert stack.is_ready("order-2")

@@ -22,7 +22,7 @@ def of_service(name: str) -> dict[str, str]:
 def read(directory: Path, user: str) -> str:
     """The password of a database role, a broker user, `redis` or its user (`NAME_redis`), or `patroni`."""
     if user not in FILES:
-        raise StackError(f"nobody is called '{user}' here: choose one of {', '.join(FILES)}")
+        raise StackError(f"there is no user '{user}' here: choose one of {', '.join(FILES)}")
     file = directory / FILES[user]
     if not file.exists():
         raise StackError(f"there is no password for '{user}' yet: start the stack first (quicksand up)")

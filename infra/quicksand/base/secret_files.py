@@ -19,7 +19,7 @@ def flaw(name: str, content: bytes, *, production: bool) -> str:
         return f"secret {name} {reason}"
     if production and DEV_SECRET_MARK in value:
         return (
-            f"secret {name} is a development secret, and ENVIRONMENT=production: make secrets of your own"
+            f"secret {name} is a development secret, and ENVIRONMENT=production: generate production secrets"
             " (quicksand secrets ~/quicksand-secrets), and name their directory in SECRETS"
         )
     return ""

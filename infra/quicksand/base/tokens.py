@@ -31,7 +31,7 @@ class Signer:
             ) from None
         if production and self._kid.startswith(DEV_KEY_MARK):
             raise StackError(
-                f"{key_file} is the development key, and ENVIRONMENT=production: put a key of your own in its place"
+                f"{key_file} is the development key, and ENVIRONMENT=production: replace it with a production key"
             )
         self._issued: dict[tuple[str, str], tuple[float, str]] = {}
 

@@ -95,7 +95,7 @@ class Broker:
             if not unknown:
                 return {queue: count for queue, count in counts.items() if count}
             if time.monotonic() > deadline:
-                raise StackError(f"nobody knows how full {', '.join(unknown)} is: the queue's leader does not answer")
+                raise StackError(f"the depth of {', '.join(unknown)} is unknown: the queue's leader does not respond")
             await asyncio.sleep(LEADER_SECONDS)
 
     async def consumed(self) -> set[str]:

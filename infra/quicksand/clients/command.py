@@ -30,9 +30,9 @@ def sentences() -> Iterator[None]:
     except ManagementError as error:
         words = f"RabbitMQ's management API cannot be used: {error}; see quicksand status"
     except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
-        words = f"the stack cannot be looked at: {str(error) or type(error).__name__}; see quicksand status"
+        words = f"the stack cannot be queried: {str(error) or type(error).__name__}; see quicksand status"
     except KeyboardInterrupt:
-        words = "interrupted: faults are undone, and sagas that were started go on; see quicksand verify"
+        words = "interrupted: faults are removed, and started sagas continue; see quicksand verify"
     else:
         return
     finally:

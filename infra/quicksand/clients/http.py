@@ -38,5 +38,5 @@ async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object
             return await answer.json()
     except (aiohttp.ClientError, TimeoutError, ValueError) as error:
         raise StackError(
-            f"{url} does not answer ({str(error) or type(error).__name__}); see quicksand status"
+            f"{url} does not respond ({str(error) or type(error).__name__}); see quicksand status"
         ) from None

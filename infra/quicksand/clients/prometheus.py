@@ -69,9 +69,9 @@ class Prometheus:
         except urllib.error.HTTPError as error:
             is_json = error.headers.get_content_type() == "application/json"  # one that starts answers in plain text
             said = json.load(error).get("error", error.reason) if is_json else error.reason
-            raise StackError(f"Prometheus refused {parameters.get('query', what)}: {said}") from None
+            raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {said}") from None
         except OSError as error:
-            raise StackError(f"no Prometheus answers at {self._url} ({error}): start a stack first") from None
+            raise StackError(f"no Prometheus responds at {self._url} ({error}): start a stack first") from None
 
 
 def substitute(expr: str) -> str:

@@ -23,7 +23,7 @@ class Closed(Fault):
     closed: Literal["rabbitmq"]
 
     def __str__(self) -> str:
-        return f"{self.closed}: close all connections, and refuse new ones"
+        return f"{self.closed}: close all connections, and reject new ones"
 
     @property
     def components(self) -> Sequence[str]:

@@ -107,7 +107,7 @@ class Misdated(Fault):
 
     def check(self, stack: Stack) -> None:
         if stack.runtime != "native":
-            raise StackError("a container has the machine's clock, and no other: use RUNTIME=native")
+            raise StackError("a container always has the host's clock: use RUNTIME=native")
         _library()
 
     @asynccontextmanager

@@ -111,7 +111,7 @@ class Session:
         await self._show(drill, "recovering")
         recovered = max(during, await recovery.since(over))
         paused = longest_pause(recovery.accepted, begun)
-        words = f"recovered {shown(recovered)}; the longest pause in accepted {PROJECT.subjects} was {paused:.1f} s"
+        words = f"recovered {shown(recovered)}; the longest gap in accepted {PROJECT.subjects} was {paused:.1f} s"
         self._say(drill.name, "recovered", words, recovered)
         silent = drill.silent({name(labels) for labels in fired})
 

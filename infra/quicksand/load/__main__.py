@@ -99,7 +99,7 @@ def _latest(*profiles: str) -> Path:
         for directory in reversed(_finished()):
             if Plan.read(directory / "plan.json").profile.name == profile:
                 return directory
-    raise StackError("there is no run to count with: quicksand load steady")
+    raise StackError("there is no run to extrapolate from: quicksand load steady")
 
 
 COMMANDS = {"run": _run, "verdict": _verdict, "report": _report, "compare": _compare, "capacity": _capacity}

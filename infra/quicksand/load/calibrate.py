@@ -129,7 +129,7 @@ async def climb(place: Place) -> tuple[int, int]:
         if not found.comfortable:
             if at_a_time == FEWEST:
                 slow = f"even one {SUBJECT} at a time takes {found.p95:.2f} s (p95)"
-                print(f"{slow}: is something else using this machine?")
+                print(f"{slow}: is something else using this host?")
             return max(FEWEST, at_a_time // 2), accepted
         if at_a_time == MOST:
             return MOST, accepted

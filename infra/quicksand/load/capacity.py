@@ -101,12 +101,12 @@ def lines(directory: Path, per_day: float, peak_factor: float) -> Iterator[str]:
     yield f"{per_day:,.0f} {SUBJECTS} a day, {peak:,.1f} a second at the peak ({peak_factor:g} times the average)"
     yield f"from run {directory.name}: {costs['sagas']:,} {SUBJECTS} at {found[results.ACCEPTED]:.1f} a second"
     yield ""
-    yield f"cores at the peak, none more than {BUSY:.0%} busy"
+    yield f"CPU cores at the peak, each at most {BUSY:.0%} busy"
     needed = {name: cpu_ms[name] * peak / 1000 / BUSY for name in (*SERVICES, *SHARED)}
     for name, cores in needed.items():
         instances = f", so {math.ceil(cores / SERVICE_CORES)} instances" if name in SERVICES else ""
         yield f"  {name:14}{cores:8.2f}   ({cpu_ms[name]:.2f} ms {ONE}{instances})"
-    yield f"  {'all of it':14}{sum(needed.values()):8.2f}"
+    yield f"  {'total':14}{sum(needed.values()):8.2f}"
     yield from _disk(costs, found, per_day, peak)
     instances = sum(math.ceil(needed[name]) for name in SERVICES)
     each = costs["connections"] / (len(SERVICES) * replicas)
@@ -132,8 +132,9 @@ def _disk(costs: dict[str, Any], found: dict[str, Any], per_day: float, peak: fl
 def _first(cpu_ms: dict[str, float], replicas: int, peak: float, machine: tuple[int, float]) -> Iterator[str]:
     """A service has one core for each instance; all components together have the machine's."""
     cores, together = machine
-    limits = {f"{name}, with {replicas} of it": _most(replicas * SERVICE_CORES, cpu_ms[name]) for name in SERVICES}
-    limits[f"the machine, with its {cores} cores"] = _most(cores, together)
+    instances = "1 instance" if replicas == 1 else f"{replicas} instances"
+    limits = {f"{name}, with {instances}": _most(replicas * SERVICE_CORES, cpu_ms[name]) for name in SERVICES}
+    limits[f"the host, with its {cores} cores"] = _most(cores, together)
     first = min(limits, key=lambda name: limits[name])
     enough = "enough" if limits[first] >= peak else "not enough"
     yield f"saturated first: {first}: {limits[first]:.0f} {SUBJECTS} a second, {enough} for this peak; then"

@@ -76,8 +76,8 @@ def compare(a: Side, b: Side) -> list[Row]:
     rates = sorted(plan.profile.phases[0].per_second for plan in plans)
     if rates[-1] > MOST_RATES_APART * rates[0]:
         raise StackError(
-            f"these runs begin with {rates[0]:.1f} to {rates[-1]:.1f} {SUBJECTS} a second, and who is asked for more"
-            " takes longer: measure both sides with the same RATE="
+            f"these runs begin with {rates[0]:.1f} to {rates[-1]:.1f} {SUBJECTS} a second, and latency depends on"
+            " the rate: measure both sides with the same RATE="
         )
     for directory in (*a.directories, *b.directories):
         if results.read(directory)["verdict"]["outcome"] == "invalid":
@@ -98,7 +98,7 @@ def lines(rows: Sequence[Row], a: Side, b: Side) -> Iterator[str]:
             f" {row.unit:4}{change:>9}  {found.call}"
         )
     if any(row.found.call == "too few repeats" for row in rows):
-        yield f"nothing is called a difference: that takes {LEAST_REPEATS} runs or more on each side"
+        yield f"no difference is significant: that takes {LEAST_REPEATS} runs or more on each side"
 
 
 def page(rows: Sequence[Row], a: Side, b: Side) -> str:
@@ -111,7 +111,7 @@ def page(rows: Sequence[Row], a: Side, b: Side) -> str:
             completing[side.name] = runs.over_time("placed", "ended", 95)
     charts = [
         Chart(f"Placing {ONE}, p95", "seconds", placing, seconds),
-        Chart("From placed to its end, p95", "seconds", completing, seconds),
+        Chart("End-to-end latency, p95", "seconds", completing, seconds),
     ]
     return environment().get_template("compare.html").render(rows=rows, a=a, b=b, charts=charts)
 

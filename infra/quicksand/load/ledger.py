@@ -20,8 +20,8 @@ SHOWN_SECONDS = 5.0
 KEPT_SHARE = 0.7  # of the visitors of a step, those who got what they came for
 
 GAUGES = {  # in the order in which `tick` sets them
-    "loadtest_target_arrivals_per_second": "Visitors a second that the profile asks for now.",
-    "loadtest_dispatch_lag_seconds": "How late the latest visitor of the last second was let in by the generator.",
+    "loadtest_target_arrivals_per_second": "Target arrival rate of virtual users, per second.",
+    "loadtest_dispatch_lag_seconds": "Maximum delay in starting a virtual user during the last second.",
     "loadtest_generator_cpu_ratio": "Share of one core that the generator uses.",
 }
 
@@ -82,8 +82,8 @@ class Ledger:
         shown = ", ".join(f"p{q} {1000 * percentile(recent, q):.0f}" for q in (50, 95, 99)) if recent else "none"
         answers = ", ".join(f"{count} {result}" for result, count in self.answers.items())
         return (
-            f"{second.at:5.0f} s  {second.due:4} visitors/s  {len(recent) / SHOWN_SECONDS:5.0f} answers/s"
-            f"  ms {shown}  under way {second.in_flight}  dropped {self.dropped}  cpu {second.cpu:.0%}  ({answers})"
+            f"{second.at:5.0f} s  {second.due:4} users/s  {len(recent) / SHOWN_SECONDS:5.0f} responses/s"
+            f"  ms {shown}  in flight {second.in_flight}  dropped {self.dropped}  cpu {second.cpu:.0%}  ({answers})"
         )
 
     def __enter__(self) -> Self:

@@ -111,7 +111,7 @@ def saturated(generator: dict[str, float]) -> str:
         return f"the generator used {generator['cpu_p95']:.0%} of a core (p95): lower the rate"
     if generator["lag_p95"] > SATURATED_LAG_SECONDS:
         return (
-            f"the generator let visitors in {generator['lag_p95']:.2f} s late (p95): it had too little of the machine"
+            f"the generator started virtual users {generator['lag_p95']:.2f} s late (p95): it had too little CPU time"
         )
     return ""
 
@@ -170,5 +170,5 @@ def knee(steps: list[dict[str, Any]]) -> dict[str, Any] | None:
 def knee_in_words(steps: list[dict[str, Any]]) -> str:
     found = knee(steps)
     if found is None:
-        return "not even the first step was carried"
-    return f"the knee: {found['offered']:.1f} {SUBJECTS} a second are the most that were carried"
+        return "not even the first step was sustained"
+    return f"the knee: {found['offered']:.1f} {SUBJECTS} a second is the highest sustained throughput"

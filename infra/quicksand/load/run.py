@@ -108,9 +108,9 @@ async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Ve
 
 async def _capacity(target: Target, wish: Wish) -> float:
     plan = target.plan(wish.profile, wish.directory, wish.seed)
-    print("measuring what the stack carries now (not needed where a rate is given)", flush=True)
+    print("measuring the stack's capacity (skipped if a rate is given)", flush=True)
     capacity = await calibrate.capacity(target, plan)
-    print(f"{capacity:.1f} {SUBJECTS} a second go all the way, with the looks that go with each", flush=True)
+    print(f"{capacity:.1f} {SUBJECTS} a second are completed, including their reads", flush=True)
     return capacity
 
 
@@ -139,7 +139,7 @@ async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> 
         raise StackError(killed.explained("the generator"))
     if code or not (plan.directory / "started").exists():
         last = "; ".join(log.read_text().splitlines()[-2:])
-        raise StackError(f"the generator ended with status {code}: {last} (all of it: {log})")
+        raise StackError(f"the generator ended with status {code}: {last} (full log: {log})")
     return checks
 
 

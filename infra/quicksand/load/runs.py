@@ -31,5 +31,5 @@ def alone(stack: str) -> Iterator[None]:
     user = os.getuid() if os.name == "posix" else ""  # Windows has a temporary directory for each user
     with try_lock(Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{user}.lock") as held:
         if not held:
-            raise StackError(f"another load test of '{stack}' is under way: wait until it has ended")
+            raise StackError(f"another load test of '{stack}' is running: wait until it has ended")
         yield

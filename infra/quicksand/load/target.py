@@ -50,7 +50,7 @@ class Target:
     async def check(self) -> None:
         """Raises `StackError` if the edge does not respond, or is under load already."""
         if self.metrics_port and taken(self.metrics_port):
-            raise StackError(f"port {self.metrics_port} is taken: is another load test of this stack under way?")
+            raise StackError(f"port {self.metrics_port} is taken: is another load test of this stack running?")
         try:
             async with (
                 aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(REQUEST_SECONDS)) as http,

@@ -63,7 +63,7 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     doubts = []
     generator = results["generator"]
     if generator["dropped"] and not gates.drops:
-        doubts.append(f"{generator['dropped']} visitors were dropped: the generator could not keep up")
+        doubts.append(f"{generator['dropped']} virtual users were dropped: the generator could not keep up")
     if not gates.drops and (words := saturated(generator)):
         doubts.append(words)
     if not results["requests"]:
@@ -77,16 +77,16 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     if error := results.get("script_error"):
         doubts.append(error)
     if results["alerts"] is None:
-        doubts.append("Prometheus did not answer, so that nobody knows which alerts fired")
+        doubts.append("Prometheus did not respond, so it is unknown which alerts fired")
     if verified is None:
         doubts.append("verify could not check the invariants")
     return Verdict(list(_checks(gates, results)), doubts, list(_broken(verified)))
 
 
 def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
-    yield _share("requests with 5xx or without an answer", gates.errors, results["errors"])
+    yield _share("requests with 5xx or without a response", gates.errors, results["errors"])
     if gates.refused is not None:
-        yield _share("requests refused (429, 503)", gates.refused, results["refused"])
+        yield _share("requests shed (429, 503)", gates.refused, results["refused"])
     if gates.rejected is not None:
         yield _share(f"{SUBJECTS} rejected (4xx but 429)", gates.rejected, results["rejected"])
     for name, what, key, most in (

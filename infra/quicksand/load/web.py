@@ -67,7 +67,7 @@ class SagaASecond(FastHttpUser):
         for number, due in enumerate(arrivals(plan.visits, plan.seed)):
             dispatcher.wait(due)
             if not dispatcher.admit(number, due):
-                _tell(self.environment, f"visitors were dropped: more workers, or fewer {SUBJECTS} a second")
+                _tell(self.environment, f"virtual users were dropped: more workers, or fewer {SUBJECTS} a second")
 
     def _failed(self, error: Exception) -> None:
         _tell(self.environment, failure(error))

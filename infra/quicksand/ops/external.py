@@ -16,7 +16,7 @@ def variables(stack: Stack, service: Service) -> dict[str, str]:
             raise StackError(f"the broker does not know {service.name} yet: run quicksand generate, then quicksand up")
         queues = as_grown(read_definitions(), management)["queues"]
     except ManagementError as error:
-        raise StackError(f"the broker cannot be asked for the queues of {service.name}: {error}") from None
+        raise StackError(f"the broker cannot be queried for the queues of {service.name}: {error}") from None
     host, _, port = addresses["AMQP_ADDRESS"].rpartition(":")
     return {
         "QS_BROKER_HOST": host,

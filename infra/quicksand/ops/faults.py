@@ -45,7 +45,7 @@ def perform(stack: Stack, command: str, component: str) -> None:
         _over(gateway, component)
     if not told:
         where = gateway or f"'{stack.name}'"
-        print(f"no Pushgateway answers at {where}: dashboards will not show this fault", file=sys.stderr)
+        print(f"no Pushgateway responds at {where}: dashboards will not show this fault", file=sys.stderr)
 
 
 def forget(name: str) -> None:

@@ -127,7 +127,7 @@ def _wait_for_consumers(management: Management, queues: set[str]) -> None:
     deadline = time.monotonic() + CONSUMED_SECONDS
     while unused := queues - {QUEUE.format_map(row) for row in management.get("queues") if row.get("consumers")}:
         if time.monotonic() > deadline:
-            raise StackError(f"nobody consumes {', '.join(sorted(unused))}: see quicksand status")
+            raise StackError(f"no instance consumes {', '.join(sorted(unused))}: see quicksand status")
         time.sleep(POLL_SECONDS)
 
 

@@ -47,7 +47,7 @@ def _declared(service: Service, owners: Mapping[str, Service]) -> Contract:
     """An external service's. `owners` has the publisher of every event type."""
     if unknown := [type_ for type_ in service.consumes if type_ not in owners]:
         raise ContractError(
-            f"services/{service.name}/service.toml: consumes has {unknown[0]}, which nobody publishes: choose from"
+            f"services/{service.name}/service.toml: consumes has {unknown[0]}, which no service publishes: choose from"
             f" {', '.join(sorted(owners))}"
         )
     consumes: dict[str, tuple[type[Event], ...]] = {}
@@ -110,7 +110,7 @@ def _deaf(
     if source is None:
         elsewhere = [other for other, type_ in published if type_ == event.type]
         hint = f"it is published in {elsewhere[0]}" if elsewhere else "add it to a publisher or stop consuming it"
-        yield f"{contract.service} consumes {event.type} from vhost {vhost}, where nobody publishes it: {hint}"
+        yield f"{contract.service} consumes {event.type} from vhost {vhost}, where no service publishes it: {hint}"
         return
     if issubclass(source, Undescribed):
         return
@@ -126,7 +126,7 @@ def _unheard(contract: Contract, heard: set[str]) -> Iterator[str]:
     published = {event.type for event in contract.publishes}
     declared = {event.type for event in contract.without_subscribers}
     mistakes = {
-        "publishes {}, which nobody consumes: subscribe to it, or declare it in without_subscribers": (
+        "publishes {}, which no service consumes: subscribe to it, or declare it in without_subscribers": (
             published - heard - declared
         ),
         "declares {} in without_subscribers but does not publish it": declared - published,

@@ -21,6 +21,6 @@ def owner(row: Row) -> str:
 
 def warning(service: str) -> str:
     return (
-        f"warning: {service} is gone, but its queues are still there and go on filling: quicksand retire-service"
+        f"warning: {service} is gone, but its queues are still there and keep filling: quicksand retire-service"
         f" {service} says what waits in them, and removes them"
     )

@@ -38,7 +38,7 @@ class Management:
         try:
             return json.loads(answer)
         except ValueError:
-            raise ManagementError("what answers there is not RabbitMQ's management API") from None
+            raise ManagementError("the server there is not RabbitMQ's management API") from None
 
     def post(self, *path: str, body: object) -> None:
         self._request("POST", path, body)
@@ -59,10 +59,10 @@ class Management:
                 return answer
         except urllib.error.HTTPError as error:
             if error.code == 401:
-                raise ManagementError(f"it refuses user '{self.user}' with this password") from None
-            raise ManagementError(f"{method} {target} was refused with {error.code}: {reason(error.read())}") from None
+                raise ManagementError(f"it rejects user '{self.user}' with this password") from None
+            raise ManagementError(f"{method} {target} was rejected with {error.code}: {reason(error.read())}") from None
         except (OSError, ValueError, http.client.HTTPException) as error:
-            raise ManagementError(f"it does not answer ({getattr(error, 'reason', error)})") from None
+            raise ManagementError(f"it does not respond ({getattr(error, 'reason', error)})") from None
 
     def wait(self, problem: Callable[["Management"], str], seconds: float) -> None:
         """Until `problem` names none. Says once what it waits for; raises `SystemExit` when the time is over."""

@@ -19,6 +19,7 @@ from quicksand.verify.quiescence import say, take, wait
 from quicksand.verify.replication import check_replica
 from quicksand.verify.report import Report, Result
 from quicksand.verify.snapshot import Snapshot, taken
+from quicksand.verify.wording import BUILT_IN
 
 
 async def run(
@@ -50,18 +51,20 @@ async def run(
             results += await check_own(databases.primary, first=first)
             if not rest.ok or await sampling() == sample:
                 break
-            say("something moved while it was being checked: checking again")
+            say("the system changed during the check: checking again")
     results.sort(key=lambda result: result.number)
+    for result in results:
+        result.wording = result.wording or BUILT_IN.get((result.number, result.name))
     report = Report(results, time.monotonic() - started, unseen=tuple(_unseen(addresses, databases)))
     with project.running("conclude"):
         report = await (project.invariants().conclude or outage.conclude)(report, addresses)
     if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
-        say(f"nobody at {addresses.pushgateway}: dashboards will not show this result")
+        say(f"no Pushgateway responds at {addresses.pushgateway}: dashboards will not show this result")
     return report
 
 
 async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
-    """The project's results come first: an invariant has the name and the remark of its first result."""
+    """The project's results come first: an invariant has the name, wording and remark of its first result."""
     if check := project.invariants().check:
         with project.running("check"):
             async for result in check(snapshot):

@@ -26,6 +26,6 @@ async def reason(edge: str, method: str, path: str, request: str) -> str:
     """Why this request does not get through to its service; empty if it does. `request` is what to call it."""
     try:
         async with aiohttp.ClientSession(timeout=TIMEOUT) as client, client.request(method, edge + path) as response:
-            return f"the edge answers {response.status} to {request}" if response.status >= 500 else ""
+            return f"the edge responds {response.status} to {request}" if response.status >= 500 else ""
     except (aiohttp.ClientError, TimeoutError):
-        return f"nobody answers at {edge}"
+        return f"nothing responds at {edge}"

@@ -105,7 +105,7 @@ async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float) -> tup
     while not (sample.quiet and time.monotonic() - since >= _needed(sample)):
         if not sample.quiet and sample.waiting_for != told:
             told = sample.waiting_for
-            say(f"waiting for rest: {told}")
+            say(f"waiting for quiescence: {told}")
         if time.monotonic() - started > (max(seconds, ENOUGH_SECONDS) if sample.quiet else seconds):
             return sample, _result(sample, time.monotonic() - started, reached=False)
         await asyncio.sleep(INTERVAL_SECONDS)

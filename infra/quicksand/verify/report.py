@@ -1,7 +1,7 @@
 """What was found: per invariant the counts, and what is wrong with whom."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
@@ -11,12 +11,20 @@ INDENT = " " * 9
 T = TypeVar("T")
 
 
+@dataclass(frozen=True)
+class Wording:
+    """How an invariant is printed: what it guarantees, and a label for each count whose key is not clear by itself."""
+
+    guarantee: str
+    labels: Mapping[str, str] = field(default_factory=dict)
+
+
 @dataclass
 class Result:
     """One invariant. `counts` is what was looked at; `asked` is false where there was nothing to check it with.
 
     `findings`: what is wrong, in words, and everybody it concerns. `loud`: nothing that was promised is broken, and yet
-    somebody should look.
+    somebody should look. `wording` replaces `name` and the keys of `counts` in `lines`, but not in `document`.
     """
 
     number: int
@@ -26,6 +34,7 @@ class Result:
     asked: bool = True
     remark: str = ""
     loud: bool = False
+    wording: Wording | None = None
 
     def blame(self, words: str, names: Iterable[object]) -> int:
         """Add what is wrong with these, if there are any. Returns how many they are."""
@@ -61,9 +70,10 @@ class Result:
     @property
     def lines(self) -> Iterator[str]:
         mark = "RED " if not self.ok else "--  " if not self.asked else "!!  " if self.loud else "ok  "
-        said = ", ".join(f"{count:,} {what}" for what, count in self.counts.items())
+        wording = self.wording or Wording(self.name)
+        said = ", ".join(f"{count:,} {wording.labels.get(what, what)}" for what, count in self.counts.items())
         remark = f" ({self.remark})" if self.remark and said else self.remark
-        yield f"{mark} {self.number:>2}  {self.name}: {said}{remark}"
+        yield f"{mark} {self.number:>2}  {wording.guarantee}: {said}{remark}"
         for words, names in self.findings.items():
             yield f"{INDENT}{words}:"
             yield from (f"{INDENT}  {name}" for name in names[:NAMES_SHOWN])
@@ -108,7 +118,7 @@ class Report:
     @property
     def lines(self) -> list[str]:
         red = [str(result.number) for result in self.results if not result.ok]
-        green = "every invariant holds as far as could be seen" if self.unseen else "every invariant holds"
+        green = "every invariant holds as far as it could be checked" if self.unseen else "every invariant holds"
         verdict = f"RED: {', '.join(red)}" if red else green
         closed = (
             [f"!!       {self.outage}: {self.closed}; quicksand status says what is missing"] if self.closed else []

@@ -91,7 +91,7 @@ def test_the_monitor_sees_every_queue_and_takes_nothing_out(stack: Stack) -> Non
     for vhost in ("orders", "payments", "notifications"):
         assert {"order.p00", "payment.p00", "notification.p00"} & {row["name"] for row in monitor.get("queues", vhost)}
     body = {"count": 1, "ackmode": "ack_requeue_true", "encoding": "auto"}
-    with pytest.raises(ManagementError, match=r"ACCESS_REFUSED|refuses"):
+    with pytest.raises(ManagementError, match=r"ACCESS_REFUSED|rejects"):
         monitor.post("queues", "orders", "payment.dead", "get", body=body)
     with pytest.raises(ManagementError):
         monitor.delete("queues", "orders", "payment.dead", "contents")

@@ -67,7 +67,7 @@ def test_a_listener_may_know_optional_fields_that_nobody_sends() -> None:
 
 def test_an_event_that_nobody_publishes_cannot_be_consumed() -> None:
     sentence = refused(TABLE, contract("kitchen"))
-    assert sentence.startswith("table consumes tea.brewed.v1 from vhost kitchens, where nobody publishes it")
+    assert sentence.startswith("table consumes tea.brewed.v1 from vhost kitchens, where no service publishes it")
 
 
 def test_an_event_cannot_be_consumed_from_a_vhost_that_it_is_not_published_in() -> None:
@@ -77,7 +77,7 @@ def test_an_event_cannot_be_consumed_from_a_vhost_that_it_is_not_published_in() 
 
 
 def test_an_event_that_nobody_consumes_must_be_declared_so() -> None:
-    assert refused(KITCHEN).startswith("kitchen publishes tea.brewed.v1, which nobody consumes")
+    assert refused(KITCHEN).startswith("kitchen publishes tea.brewed.v1, which no service consumes")
     refuse_contradictions([contract("kitchen", (Brewed,), without_subscribers=(Brewed,))])
 
 
@@ -110,7 +110,7 @@ def test_the_fields_of_an_external_event_are_the_consumers_to_say() -> None:
 
 
 def test_an_external_service_cannot_consume_what_nobody_publishes() -> None:
-    with pytest.raises(ContractError, match=r"pager/service\.toml: consumes has order\.confirmd\.v1, which nobody"):
+    with pytest.raises(ContractError, match=r"pager/service\.toml: consumes has order\.confirmd\.v1, which no service"):
         load({**SERVICES, "pager": external("pager", consumes=["order.confirmd.v1"])})
 
 

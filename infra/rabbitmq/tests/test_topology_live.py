@@ -177,14 +177,14 @@ def test_a_broker_that_does_not_come_is_named_after_the_time_given(
     definitions: Definitions, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("QS_MANAGEMENT_URL", "http://127.0.0.1:1")
-    with pytest.raises(SystemExit, match=r"at http://127\.0\.0\.1:1 was not ready in 0\.3 s: it does not answer"):
+    with pytest.raises(SystemExit, match=r"at http://127\.0\.0\.1:1 was not ready in 0\.3 s: it does not respond"):
         apply.run(definitions, change=True, wait_seconds=0.3)
     assert "waiting up to 0.3 s for the broker" in capsys.readouterr().err
 
 
 def test_a_wrong_password_is_named(definitions: Definitions, tmp_path: Path) -> None:
     (tmp_path / "topology_password").write_text("wrong")
-    with pytest.raises(SystemExit, match="it refuses user 'topology' with this password"):
+    with pytest.raises(SystemExit, match="it rejects user 'topology' with this password"):
         apply.run(definitions, change=True, wait_seconds=0)
 
 
@@ -208,7 +208,7 @@ def test_a_broker_that_hangs_does_not_stretch_the_time(
 ) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         monkeypatch.setenv("QS_MANAGEMENT_URL", f"http://127.0.0.1:{silent.getsockname()[1]}")
-        with pytest.raises(SystemExit, match=r"was not ready in 0\.1 s: it does not answer \(timed out\)"):
+        with pytest.raises(SystemExit, match=r"was not ready in 0\.1 s: it does not respond \(timed out\)"):
             apply.run(definitions, change=True, wait_seconds=0.1)
 
 
@@ -217,7 +217,7 @@ def test_another_server_at_the_address_is_named(
 ) -> None:
     monkeypatch.setenv("QS_MANAGEMENT_URL", f"{stack.url('rabbitmq')}/elsewhere")
     with pytest.raises(
-        SystemExit, match=r"was not ready in 0 s: GET http://.*/elsewhere/api/users was refused with 404"
+        SystemExit, match=r"was not ready in 0 s: GET http://.*/elsewhere/api/users was rejected with 404"
     ):
         apply.run(definitions, change=True, wait_seconds=0)
 

@@ -85,7 +85,7 @@ async def connect(url: str) -> Connection:
         _, connection = await asyncio.get_running_loop().create_connection(Connection, host, port)
     except OSError as error:
         raise StackError(
-            f"nothing answers at {host}:{port} ({error.strerror}): start the stack with: quicksand up"
+            f"nothing responds at {host}:{port} ({error.strerror}): start the stack with: quicksand up"
         ) from None
     return connection
 

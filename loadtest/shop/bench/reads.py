@@ -64,9 +64,7 @@ async def _client(stack: NativeStack, place: Place, until: float) -> int:
         while answers < AT_MOST // TURNS // CONNECTIONS and time.perf_counter() < until:
             answer = await connection.request(place.content)
             if answer.status != 200:
-                raise StackError(
-                    f"{place.name}: a read was answered {answer.status}: wait half a minute, then try again"
-                )
+                raise StackError(f"{place.name}: a read got status {answer.status}: wait half a minute, then try again")
             answers += 1
     except BrokenOffError as error:
         raise StackError(f"{place.name}: the connection broke: {error}; see quicksand status") from None

@@ -40,7 +40,7 @@ def lines(results: Results, concurrency: int) -> Iterator[str]:
 def _refusals(load: Load) -> str:
     """What the others were told, if there are others: they do not count."""
     refused = Counter(str(order.status) for order in load.orders if order.id is None)
-    return "".join(f"; {count} more were answered {status}" for status, count in refused.most_common())
+    return "".join(f"; {count} more got status {status}" for status, count in refused.most_common())
 
 
 def _rates(results: Results) -> Iterator[str]:

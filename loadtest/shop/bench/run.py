@@ -156,7 +156,7 @@ async def _usual_way(
                     shop, watch, rates, orders, seed=seed, saturation=load.sagas_per_second
                 )
     if not until(lambda: probes.http_ok(stack.published["edge"], "/products"), READY_SECONDS):
-        raise StackError("the shop does not answer after its services were frozen: see quicksand logs order")
+        raise StackError("the shop does not respond after its services were frozen: see quicksand logs order")
     return load, samples
 
 
@@ -199,7 +199,7 @@ def _accepted(orders: list[Order]) -> list[UUID]:
     accepted = [order.id for order in orders if order.id is not None]
     if not accepted:
         answers = ", ".join(sorted({str(order.status) for order in orders}))
-        raise StackError(f"the shop took none of {len(orders)} orders (answers: {answers}): see quicksand logs order")
+        raise StackError(f"the shop took none of {len(orders)} orders (responses: {answers}): see quicksand logs order")
     return accepted
 
 

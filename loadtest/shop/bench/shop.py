@@ -99,7 +99,7 @@ class Shop:
             path, sent = f"/products/{sku}", time.time()
             answer = await connection.request(request("PUT", path, product, **self._tokens.header(ADMIN)))
             if answer.status >= 400:
-                raise StackError(f"PUT {path} HTTP/1.1 was answered {answer.status}: {answer.body.decode()}")
+                raise StackError(f"PUT {path} HTTP/1.1 got status {answer.status}: {answer.body.decode()}")
             line = Exchange("PUT", path, sent, time.time(), answer.status, body=product).line
             self.told += [line] if line else []
         connection.close()

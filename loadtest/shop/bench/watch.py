@@ -63,7 +63,7 @@ class Watch(Reading):
         while not await self._resting(orders):
             if time.monotonic() > deadline:
                 raise StackError(
-                    f"not at rest {PATIENCE_SECONDS:.0f} s after the last order was placed: "
+                    f"not quiescent {PATIENCE_SECONDS:.0f} s after the last order was placed: "
                     "see what waits with: quicksand verify, and the services' logs with: quicksand logs"
                 )
             await asyncio.sleep(POLL_SECONDS)
@@ -117,7 +117,7 @@ class MailWatch:
         while (arrived := (await self._newest())["total"] - self._before) < orders:
             if time.monotonic() > deadline:
                 raise StackError(
-                    f"the usual way sent {arrived} of {orders} mails in {PATIENCE_SECONDS:.0f} s: see its logs, which"
+                    f"the baseline sent {arrived} of {orders} emails in {PATIENCE_SECONDS:.0f} s: see its logs, which"
                     " lie beside the stack's: contrast-*.log"
                 )
             await asyncio.sleep(POLL_SECONDS)

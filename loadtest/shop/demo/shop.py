@@ -85,7 +85,7 @@ async def _document(request: str, asking: Awaitable[Answer], wanted: Collection[
         document: dict[str, Any] = answer.json()
     except (*UNANSWERED, ValueError) as error:
         reason = str(error) or type(error).__name__
-        raise StackError(f"{request} was not answered ({reason}): see quicksand status") from None
+        raise StackError(f"{request} got no response ({reason}): see quicksand status") from None
     if answer.status not in wanted:
-        raise StackError(f"{request} was answered with {answer.status}: {document.get('detail', document)}")
+        raise StackError(f"{request} got status {answer.status}: {document.get('detail', document)}")
     return document

@@ -75,7 +75,7 @@ async def cancelled_after_capture(stage: Stage) -> UUID:
 
 
 async def expired(stage: Stage) -> UUID:
-    """Nobody answers in time (payment is frozen, the order waits 2 s instead of 120): expired"""
+    """No response in time (payment is frozen, the order waits 2 s instead of 120): expired"""
     assert stage.stack is not None
     assert stage.hasty is not None
     await stage.hasty.ready()

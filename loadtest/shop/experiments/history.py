@@ -127,7 +127,7 @@ def compare(empty: Measured, full: Measured, orders: int, past: int) -> None:
         print(LINE.format(f"{there:,}", f"{load.sagas_per_second:.0f}", f"{load.cpu_ms:.1f}"))
     turns = zip(full.turns, empty.turns, strict=True)
     ratio = median(one.sagas_per_second / other.sagas_per_second for one, other in turns)
-    print(f"with past orders, {ratio:.0%} of the rate without them (the middle one of {TURNS} turns)")
+    print(f"with past orders, {ratio:.0%} of the rate without them (the median of {TURNS} rounds)")
 
 
 def main() -> None:

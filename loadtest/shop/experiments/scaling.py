@@ -93,7 +93,9 @@ def even(stack: NativeStack, replicas: int) -> float:
     began = time.monotonic()
     while any(len(each) != replicas or each[-1] - each[0] > 1 for each in shares(stack).values()):
         if time.monotonic() - began > LATEST_SECONDS:
-            raise StackError(f"{replicas} replicas have not shared the partitions evenly within {LATEST_SECONDS:g} s")
+            raise StackError(
+                f"{replicas} instances have not rebalanced the partitions evenly within {LATEST_SECONDS:g} s"
+            )
         time.sleep(POLL_SECONDS)
     return time.monotonic() - began
 
@@ -129,7 +131,7 @@ def measure(stack: NativeStack, orders: int, cores: float) -> Iterator[Line | No
     print(f"{even(stack, REPLICAS[-1] - 1):.1f} s after one of them has frozen, the others have its partitions")
     for component in lost:
         stack.resume(component)
-    print(f"{even(stack, REPLICAS[-1]):.1f} s after it goes on, it has its share again", flush=True)
+    print(f"{even(stack, REPLICAS[-1]):.1f} s after it resumes, it has its share again", flush=True)
 
 
 def main() -> None:

@@ -1,7 +1,8 @@
 """All of the shop's checks on one snapshot."""
 
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncGenerator, AsyncIterator
+from contextlib import aclosing
 
 from quicksand.base.errors import StackError
 from quicksand.clients.database import Node
@@ -14,6 +15,7 @@ from shop.invariants.reads import check_reads
 from shop.invariants.responses import check_responses
 from shop.invariants.statements import check_statements, count_statements
 from shop.invariants.stripe_account import StripeAccount, qualified
+from shop.invariants.wording import WORDING
 
 OF_EACH_SLICE = (
     promises.check_told,
@@ -41,10 +43,17 @@ async def pending(databases: Node) -> int:
 
 async def check(snapshot: Snapshot) -> AsyncIterator[Result]:
     """Raises `StackError` if the provider's address is not known."""
+    async with aclosing(_results(snapshot)) as results:
+        async for result in results:
+            result.wording = WORDING.get(result.name)
+            yield result
+
+
+async def _results(snapshot: Snapshot) -> AsyncGenerator[Result]:
     simulators = snapshot.addresses.simulators
     if not (simulators["provider"] or StripeAccount.load()):
-        raise StackError("the books cannot be checked without the provider's ledger: set PROVIDER_URL")
-    unmailed = Result(5, "mails", asked=False, remark="no mail server to ask")
+        raise StackError("the invariants cannot be checked without the provider's ledger: set PROVIDER_URL")
+    unmailed = Result(5, "mails", asked=False, remark="no mail server is configured")
     paid: Counter[str] = Counter()
     async with facts.reading(snapshot) as reading:
         whole = reading.whole

@@ -11,11 +11,11 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
     """The report, with why the shop is closed, and with what could not be seen of it."""
     unseen = [*report.unseen]
     if not addresses.simulators["mailsink"]:
-        unseen.append("the mails were not checked, because MAILSINK_URL is not set")
+        unseen.append("the emails were not checked, because MAILSINK_URL is not set")
     if not addresses.edge:
         unseen.append("whether the shop takes orders was not tried, because EDGE_URL is not set")
     closed = await reason(addresses.edge) if addresses.edge else ""
-    return replace(report, closed=closed, outage="the shop is closed", unseen=tuple(unseen))
+    return replace(report, closed=closed, outage="the shop is down", unseen=tuple(unseen))
 
 
 async def reason(edge: str) -> str:

@@ -88,7 +88,7 @@ def check_mails(facts: Facts) -> Result:
         "missing": len(absent),
         "extra copies": sum(len(copies) - 1 for copies in mails.values()),
     }
-    result.remark = "" if facts.whole.mail_log else "this mail server keeps no log: refusals only as told"
+    result.remark = "" if facts.whole.mail_log else "this mail server keeps no log: rejections are taken on trust"
     return result
 
 

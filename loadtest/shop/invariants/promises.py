@@ -13,7 +13,7 @@ from shop.invariants.amounts import written
 from shop.invariants.rows import Facts, Key, Order
 
 KEY_RETENTION = timedelta(days=7)  # the services forget keys after this
-NO_RECORD = "no record of clients' requests: give one with --told FILE"
+NO_RECORD = "no client history: give one with --told FILE"
 OTHER_ADDRESS = "its mails go to another address than its customer gave"
 
 

@@ -67,7 +67,7 @@ def check_prices(facts: Facts) -> Result:
     """13. The total is the sum of price and quantity; it is what was told, and what the provider took."""
     result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
     if not facts.whole.recorded:
-        result.remark = "prices only as the database tells them: give a record with --told FILE"
+        result.remark = "only the stored prices were checked: give a client history with --told FILE"
     result.blame_each(found for order in facts.orders.values() for found in _price_faults(facts, order, result.counts))
     return result
 

@@ -72,7 +72,7 @@ async def _cancel(case: Case, shop: Client) -> None:
     """A cancellation goes through the shop, as its customer's did, so that stock, payment and mails follow."""
     answer = await shop.ask("POST", f"/orders/{case.order_id}/cancel", customer=case.customer)
     if answer.status != 200:
-        raise StackError(f"the shop has answered {answer.status}")
+        raise StackError(f"the shop has responded {answer.status}")
 
 
 def main() -> None:

@@ -102,7 +102,9 @@ async def _pending(database: Database) -> None:
         rows = (await query.execute(PENDING)).all()
     for row in rows:
         refused = (
-            f"; refused {row.attempts} times ({row.reason}), next try {row.next_attempt_at}" if row.attempts else ""
+            f"; rejected {row.attempts} times ({row.reason}), next attempt {row.next_attempt_at}"
+            if row.attempts
+            else ""
         )
         print(f"subject {row.subject}: {row.events} since {row.since}, first {row.first}{refused}")
     print(f"{len(rows)} subjects have unpublished events")

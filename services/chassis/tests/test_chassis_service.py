@@ -302,7 +302,7 @@ async def test_a_service_waits_for_each_thing_that_is_not_there_yet_and_starts_b
             await asyncio.to_thread(new_database, "late")
             await waits(maker, "schema", "run python -m chassis migrate maker")
             await asyncio.to_thread(stack.sql, f"{APPLIED_TABLE}; {AT_HEAD}", database=name)
-            await waits(maker, "broker", f"refuses user {SERVICE}")
+            await waits(maker, "broker", f"rejects user {SERVICE}")
             password.write_text(SECRET)
             await waits(maker, "topology", "may not publish")
             await broker.call("PUT", permissions, EVERYTHING)

@@ -142,7 +142,7 @@ def _newest(text: str) -> Heard:
     versions = [type_ for type_ in known if text in {type_, type_.rpartition(".")[0]}]
     if not versions:
         advice = f"choose one of {', '.join(sorted(known))}" if known else "add its publisher first"
-        raise StackError(f"nobody publishes '{text}': {advice}")
+        raise StackError(f"no service publishes '{text}': {advice}")
     return known[max(versions, key=lambda type_: int(type_.rpartition(".v")[2]))]
 
 

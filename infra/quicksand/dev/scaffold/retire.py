@@ -30,7 +30,7 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
     if not NAME.fullmatch(service):
         raise StackError(f"'{service}' cannot be a service's name: write small letters and digits, as in shipping")
     if service in DECLARED:
-        raise StackError(f"{service} is declared in services/{service}: take it away first (quicksand remove-service)")
+        raise StackError(f"{service} is declared in services/{service}: remove it first (quicksand remove-service)")
     broker = Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
     try:
         found = [*_in_servers(stack, service, volumes=volumes), *_in_broker(broker, service)]
@@ -41,7 +41,7 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
         for _, remove in found:
             remove()
     except ManagementError as error:
-        raise StackError(f"the broker of '{stack.name}' was asked in vain: {error}") from None
+        raise StackError(f"the broker of '{stack.name}' cannot be queried: {error}") from None
     print(f"all of that is removed from '{stack.name}'" + ("" if volumes else "; a database stays until --volumes"))
 
 

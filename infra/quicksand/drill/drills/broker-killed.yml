@@ -8,4 +8,4 @@ symptom:
 recovery: 60
 holds: >-
   An event counts as published when the broker has confirmed that it is on disk. What was not confirmed is sent again.
-without: Whatever the broker had in memory would be gone, and nobody would know.
+without: Whatever the broker had in memory would be lost silently.

@@ -30,6 +30,6 @@ alerts: [ParkedMessages]
 recovery: 30
 stand_in: true
 holds: >-
-  The consumer parks the event, and a person can inspect, replay or drop it. Only later events of the same $SUBJECT wait
+  The consumer parks the event, and an operator can inspect, replay or drop it. Only later events of the same $SUBJECT wait
   behind it.
 without: The event would be redelivered at once, again and again, before all others.

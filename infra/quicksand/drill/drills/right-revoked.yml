@@ -21,4 +21,4 @@ recovery: 60
 holds: >-
   Events that need the privilege are set aside and retried, and succeed after the repair without a replay. New $SUBJECTS
   get 503 with `Retry-After`.
-without: Every such event would be parked, and its $SUBJECT would wait until a person replays it.
+without: Every such event would be parked, and its $SUBJECT would wait until an operator replays it.

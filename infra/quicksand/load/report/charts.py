@@ -93,13 +93,13 @@ class Charts:
         sagas = {
             "offered": self._rate("due", "placing"),
             "accepted": self._rate("due", "accepted"),
-            "at their end": self._rate("placed + seconds", "ended"),
+            "completed": self._rate("placed + seconds", "ended"),
         }
         return [
             self._chart(SUBJECTS.capitalize(), "a second", sagas),
-            self._chart(f"Placing {ONE}", "seconds, from when it was due", self._percents("due", "placing")),
-            self._chart("From placed to its end", "seconds", self._percents("placed", "ended")),
-            self._chart("All requests, by what came back", "a second", self._answers()),
+            self._chart(f"Placing {ONE}", "seconds, from the scheduled time", self._percents("due", "placing")),
+            self._chart("End-to-end latency", "seconds", self._percents("placed", "ended")),
+            self._chart("All requests, by result", "a second", self._answers()),
         ]
 
     @property
@@ -109,9 +109,9 @@ class Charts:
         cpu: list[Point] = [(second.at, second.cpu) for second in points]
         lag: list[Point] = [(second.at, second.lag) for second in points]
         dropped: list[Point] = [(second.at, float(second.dropped)) for second in points]
-        charts = [self._chart("Generator", "share of a core; seconds", {"CPU": cpu, "worst lateness": lag})]
+        charts = [self._chart("Generator", "share of a core; seconds", {"CPU": cpu, "maximum scheduling lag": lag})]
         if any(y for _, y in dropped):
-            charts.append(self._chart("Dropped visitors", "a second", {"dropped": dropped}))
+            charts.append(self._chart("Dropped virtual users", "a second", {"dropped": dropped}))
         return charts
 
     @property

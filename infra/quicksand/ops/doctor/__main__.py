@@ -55,7 +55,9 @@ def export_drift(stack: str | None) -> None:
     """Until it is interrupted. Raises `StackError` where no Pushgateway is known."""
     addresses = Addresses.load(stack)
     if addresses.own:
-        raise StackError("--export-drift knows only our broker: doctor without it compares yours once")
+        raise StackError(
+            "--export-drift supports only the stack's broker: doctor without it checks an external one once"
+        )
     if not addresses.pushgateway:
         raise StackError("--export-drift needs PUSHGATEWAY_URL: quicksand env prints it")
     try:

@@ -20,7 +20,7 @@ def troubles(management: Management, vhosts: Mapping[str, str] | None = None) ->
         repair = drift.IMPORT if vhosts else "run quicksand up"
         return [broken("rabbitmq", f"has no queues, so it is new or has lost its data: {repair}", RUNBOOK)]
     if len(lines) > NAMED:
-        lines[NAMED:] = [f"{len(lines) - NAMED} more differences from its declaration"]
+        lines[NAMED:] = [f"{len(lines) - NAMED} more differences from its topology definition"]
     alarms = [broken("rabbitmq", alarm, "BrokerAlarm")] if alarm else []
     return alarms + [broken("rabbitmq", line, "BrokerDrift") for line in lines]
 

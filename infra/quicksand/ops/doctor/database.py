@@ -65,7 +65,7 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
     if role["read_only"]:
         yield broken(service, "its database is read-only: default_transaction_read_only is on", REFUSED)
     if lacking := [row[0] for row in await connection.fetch(LACKING, name)]:
-        more = f"; and rights on {len(lacking) - NAMED} more tables" if len(lacking) > NAMED else ""
+        more = f"; and privileges on {len(lacking) - NAMED} more tables" if len(lacking) > NAMED else ""
         yield broken(service, f"{name} lacks {'; '.join(lacking[:NAMED])}{more}", REFUSED)
     if role["connections"] < needed:
         words = f"{name} may open {role['connections']} connections, and its pools need {needed}"

@@ -84,7 +84,7 @@ async def examine(patient: Patient) -> Report:
         try:
             return question(prometheus) if prometheus else []
         except StackError:
-            return [warning("prometheus", "does not answer: alerts and the services' state are unknown", "TargetDown")]
+            return [warning("prometheus", "does not respond: alerts and the services' state are unknown", "TargetDown")]
 
     def absent() -> tuple[list[Finding], list[Finding]]:
         if patient.stack:
@@ -107,7 +107,7 @@ async def examine(patient: Patient) -> Report:
 
 def _unseen(patient: Patient) -> Iterator[str]:
     """On servers of the user's own."""
-    yield "failover, replication, backups and Redis itself, because these servers are yours"
+    yield "failover, replication, backups and Redis itself, because these servers are external"
     if not patient.addresses.management:
         yield "the broker's alarms, queues and bindings, because MANAGEMENT_URL is not set"
     if not patient.prometheus:

@@ -86,7 +86,7 @@ async def _waiting(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Ove
             elif reason.startswith(BEHIND):
                 words = f"{name} to handle {row['type']}, which {reason}"
             else:
-                words = f"a person: {name} has parked {row['type']} ({reason})"
+                words = f"an operator: {name} has parked {row['type']} ({reason})"
             overdue[row["subject"]].waits.append(words)
     await _effects(node, overdue)
     for name, rows in (await from_each(await with_timers(node), TIMERS, list(overdue))).items():

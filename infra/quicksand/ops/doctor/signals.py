@@ -30,7 +30,7 @@ def _silent(*jobs: str) -> Sign:
     """These jobs, and the simulators'."""
     names = "|".join([*jobs, *(name for name, simulator in SIMULATORS.items() if simulator.metrics)])
     query = f'max by (instance) (up{{job=~"{names}"}}) == 0'
-    return Sign(broken, query, "{instance}", "does not answer Prometheus", "TargetDown")
+    return Sign(broken, query, "{instance}", "does not respond to Prometheus", "TargetDown")
 
 
 WAITING = Sign(
@@ -53,11 +53,11 @@ UNSEEN = (
         broken,
         "min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10",
         "etcd",
-        "has not answered any Postgres node for {value:.0f} s",
+        "has not responded to any Postgres node for {value:.0f} s",
         "EtcdAway",
     ),
     _silent("services", "rabbitmq", "edge", "patroni"),
-    Sign(broken, "min(redis_up) == 0", "redis", "does not answer", "RedisAway"),
+    Sign(broken, "min(redis_up) == 0", "redis", "does not respond", "RedisAway"),
     WAITING,
     NO_INSTANCE,
 )
@@ -77,7 +77,7 @@ SIGNS = (
         broken,
         "max by (service, cause) (systemic_fault) > 0",
         "{service}",
-        "has paused, because its environment is broken ({cause}): its log has the server's words",
+        "has paused, because its environment is broken ({cause}): its log has the server's error",
         "SystemicFault",
     ),
     Sign(

@@ -73,7 +73,7 @@ class Rows:
                 again = f", delivered {row['seen']} times" if row["seen"] > 1 else ""
                 yield Step(row["handled_at"], Turn.CAUSE, name, f"handled {row['type']}{again}")
             for row in self.effects[name]:
-                yield Step(row["created_at"], Turn.RESULT, name, f"asked for a {row['kind']}")
+                yield Step(row["created_at"], Turn.RESULT, name, f"requested a {row['kind']}")
                 if row["done_at"]:
                     words = f"{row['kind']} ended in attempt {row['attempt']}: {row['outcome']}"
                     yield Step(row["done_at"], Turn.CAUSE, name, words)

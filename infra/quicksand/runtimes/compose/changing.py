@@ -52,7 +52,7 @@ class Change:
     def prepare(self) -> None:
         """Build the images, then bring the servers and every instance that runs to what the files say now."""
         if docker.show("compose", *self.options, "build", environment=self.environment):
-            raise StackError("the images could not be built: see above; what runs goes on")
+            raise StackError("the images could not be built: see above; running instances continue")
         containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
         self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
@@ -76,7 +76,7 @@ class Change:
         if new.version != one.version:
             new.remove()
             self.report(
-                f"warning: {one.service} is closed meanwhile: its image or settings have changed since quicksand up"
+                f"warning: {one.service} is down meanwhile: its image or settings have changed since quicksand up"
             )
             yield
             return
@@ -129,7 +129,7 @@ class Change:
     def _replace(self, service: str, old: Sequence[Container], first: Container) -> None:
         """Each instance goes when its successor is ready. `first` is made already."""
         if refused := self._while_serving(f"migrate-{service}"):
-            self.report(f"warning: {service} is closed for migration {refused}, which only its new version knows")
+            self.report(f"warning: {service} is down for migration {refused}, which only its new version knows")
             for one in old:
                 one.tell("stop")
             return
@@ -146,7 +146,7 @@ class Change:
             return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command).strip()
         except StackError as error:
             raise StackError(
-                f"{job} has failed, and what runs goes on; correct it, then: quicksand up\n{error}"
+                f"{job} has failed, and running instances continue; correct it, then: quicksand up\n{error}"
             ) from None
 
     def _create(self, *services: str) -> dict[str, Container]:
@@ -165,11 +165,11 @@ def reload_edge(edge: Container) -> None:
         edge.execute("haproxy", "-c", *EDGE_FILES)
     except StackError:
         said = docker.both("exec", edge.id, "haproxy", "-c", *EDGE_FILES)
-        raise StackError(f"the edge goes on as it was, because infra/edge is wrong:\n{said.strip()}") from None
+        raise StackError(f"the edge keeps its configuration, because infra/edge is wrong:\n{said.strip()}") from None
     before = {*edge.execute(*WORKERS).split()}
     edge.execute("bash", "-c", "kill -USR2 1")
     if not until(lambda: bool({*edge.execute(*WORKERS).split()} - before), READY_SECONDS):
-        raise StackError("the edge has not read its files again: quicksand logs edge")
+        raise StackError("the edge has not reloaded its configuration: quicksand logs edge")
 
 
 def _start(new: Container) -> None:
@@ -185,7 +185,7 @@ def _start(new: Container) -> None:
         said = containers.last_words(new.id)
         new.tell("rm", "--force")
         raise StackError(
-            f"a new instance of {new.service} does not start, and the old one goes on; correct what it says, then:"
+            f"a new instance of {new.service} does not start, and the old one keeps running; correct the error, then:"
             f" quicksand up\n{said}"
         )
 

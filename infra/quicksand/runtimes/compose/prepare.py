@@ -36,8 +36,8 @@ def check_readable(sources: Path) -> None:
 def _refuse(error: OSError) -> NoReturn:
     file = Path(str(error.filename)).relative_to(SOURCES)
     raise SystemExit(
-        f"the checkout's {file} is closed to the containers' users: chmod -R go+rX infra grafana services, and clone"
-        " under umask 022 the next time"
+        f"the checkout's {file} is not readable by the containers' users: chmod -R go+rX infra grafana services,"
+        " and clone under umask 022 the next time"
     )
 
 

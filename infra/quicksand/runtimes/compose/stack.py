@@ -77,7 +77,7 @@ class ComposeStack(container_stack.ContainerStack):
         except StackError as error:
             if failed := self.containers.get(LOCALHOST):
                 failed.tell("rm", "--force")
-            self._report(f"warning: the ports answer on 127.0.0.1 only, not on ::1 ({error})")
+            self._report(f"warning: the ports listen on 127.0.0.1 only, not on ::1 ({error})")
 
     def down(self, *, volumes: bool = False) -> None:
         """Stop everything, clients before servers, and remove the containers. The data stays, unless `volumes`.

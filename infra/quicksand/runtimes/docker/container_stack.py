@@ -127,7 +127,7 @@ class ContainerStack(stack.Stack):
                 query = "SELECT NOT pg_is_in_recovery()"
                 if found[node].execute("psql", "-Atc", query, options=SUPERUSER).strip() == "t":
                     return node
-        raise StackError("no Postgres node leads: see quicksand status, and quicksand logs postgres-1")
+        raise StackError("no Postgres node is the primary: see quicksand status, and quicksand logs postgres-1")
 
     @property
     def postgres_nodes(self) -> tuple[str, ...]:

@@ -28,7 +28,7 @@ def exposed() -> str:
     if "Desktop" in platform or not any(one and int(one[1]) < CLOSED for one in found):
         return ""
     return (
-        f"warning: before Docker {CLOSED}, other machines on the same network can reach all ports of this stack, though"
+        f"warning: before Docker {CLOSED}, other hosts on the same network can reach all ports of this stack, though"
         " they are on 127.0.0.1: upgrade Docker, or use a network that you trust"
     )
 
@@ -39,10 +39,10 @@ def _engine() -> str:
     except StackError as error:
         if "no docker command" in str(error):
             raise
-        raise StackError(f"no Docker engine answers ({error}): start it, {NATIVE}") from None
+        raise StackError(f"no Docker engine responds ({error}): start it, {NATIVE}") from None
     version, _, memory = answer.strip().partition("\t")
     if not version:
-        raise StackError(f"no Docker engine answers: start it, {NATIVE}")
+        raise StackError(f"no Docker engine responds: start it, {NATIVE}")
     if memory.isdigit() and int(memory) < LEAST_BYTES:
         raise StackError(
             f"the Docker engine has {int(memory) / 1024**3:.1f} GiB of memory, the stack needs"

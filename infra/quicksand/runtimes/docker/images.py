@@ -71,7 +71,7 @@ def from_registry() -> Images:
             docker.run("manifest", "inspect", missing[0], timeout_seconds=PATIENCE_SECONDS)
     except StackError:
         raise StackError(
-            f"{missing[0]} is not here and no registry has answered within {PATIENCE_SECONDS:.0f} s: build the images"
+            f"{missing[0]} is not here and no registry has responded within {PATIENCE_SECONDS:.0f} s: build the images"
             f" without one ({script('infra/offline/build')}), or use RUNTIME=native"
         ) from None
     return replace(official, where=f"{official.where}, from their registry")

@@ -96,8 +96,8 @@ def refuse_closed(sources: Iterable[Path]) -> None:
             needed = 0o005 if file.is_dir() else 0o004
             if file.stat().st_mode & needed != needed:
                 raise StackError(
-                    f"{file} is closed to the containers' users: chmod -R go+rX {shlex.quote(str(source))}, and clone"
-                    " under umask 022 the next time"
+                    f"{file} is not readable by the containers' users: chmod -R go+rX {shlex.quote(str(source))},"
+                    " and clone under umask 022 the next time"
                 )
 
 
@@ -133,13 +133,15 @@ def refuse_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
             raise StackError(reason)
     keys = (directory / TOKEN_KEYS).parent
     if keys.stat().st_mode & 0o005 != 0o005:
-        raise StackError(f"{keys} is closed to the containers' users, who see it as a directory: chmod 755 it")
+        raise StackError(f"{keys} is not readable by the containers' users, who see it as a directory: chmod 755 it")
 
 
 def refuse_closed_file(file: Path) -> None:
     """Raises `StackError` for a secret that the containers' users cannot read."""
     if not file.stat().st_mode & 0o004:
-        raise StackError(f"{file} is closed to the containers' users: chmod 644 it, in a directory only you can enter")
+        raise StackError(
+            f"{file} is not readable by the containers' users: chmod 644 it, in a directory only you can enter"
+        )
 
 
 def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> None:

@@ -43,7 +43,7 @@ def refuse_committed(directory: Path) -> None:
     """Raises `StackError` for the checkout's own secrets."""
     if directory.resolve() == COMMITTED:
         raise StackError(
-            f"what {directory} holds is development's and stays: make secrets of your own"
+            f"what {directory} holds is development's and stays: generate production secrets"
             " (quicksand secrets ~/quicksand-secrets), and let SECRETS name their directory"
         )
 

@@ -65,7 +65,7 @@ def _replace_worker(master: int) -> None:
     former = set(children_of(master))
     os.kill(master, signal.SIGUSR2)
     if not until(lambda: former.isdisjoint(children_of(master)), LEAVING_SECONDS):
-        raise StackError("the edge goes on with its former configuration: quicksand logs edge says why")
+        raise StackError("the edge keeps its previous configuration: quicksand logs edge says why")
 
 
 def routes(plan: Plan) -> bool:

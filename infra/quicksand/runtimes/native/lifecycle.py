@@ -38,7 +38,7 @@ def alone(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            report(f"somebody else starts or stops '{layout.root.name}' just now: waiting until that is done")
+            report(f"another command is starting or stopping '{layout.root.name}': waiting until it has finished")
             fcntl.flock(lock, fcntl.LOCK_EX)
         yield
 

@@ -64,7 +64,7 @@ def admit_users(layout: Layout, plan: Plan) -> None:
     """Let a running server know them, too. Connections stay what they are. Raises `StackError` where it refuses one."""
     answers = control(layout, plan, stdin="".join(f"ACL SETUSER {user}\n" for user in users(layout)))
     if refused := set(answers.split("\n")) - {"OK", ""}:
-        raise StackError(f"redis refuses a user: {' '.join(refused)}")
+        raise StackError(f"redis rejects a user: {' '.join(refused)}")
 
 
 def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:

@@ -58,12 +58,12 @@ class NativeStack(stack.Stack):
 
     def fitness(self) -> str:
         _refuse_production()
-        return "plain processes run anywhere"
+        return "the native runtime runs anywhere"
 
     def prepare(self) -> None:
         """Install the distribution's packages and the Python environment; does nothing where they are there."""
         if subprocess.run([KIT / "infra" / "native" / "bootstrap"], check=False).returncode:  # noqa: S603  our own program
-            raise StackError("this machine is not ready: see above")
+            raise StackError("this host is not ready: see above")
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None, patroni: bool = True) -> bool:
         """Bring the stack to what is asked for and wait until all of it serves; `False` where it already did.
@@ -290,7 +290,7 @@ class NativeStack(stack.Stack):
 
     def failover(self) -> None:
         if not self.plan.patroni:
-            raise StackError(f"'{self.name}' has a plain pair of Postgres nodes, of which only one can ever lead")
+            raise StackError(f"'{self.name}' has a plain pair of Postgres nodes, of which only one can be the primary")
         nodes = [Node(self.url(f"{node}-api")) for node in postgres.NODES]
         try:
             switch_over(nodes, self.secret("patroni"), self._report)
@@ -321,6 +321,6 @@ def _refuse_production() -> None:
     """Raises `StackError` where production is asked for: whoever opens the control room may break everything."""
     if os.environ.get("ENVIRONMENT") == "production":
         raise StackError(
-            "plain processes are for development, and ENVIRONMENT=production: start an engine for containers"
+            "the native runtime is for development, and ENVIRONMENT=production: start an engine for containers"
             " (quicksand up --runtime compose says what it needs), or unset ENVIRONMENT"
         )

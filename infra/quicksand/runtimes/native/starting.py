@@ -88,9 +88,7 @@ class Start:
         running = [name for name in self.outdated if split_instance(name)[0] == service]
         if refused := migrate(while_serving=bool(running)):
             Supervisor(self.layout).stop(running)
-            self.warnings.add(
-                f"warning: {service} was closed for migration {refused}, which only its new version knows"
-            )
+            self.warnings.add(f"warning: {service} was down for migration {refused}, which only its new version knows")
             migrate()
 
     def _declare(self, _: threading.Event, *, while_serving: bool) -> None:
@@ -122,6 +120,8 @@ def _condition(name: str, what: str, holds: Callable[[], bool], after: tuple[str
         deadline = time.monotonic() + READY_SECONDS
         while not holds() and not failed.wait(POLL_SECONDS):
             if time.monotonic() > deadline:
-                raise StackError(f"waited {READY_SECONDS:.0f} s in vain until {name} {what}: read quicksand logs")
+                raise StackError(
+                    f"waited {READY_SECONDS:.0f} s without success until {name} {what}: read quicksand logs"
+                )
 
     return Step(name, what, wait, after)

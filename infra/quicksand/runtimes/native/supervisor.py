@@ -78,7 +78,7 @@ class Supervisor:
         command: list[str | Path] = [PYTHON, "-m", "supervisor.supervisord", "-c", self.config]
         run(self._layout, "supervisord-start", command, cwd=self._layout.root)
         if not until(lambda: self.pid() is not None, START_TIMEOUT_SECONDS):
-            raise StackError(f"supervisord does not answer: read {self._layout.log('supervisord')}")
+            raise StackError(f"supervisord does not respond: read {self._layout.log('supervisord')}")
 
     def read(self) -> Changes:
         """Read a changed configuration. What runs goes on as it is, until `renew` or `remove`."""

@@ -52,7 +52,7 @@ async def _contrast(stack: Stack, seed: int, number: int) -> bool:
 async def _usual_way(stack: Stack, orders: list[Wanted]) -> Count:
     with usual_way(stack) as usual:
         usual.stock(shelf(orders), PRICE_CENTS)
-        print("The usual way:", flush=True)
+        print("The baseline:", flush=True)
         async with Shop(stack, usual.addresses).slow_provider():
             record = await scenario.run(usual, Tokens.load(stack.name), orders)
             usual.settle()

@@ -23,17 +23,20 @@ FAULTS = {  # what is counted, and how the usual way came to it
         "charged twice",
         "The service died after the card was charged and before it had written that down; then it charged again.",
     ),
-    "oversold": ("pieces sold that were not there", "More was given back to the shelf than was taken."),
-    "without_mail": ("ended, and no mail", "The end was committed, and the notification service never heard of it."),
+    "oversold": ("units oversold", "More units were returned to stock than were reserved."),
+    "without_mail": (
+        "ended without an email",
+        "The end was committed, and the notification service never heard of it.",
+    ),
     "mailed_twice": (
-        "mails that came twice",
-        "The connection to the broker was lost before the mail's event was acknowledged, so it was delivered again.",
+        "duplicate emails",
+        "The connection to the broker was lost before the email's event was acknowledged, so it was delivered again.",
     ),
 }
 NOT_NOW = "Not in this run."
 COPIES = """
-Quicksand sends a mail again where the mail server's answer was late or lost. Its copies have the same Message-ID, by
-which a mailbox can tell them; the usual way's have none."""
+Quicksand resends an email if the mail server's reply was late or lost. Its copies have the same Message-ID, by
+which a mailbox can deduplicate them; the baseline's have none."""
 
 
 @dataclass(frozen=True)
@@ -105,14 +108,14 @@ def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int
 
 def lines(ours: Count, theirs: Count) -> Iterator[str]:
     """Both counts, and what happened, in a sentence for each fault."""
-    yield _line("accepted orders", "Quicksand", "usual way")
+    yield _line("accepted orders", "Quicksand", "baseline")
     for name in ("accepted", *ENDED):
         yield _line(f"  {name}", getattr(ours, name), getattr(theirs, name))
     yield "of them"
     for name, (words, _) in FAULTS.items():
         yield _line(f"  {words}", getattr(ours, name), getattr(theirs, name))
     yield ""
-    yield "How the usual way came to this:"
+    yield "Causes in the baseline:"
     for name, (words, cause) in FAULTS.items():
         yield f"  {words}: {cause if getattr(theirs, name) else NOT_NOW}"
     if ours.mailed_twice:

@@ -108,7 +108,7 @@ async def _tried(stack: NativeStack, way: str, seed: int, number: int) -> Outcom
         await asyncio.sleep(BEHIND_SECONDS)
         customers.told.append(Fault(at=time.time(), name=f"lose {leader}"))
         await asyncio.to_thread(stack.lose, leader)
-        print(f"{way}: the primary is lost after {customers.answered} answers", flush=True)
+        print(f"{way}: the primary is lost after {customers.answered} responses", flush=True)
 
     await asyncio.gather(customers.place(), lose())
     await asyncio.to_thread(stack.start, leader)

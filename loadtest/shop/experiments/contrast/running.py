@@ -31,7 +31,7 @@ def usual_way(beside: stack.Stack) -> Iterator["UsualWay"]:
     """It runs inside the block, beside a native stack, and leaves nothing there. Raises `StackError`."""
     if not isinstance(beside, native.NativeStack):
         raise StackError(
-            f"'{beside.name}' runs in containers, and the usual way needs plain processes beside it: start another"
+            f"'{beside.name}' runs in containers, and the baseline needs the native runtime: start another"
             " stack with: quicksand up --runtime native --stack contrast --base-port 9080"
         )
     with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(beside) as variables:
@@ -95,7 +95,7 @@ class UsualWay:
         deadline = time.monotonic() + READY_SECONDS
         while not self._ready(component):
             if time.monotonic() > deadline:
-                raise StackError(f"the usual way's {component} does not start: see {self._log(component)}")
+                raise StackError(f"the baseline's {component} does not start: see {self._log(component)}")
             if self._running[component].poll() is not None:
                 self._start(component)
             time.sleep(POLL_SECONDS)
@@ -105,7 +105,7 @@ class UsualWay:
         deadline, quiet_since = time.monotonic() + SETTLE_SECONDS, time.monotonic()
         while (now := time.monotonic()) - quiet_since < QUIET_SECONDS:
             if now > deadline:
-                raise StackError(f"the usual way still has messages {SETTLE_SECONDS:.0f} s after the last order")
+                raise StackError(f"the baseline still has messages {SETTLE_SECONDS:.0f} s after the last order")
             if self._waiting():
                 quiet_since = time.monotonic()
             time.sleep(POLL_SECONDS)

@@ -36,7 +36,7 @@ async def run(shop: Stack | UsualWay, tokens: Tokens, orders: list[Wanted]) -> R
     async def kill(component: str) -> None:
         customers.told.append(Fault(at=time.time(), name=f"kill {component}"))
         await asyncio.to_thread(shop.kill, component)
-        print(f"  {component} killed after {customers.answered} answers", flush=True)
+        print(f"  {component} killed after {customers.answered} responses", flush=True)
 
     async def strike() -> None:
         async with session() as client:

@@ -44,7 +44,7 @@ async def check_trials(
         try:
             lack = await _tried(settings, vhost, trial)
         except ProbableAuthenticationError:
-            return [missing(f"{server} refuses user {settings.user} with this password")]
+            return [missing(f"{server} rejects user {settings.user} with this password")]
         except (InvalidFrameError, ConnectionClosed):
             lack = f"it does not exist, or is closed to user {settings.user}"
         except BROKER_AWAY as error:

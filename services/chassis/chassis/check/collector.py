@@ -63,10 +63,10 @@ async def check(signal: str, endpoint: str) -> list[Finding]:
         with settings.explaining_tls(server):
             await asyncio.to_thread(_export_nothing, signal, endpoint)
     except _StatusError as error:
-        return [Finding(ok=False, sentence=f"{server} answers {error}: check its URL, and {PREFIX}_HEADERS")]
+        return [Finding(ok=False, sentence=f"{server} responds with {error}: check its URL, and {PREFIX}_HEADERS")]
     except (OSError, ValueError) as error:
         return [unreachable(server, settings, error)]
-    return [Finding(ok=True, sentence=f"{server} answers {how(settings)}")]
+    return [Finding(ok=True, sentence=f"{server} responds {how(settings)}")]
 
 
 def _export_nothing(signal: str, endpoint: str) -> None:

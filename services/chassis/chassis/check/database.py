@@ -190,7 +190,7 @@ class _Check:
             lsn = (await written(session)).lsn if self.primary else await session.fetchval(REPLAYED)
         except asyncpg.InsufficientPrivilegeError as error:
             advice = "have its operator allow that function, with which a replaced primary is found"
-            return Finding(ok=False, sentence=f"{self._server} does not tell its timeline ({error}): {advice}")
+            return Finding(ok=False, sentence=f"{self._server} does not report its timeline ({error}): {advice}")
         except (asyncpg.ObjectNotInPrerequisiteStateError, asyncpg.FeatureNotSupportedError) as error:
             advice = f"run the SQL below, and {WITHOUT_POSITIONS}"
             sentence = f"{self._server} does not report WAL positions ({error.message}): {advice}"
@@ -233,7 +233,7 @@ class _Check:
         except migrations.NotMigratedError as error:
             return Finding(ok=False, sentence=str(error))
         state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"
-        return Finding(ok=True, sentence=f"both roles have their rights in {self._settings.name}, and {state}")
+        return Finding(ok=True, sentence=f"both roles have their privileges in {self._settings.name}, and {state}")
 
     def _made_by_sql(self, lack: str) -> Finding:
         return Finding(ok=False, sentence=f"{lack}: run the SQL below", repair=self._repair())

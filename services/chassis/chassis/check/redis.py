@@ -36,13 +36,13 @@ async def check(service: str, settings: RedisSettings) -> list[Finding]:
         with suppress(RedisAwayError):
             await _try(settings)
             return [Finding(ok=True, sentence=f"{server} lets {settings.user} use keys and scripts {how(settings)}")]
-    slow = f"takes longer than {settings.timeout_seconds:g} s to connect and answer"
+    slow = f"takes longer than {settings.timeout_seconds:g} s to connect and respond"
     return [Finding(ok=False, sentence=f"{server} {slow}: raise QS_REDIS_TIMEOUT_SECONDS")]
 
 
 async def _failure(service: str, server: str, settings: RedisSettings, cause: BaseException) -> Finding:
     if isinstance(cause, AuthenticationError | NoPermissionError):
-        sentence = f"{server} refuses user {settings.user} ({cause}): make the user as below"
+        sentence = f"{server} rejects user {settings.user} ({cause}): make the user as below"
         return Finding(ok=False, sentence=sentence, repair=repair(service, settings))
     if isinstance(cause, CLUSTERED):
         advice = "the rate limiter updates many keys in one script, so use a Redis without cluster mode"

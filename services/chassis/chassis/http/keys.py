@@ -139,7 +139,7 @@ class KeyFile:
     def _read(self) -> Keys:
         keys = parse(self._path.read_bytes(), self._algorithms)
         if self._production and any(kid.startswith(DEV_SECRET_MARK) for kid in keys):
-            raise KeySetError("holds a development key; use keys of your own in production")
+            raise KeySetError("holds a development key; replace it in production")
         return keys
 
 

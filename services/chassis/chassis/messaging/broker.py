@@ -59,7 +59,7 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
         raise NoBrokerError(f"{where} has no vhost '{name}' for user {settings.user}: {APPLY}") from None
     except (AMQPConnectionError, TimeoutError) as error:
         advice = "is it up, and is the password in 'broker_password' right?"
-        raise NoBrokerError(f"{where} refuses user {settings.user} ({error}): {advice}") from None
+        raise NoBrokerError(f"{where} rejects user {settings.user} ({error}): {advice}") from None
 
 
 @contextmanager

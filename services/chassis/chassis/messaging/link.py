@@ -202,7 +202,7 @@ async def bounded(seconds: float, action: Coroutine[Any, Any, T]) -> T:
     finally:
         task.cancel()
     if not task.done():
-        raise TimeoutError(f"the broker did not answer within {seconds:g} s")
+        raise TimeoutError(f"the broker did not respond within {seconds:g} s")
     if task.cancelled():
         raise ConnectionError("the connection was stuck")
     with naming_closure():

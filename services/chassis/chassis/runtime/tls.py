@@ -153,9 +153,9 @@ def _reason(error: BaseException, variables: Variables) -> str | None:
 
 def _untrusted(error: ssl.SSLCertVerificationError, variables: Variables) -> str:
     if error.verify_code == EXPIRED:
-        return "has a certificate that has expired: renew it, or correct this machine's clock"
+        return "has a certificate that has expired: renew it, or correct this host's clock"
     if error.verify_code == NOT_YET_VALID:
-        return "has a certificate that is not valid yet: correct this machine's clock, or wait"
+        return "has a certificate that is not valid yet: correct this host's clock, or wait"
     if error.verify_code in OTHER_NAME:
         return "has a certificate for another name: connect by a name that is in the certificate"
     if error.verify_code in UNKNOWN_ISSUER:
