@@ -3,16 +3,19 @@
 #   IMAGE_POSTGRES: a Debian with the server in /usr/lib/postgresql/17/bin and the user postgres, as the official image has
 #   build secrets, both optional: `ca`, a CA bundle for a proxy that breaks TLS open; `pip`, a pip.conf that names a mirror
 #
-# To run it, two of these and one etcd (v3 API):
+# To run it, two to five of these and one etcd (v3 API), or another DCS in /etc/quicksand/patroni/20-<name>.yml:
 #   PATRONI_NAME                         postgres-1; the other node another name
 #   PATRONI_POSTGRESQL_CONNECT_ADDRESS   postgres-1:5432, where the other node reaches this one
 #   PATRONI_RESTAPI_CONNECT_ADDRESS      postgres-1:8008, likewise
 #   PATRONI_ETCD3_HOSTS                  etcd:2379 if not set
-#   secrets, files readable by the user  /run/secrets/<role> for each role of pg_hba.conf, and `patroni`: the password of
+#   POSTGRES_CLIENTS                     networks that may connect besides the node's own: CIDRs with commas, or `all`
+#   POSTGRES_BOOTSTRAP_ON_PROMOTE        1: a node that becomes the primary creates the missing services' roles and databases
+#   SECRETS                              /run/secrets if not set
+#   secrets, files readable by the user  $SECRETS/<role> for each role of pg_hba.conf, and `patroni`: the password of
 #                                        its REST API's user `patroni`, without which one may only ask
-#   secret, optional                     /run/secrets/backup_conf, settings for pgBackRest
-#   volume, one per node                 /var/lib/postgresql/data
-#   volume, one for all nodes            /var/lib/pgbackrest, the backups; BACKUP_NAME is the stack's name there
+#   secret, optional                     $SECRETS/backup_conf, settings for pgBackRest
+#   volume, one per node                 /var/lib/postgresql/data; while it has a file `hold`, the node waits to start
+#   volume, shared or one per node       /var/lib/pgbackrest, the backups; BACKUP_NAME is the stack's name there
 #   ports                                5432; 8008, Patroni's REST API; 8009, the backups' metrics
 #   read-only root                       with tmpfs on /run/postgresql and /tmp; no capability is needed
 #   to stop                              give it 30 s and more: a checkpoint, and the last WAL to the other node
@@ -45,14 +48,15 @@ COPY infra/quicksand/failover /opt/tools/quicksand/failover
 COPY infra/quicksand/archive /opt/tools/quicksand/archive
 COPY infra/postgres/patroni.yml /etc/quicksand/patroni/10-patroni.yml
 COPY infra/postgres/postgresql.conf infra/postgres/pg_hba.conf infra/postgres/*.sql infra/postgres/*.sh \
-     infra/postgres/pgbackrest.conf infra/postgres/renew_settings.py /etc/quicksand/
+     infra/postgres/pgbackrest.conf infra/postgres/*.py /etc/quicksand/
 # Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
-# where it runs, so Patroni's passwords are written elsewhere.
+# where it runs, so start.sh writes what these links point to.
 RUN chmod -R go+rX /opt/tools /etc/quicksand && /opt/patroni/bin/python -m compileall -q /opt/tools \
     && ln -s /tmp/passwords.yml /etc/quicksand/patroni/30-passwords.yml \
+    && ln -s /tmp/40-options.yml /etc/quicksand/patroni/40-options.yml \
     && install -d -o postgres -g postgres -m 1777 /var/lib/postgresql/data \
     && install -d -o postgres -g postgres -m 0750 /var/lib/pgbackrest && install -d /etc/pgbackrest/conf.d \
-    && ln -s /run/secrets/backup_conf /etc/pgbackrest/conf.d/backup_conf.conf
+    && ln -s /tmp/backup_conf /etc/pgbackrest/conf.d/backup_conf.conf
 # PYTHONPATH: `python -m quicksand.failover`, the backups and the health check.
 ENV SECRETS=/run/secrets PASSWORDS=/tmp/passwords.yml \
     PATRONI_POSTGRESQL_BIN_DIR=/usr/lib/postgresql/17/bin PGDATA=/var/lib/postgresql/data/cluster \

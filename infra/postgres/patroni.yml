@@ -6,7 +6,7 @@
 
 scope: quicksand
 etcd3:
-  hosts: etcd:2379                        # the keeper of the leader's key
+  hosts: etcd:2379                        # the DCS, which keeps the leader's key. A later file may name another one
 
 restapi:
   listen: 0.0.0.0:8008                    # anybody may ask (health checks, `failover`); to change something takes the
@@ -16,7 +16,7 @@ restapi:
 log:
   deduplicate_heartbeat_logs: true        # "I am the leader" once, not every second
 
-# -- read by the node that makes the cluster, which puts `dcs` into etcd. Later changes: PATCH /config, with the password.
+# -- read by the node that makes the cluster, which puts `dcs` into the DCS. Later changes: PATCH /config, with the password.
 #    A cluster of an earlier release gets today's values when a node starts (renew_settings.py).
 bootstrap:
   dcs:
@@ -41,7 +41,7 @@ bootstrap:
         max_connections: 260
         max_prepared_transactions: 40     # a standby with fewer than the primary would not start
         max_wal_senders: 6
-        max_replication_slots: 4
+        max_replication_slots: 8
         wal_keep_size: 1GB                # pg_rewind lets an old leader begin at the last checkpoint that both nodes
                                           # have: at most max_wal_size ago, and no slot keeps the log since then
   initdb:

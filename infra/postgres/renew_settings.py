@@ -1,33 +1,33 @@
 """`renew_settings.py -m patroni CONFIGURATION`: gives a cluster today's settings, and then starts its Patroni.
 
-`bootstrap.dcs` in patroni.yml is read only when a cluster is made. After that, etcd has what its nodes have in common.
-A cluster of an earlier release gets what is new since then, and what has changed. What somebody has chosen stays.
+`bootstrap.dcs` in patroni.yml is read only when a cluster is made. After that, the settings that its nodes have in
+common are in the DCS that Patroni's configuration names: etcd, or Kubernetes' API. A cluster of an earlier release gets
+what is new since then, and what has changed. What somebody has chosen stays.
 
 A node that has a restored cluster and no live one makes the cluster anew, by Patroni's custom bootstrap. The other
 nodes of a restore only ever copy that one: they would make an empty cluster if they were faster.
 """
 
-import base64
 import json
+import logging
 import os
-import ssl
 import sys
+import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
-from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
-import yaml
+from patroni.config import Config  # type: ignore[import-not-found]  # Patroni has its own environment
+from patroni.dcs import AbstractDCS, get_dcs  # type: ignore[import-not-found]  # likewise
 
 Settings = Mapping[str, Any]
 
 # With what earlier releases have made their clusters.
 LAG_LIMIT = "maximum_lag_on_failover"
-FORMER = {LAG_LIMIT: 1048576, "max_connections": 220}
-ATTEMPTS = 40  # etcd may be starting, too. Patroni waits for it longer
-PAUSE_SECONDS = 0.25
-TIMEOUT_SECONDS = 5.0
+FORMER = {LAG_LIMIT: 1048576, "max_connections": 220, "max_replication_slots": 4}
+BACKOFF_SECONDS = 0.25
+TIMEOUT_SECONDS = 20.0  # the DCS may be starting, too. Patroni waits for it longer
 
 
 def renewed(there: Settings, today: Settings) -> dict[str, Any]:
@@ -41,26 +41,46 @@ def renewed(there: Settings, today: Settings) -> dict[str, Any]:
     return found
 
 
-def renew(etcd: str, scope: str, today: Settings) -> None:
-    """Change what this etcd has for a cluster, if there is one. Raises `OSError` if etcd does not answer."""
-    key = _encoded(f"/service/{scope}/config")
-    for row in _ask(f"{etcd}/v3/kv/range", {"key": key}).get("kvs", []):
-        there = json.loads(base64.b64decode(row["value"]))
-        if not there.get("synchronous_mode"):  # then the limit says how much may be lost
-            today = {name: value for name, value in today.items() if name != LAG_LIMIT}
-        if (wanted := renewed(there, today)) != there:
-            # Unless the other node was faster.
-            unchanged = {"key": key, "target": "MOD", "mod_revision": row["mod_revision"]}
-            put = {"request_put": {"key": key, "value": _encoded(json.dumps(wanted))}}
-            _ask(f"{etcd}/v3/kv/txn", {"compare": [unchanged], "success": [put]})
+def renew(dcs: AbstractDCS, today: Settings) -> bool:
+    """Change the cluster's settings, if it has any. False if that has failed, or another node was faster."""
+    stored = dcs.get_cluster().config
+    if stored is None or not stored.modify_version:  # on Kubernetes, the ConfigMap exists before the settings do
+        return True
+    if not stored.data.get("synchronous_mode"):  # then the limit says how much may be lost
+        today = {name: value for name, value in today.items() if name != LAG_LIMIT}
+    wanted = renewed(stored.data, today)
+    return wanted == stored.data or bool(dcs.set_config_value(json.dumps(wanted), stored.version))
 
 
-def forget(etcd: str, scope: str) -> None:
-    """Delete all that this etcd knows of a cluster. Raises `OSError` if it does not answer."""
-    _ask(
-        f"{etcd}/v3/kv/deleterange",
-        {"key": _encoded(f"/service/{scope}/"), "range_end": _encoded(f"/service/{scope}0")},
-    )
+class LastError(logging.Handler):
+    """Patroni's clients log the cause of a failure, and then return False or retry."""
+
+    message = "no response"
+
+    def emit(self, record: logging.LogRecord) -> None:
+        cause = record.exc_info[1] if record.exc_info else None
+        self.message = " ".join(str(cause or record.getMessage()).split())
+
+
+def failure_of(step: Callable[[AbstractDCS], bool], patroni: Settings) -> str | None:
+    """Retry the step until it returns true. After `TIMEOUT_SECONDS`, returns why it has not."""
+    done, last = threading.Event(), LastError(logging.ERROR)
+    logging.getLogger().addHandler(last)
+
+    def retry() -> None:
+        dcs = None
+        while not done.is_set():
+            try:
+                if dcs is None:
+                    dcs = get_dcs({**patroni, "patronictl": True})  # as a client: without a member's lease
+                if step(dcs):
+                    done.set()
+            except Exception:  # each DCS has errors of its own
+                logging.getLogger(__name__).exception("the DCS has failed")
+            time.sleep(BACKOFF_SECONDS)
+
+    threading.Thread(target=retry, daemon=True).start()  # `get_dcs` waits for etcd without a timeout
+    return None if done.wait(TIMEOUT_SECONDS) else last.message
 
 
 def _has_only(name: str) -> bool:
@@ -69,52 +89,20 @@ def _has_only(name: str) -> bool:
     return not (live / "PG_VERSION").exists() and (live.parent / name).exists()
 
 
-def _encoded(text: str) -> str:
-    return base64.b64encode(text.encode()).decode()
-
-
-def _ask(url: str, body: Settings) -> dict[str, Any]:
-    request = Request(url, json.dumps(body).encode(), {"Content-Type": "application/json"})  # noqa: S310  the cluster's own
-    opener = build_opener(ProxyHandler({}), HTTPSHandler(context=_tls()))
-    with opener.open(request, timeout=TIMEOUT_SECONDS) as answer:
-        found: dict[str, Any] = json.load(answer)
-        return found
-
-
-def _tls() -> ssl.SSLContext | None:
-    """What Patroni's variables say of the cluster's certificates; nothing where etcd has none."""
-    if authority := os.environ.get("PATRONI_ETCD3_CACERT"):
-        context = ssl.create_default_context(cafile=authority)
-        context.load_cert_chain(os.environ["PATRONI_ETCD3_CERT"], os.environ["PATRONI_ETCD3_KEY"])
-        return context
-    return None
-
-
-def main(configuration: Path) -> None:
-    """Natively the configuration is a directory, whose first file is patroni.yml."""
-    file = min(configuration.glob("*.yml")) if configuration.is_dir() else configuration
-    patroni = yaml.safe_load(file.read_text())
-    hosts = os.environ.get("PATRONI_ETCD3_HOSTS", patroni["etcd3"]["hosts"]).split(",")
-    protocol = os.environ.get("PATRONI_ETCD3_PROTOCOL", "http")
+def main(configuration: str) -> None:
+    """`configuration` is Patroni's: a file, or a directory of them."""
+    patroni = Config(configuration, validator=None).copy()
     if (restored := _has_only("successor")) or _has_only("replaced"):
         with Path(os.environ["PASSWORDS"]).open("a") as written:  # start.sh writes this file anew at every start
             written.write("bootstrap: {method: restored}\n" if restored else "bootstrap: null\n")
-    for attempt in range(ATTEMPTS):
-        etcd = f"{protocol}://{hosts[attempt % len(hosts)]}"
-        try:
-            if restored:
-                forget(etcd, patroni["scope"])
-            renew(etcd, patroni["scope"], patroni["bootstrap"]["dcs"])
-        except OSError as error:
-            reason = error
-            time.sleep(PAUSE_SECONDS)
-        else:
-            return
     if restored:
-        sys.exit(f"the restored cluster waits, because etcd does not answer: {reason}")
-    print(f"the cluster's settings stay as they are, because etcd does not answer: {reason}", file=sys.stderr)
+        if reason := failure_of(lambda dcs: bool(dcs.delete_cluster()), patroni):
+            sys.exit(f"the restored cluster waits, because the old one cannot be deleted from Patroni's DCS: {reason}")
+    elif reason := failure_of(lambda dcs: renew(dcs, patroni["bootstrap"]["dcs"]), patroni):
+        print(f"the cluster's settings stay as they are, because Patroni's DCS has failed: {reason}", file=sys.stderr)
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[-1]))
-    os.execv(sys.executable, [sys.executable, *sys.argv[1:]])  # noqa: S606  no shell
+    environment = dict(os.environ)  # `Config` removes the variables that it reads
+    main(sys.argv[-1])
+    os.execve(sys.executable, [sys.executable, *sys.argv[1:]], environment)  # noqa: S606  no shell

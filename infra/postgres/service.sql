@@ -1,5 +1,5 @@
 -- One service: its database, the owner who makes the tables, the app that uses them. The verifier looks, nobody else gets in.
--- Called by services.sql with :service and :database.
+-- Called by services.sql with :service and :database. If :keep_passwords is defined, only a role without a password gets one.
 
 \set owner :service _owner
 \set app :service _app
@@ -17,8 +17,16 @@ SET log_min_duration_statement = -1;  -- as in bootstrap.sql: passwords
 SET log_min_error_statement = 'panic';
 -- In one transaction: a migration may wait for its password, and what it creates before the rights are there has none.
 BEGIN;
-ALTER ROLE :"owner" LOGIN PASSWORD :'owner_password';  -- LOGIN: a service that was retired may come back
-ALTER ROLE :"app" LOGIN PASSWORD :'app_password';
+ALTER ROLE :"owner" LOGIN;  -- a service that was retired may come back
+ALTER ROLE :"app" LOGIN;
+SELECT NOT :{?keep_passwords} OR rolpassword IS NULL AS sets_owner FROM pg_authid WHERE rolname = :'owner' \gset
+SELECT NOT :{?keep_passwords} OR rolpassword IS NULL AS sets_app FROM pg_authid WHERE rolname = :'app' \gset
+\if :sets_owner
+    ALTER ROLE :"owner" PASSWORD :'owner_password';
+\endif
+\if :sets_app
+    ALTER ROLE :"app" PASSWORD :'app_password';
+\endif
 
 -- A frozen process must not wedge a partition: its open transaction ends, and nobody waits long for its locks. Nor for
 -- the owner's: whoever comes later waits behind whoever waits.

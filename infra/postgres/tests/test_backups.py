@@ -45,6 +45,15 @@ def test_the_last_backup_before_the_moment_is_restored_along_the_timeline_that_f
         found.base(at(99))
 
 
+def test_a_primary_with_its_own_repository_and_no_backup_yet_is_warned_of() -> None:
+    earlier, newest = stored(100, 1), stored(200, 1)
+    clusters = [Cluster(1, [earlier, newest])]
+    (warning,) = Survey(clusters, "postgres-4", timeline=2, running=1).warnings(newest)
+    assert "postgres-4 has no backup" in warning
+    assert not [*Survey(clusters, "postgres-4", timeline=2, running=1).warnings(earlier)]
+    assert not [*Survey(clusters, "postgres-1", timeline=2, running=1).warnings(newest)]
+
+
 LOST, EMPTY = Cluster(1, [stored(100, 1)], archived=at(250)), Cluster(2, [stored(300, 5, "shop-2")])
 UNREADABLE = Cluster(1, [], error="wrong passphrase")
 

@@ -1,5 +1,6 @@
 """Handing over the lead, as Patroni answers: a node of these tests' own plays it, because it has to refuse, too."""
 
+import json
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
@@ -9,7 +10,7 @@ from threading import Thread, Timer
 
 import pytest
 
-from quicksand.failover import FailoverError, Node, switch, switch_over
+from quicksand.failover import FailoverError, Node, hand_over, switch, switch_over
 
 Answers = dict[str, tuple[int, str]]  # by method and path
 
@@ -113,6 +114,27 @@ def test_a_standby_that_was_too_busy_to_answer_is_asked_again(
 
     Timer(0.1, answer_later).start()
     assert switch_over(nodes, "secret", print, timeout_seconds=5) == nodes[1]
+
+
+def primary_of(standby: Node, status: int = 200, response: str = "") -> Answers:
+    members = [{"role": "replica", "api_url": ""}, {"role": "sync_standby", "api_url": f"{standby.url}/patroni"}]
+    return {**LEADS, "GET /cluster": (200, json.dumps({"members": members})), "POST /switchover": (status, response)}
+
+
+def test_a_node_that_cannot_hand_over_just_stops(node: Callable[[str, Answers], Node]) -> None:
+    alone = {**LEADS, "GET /cluster": (200, '{"members": []}')}
+    for answers in ({}, FOLLOWS, alone, primary_of(node("stopping", {}))):
+        assert hand_over(node("a", answers), "secret", print) is None
+
+
+@pytest.mark.parametrize(
+    ("status", "response", "said"),
+    [(200, "", "b is not the primary after"), (401, "", "HTTP 401"), (412, "no good candidates", "has not reached")],
+)
+def test_a_hand_over_that_does_not_succeed_ends_with_the_cause(node, status: int, response: str, said: str) -> None:
+    primary = node("a", primary_of(node("b", FOLLOWS), status, response))
+    with pytest.raises(FailoverError, match=f"{said}|timed out"):
+        hand_over(primary, "secret", print, timeout_seconds=1)
 
 
 def test_the_command_line_says_in_one_sentence_what_is_wrong(tmp_path: Path) -> None:

@@ -3,7 +3,6 @@
 import base64
 import json
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -15,6 +14,8 @@ import yaml
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker.preflight import ETCD_CERTIFICATE, ETCD_KEY
 from quicksand.runtimes.docker.production import COMMITTED
+from quicksand.runtimes.native import patroni
+from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.postgres import CONFIGURATION
 from quicksand.runtimes.native.program import installed
 from quicksand.stack import probes
@@ -29,7 +30,10 @@ PARAMETERS = {name: value for name, value in TODAY["postgresql"]["parameters"].i
 FORMER = {
     **TODAY,
     "maximum_lag_on_failover": 1048576,
-    "postgresql": {**TODAY["postgresql"], "parameters": {**PARAMETERS, "max_connections": 220}},
+    "postgresql": {
+        **TODAY["postgresql"],
+        "parameters": {**PARAMETERS, "max_connections": 220, "max_replication_slots": 4},
+    },
 }
 
 CERTIFICATE = str(COMMITTED / ETCD_CERTIFICATE)
@@ -91,8 +95,10 @@ def started(port: int, ask: Ask, there: object, **settings: str) -> Any:
 
 def start(port: int, **settings: str) -> None:
     """In Patroni's place, a program that says that it has started."""
-    command: list[str | Path] = [sys.executable, CONFIGURATION / "renew_settings.py", "-c", "print('started')", PATRONI]
-    environment = {"PATRONI_ETCD3_HOSTS": f"localhost:{port}", **settings}
+    python = patroni.interpreter(Layout.of("unit"))
+    command: list[str | Path] = [python, CONFIGURATION / "renew_settings.py", "-c", "print('started')", PATRONI]
+    environment = {"PATRONI_ETCD3_HOSTS": f"localhost:{port}", "PATRONI_NAME": "postgres-1", **settings}
+    environment |= {"PATRONI_RESTAPI_USERNAME": "patroni", "PATRONI_RESTAPI_PASSWORD": "secret"}
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
     assert (done.stdout, done.stderr) == ("started\n", "")
 

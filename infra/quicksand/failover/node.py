@@ -37,6 +37,15 @@ class Node:
         except (OSError, http.client.HTTPException, ValueError, KeyError):
             raise FailoverError(f"no Patroni answers at {self.url}: is the stack up?") from None
 
+    def synchronous_standby(self) -> "Node | None":
+        """The member that commits wait for, by the cluster's record. `None` without one, or if this node is down."""
+        try:
+            members = json.loads(self._call("GET", "/cluster")[1])["members"]
+            named = (urlsplit(member["api_url"]) for member in members if member["role"] == "sync_standby")
+            return next((Node(f"{url.scheme}://{url.netloc}") for url in named), None)
+        except (OSError, http.client.HTTPException, ValueError, KeyError):
+            return None
+
     def switch_over(self, leader: str, candidate: str, password: str, timeout_seconds: float) -> str:
         """Ask for it, and wait until Patroni has done it; returns what went wrong, or nothing."""
         wish = {"leader": leader, "candidate": candidate}

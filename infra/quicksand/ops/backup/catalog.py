@@ -99,6 +99,12 @@ class Survey:
     def warnings(self, base: Stored) -> Iterator[str]:
         """Why this backup may not be the one that is meant."""
         yield from (f"backups that only this node has are left out: {failure}" for failure in self.failures)
+        newest = [one for one in self.backups if one.cluster == base.cluster][-1]
+        if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:  # its own repository
+            yield (
+                f"{self.leader} has no backup since it became the primary, so its commits are left out: to include"
+                " them, first run quicksand backup"
+            )
         for other in self.clusters:
             if other.error:
                 yield f"backups of cluster {other.id} cannot be read: {other.error}"

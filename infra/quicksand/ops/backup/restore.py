@@ -17,9 +17,17 @@ from quicksand.stack import Report, Stack, StackError
 from quicksand.topology.files import is_marker
 
 # What a subscriber handled after the moment is in no queue any more, and no longer in its inbox. So the relay publishes
-# it again. Events from before the subscriber's first migration were never meant for it.
+# it again. Events from before the subscriber's first migration were never meant for it. A database may
+# have no tables yet: it is created before its service's first migration.
 UNPUBLISH = r"""
 SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{theirs}') \gset
+\if :both
+    \connect {ours}
+    SELECT to_regclass('outbox') IS NOT NULL AS migrated \gset
+    \connect {theirs}
+    SELECT :'migrated' AND to_regclass('inbox') IS NOT NULL AS both \gset
+    \connect postgres
+\endif
 \if :both
     \connect {theirs}
     SELECT min(applied_at) AS since FROM applied_migrations \gset
@@ -38,7 +46,10 @@ FORGET_MARKER = r"""
 SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
 \if :found
     \connect {ours}
-    DELETE FROM idempotency WHERE route = 'relay';
+    SELECT to_regclass('idempotency') IS NOT NULL AS migrated \gset
+    \if :migrated
+        DELETE FROM idempotency WHERE route = 'relay';
+    \endif
     \connect postgres
 \endif
 """

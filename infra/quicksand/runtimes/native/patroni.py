@@ -26,7 +26,8 @@ from quicksand.stack import StackError, probes
 
 ETCD = "etcd"
 COPIED = (
-    *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf", "renew_settings.py")),
+    *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf")),
+    *CONFIGURATION.glob("*.py"),
     *CONFIGURATION.glob("*.sh"),
     *CONFIGURATION.glob("*.sql"),
     PACKAGE / "runtimes" / "native" / "reaper.py",
