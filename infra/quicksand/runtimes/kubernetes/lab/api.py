@@ -1,0 +1,59 @@
+"""Requests to the lab's API server, as its administrator."""
+
+import json
+import ssl
+from contextlib import closing
+from http import HTTPStatus
+from http.client import HTTPException, HTTPSConnection
+from typing import Any
+
+from quicksand.base.errors import StackError
+from quicksand.runtimes.kubernetes.lab.layout import API_PORT, CONTROL, PKI, address
+
+TIMEOUT_SECONDS = 20.0
+
+
+def responds(path: str, timeout_seconds: float = 3.0) -> bool:
+    """Whether a GET of the path succeeds."""
+    try:
+        _request("GET", path, timeout_seconds=timeout_seconds)
+    except StackError:
+        return False
+    return True
+
+
+def items(path: str) -> list[dict[str, Any]]:
+    """The objects of a collection."""
+    return list(json.loads(_request("GET", path))["items"])
+
+
+def create(path: str, name: str, **fields: object) -> None:
+    """Add an object to a collection, unless it has one of that name."""
+    _request("POST", path, {"metadata": {"name": name}, **fields}, accepted=HTTPStatus.CONFLICT)
+
+
+def patch(path: str, changes: dict[str, Any]) -> None:
+    """Apply a JSON merge patch (RFC 7386)."""
+    _request("PATCH", path, changes)
+
+
+def _request(
+    method: str,
+    path: str,
+    body: object = None,
+    accepted: HTTPStatus | None = None,
+    timeout_seconds: float = TIMEOUT_SECONDS,
+) -> bytes:
+    headers = {"Content-Type": "application/merge-patch+json" if method == "PATCH" else "application/json"}
+    try:
+        tls = ssl.create_default_context(cafile=PKI / "ca.crt")
+        tls.load_cert_chain(PKI / "admin.crt", PKI / "admin.key")
+        with closing(HTTPSConnection(address(CONTROL), API_PORT, timeout=timeout_seconds, context=tls)) as connection:
+            connection.request(method, path, None if body is None else json.dumps(body), headers)
+            response = connection.getresponse()
+            content = response.read()
+    except (OSError, HTTPException) as error:
+        raise StackError(f"the lab's API server does not respond ({error}): run quicksand lab up") from None
+    if response.status >= HTTPStatus.MULTIPLE_CHOICES and response.status != accepted:
+        raise StackError(f"the lab's API server rejected {method} {path}: {content.decode(errors='replace').strip()}")
+    return content

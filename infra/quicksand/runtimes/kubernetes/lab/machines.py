@@ -1,0 +1,105 @@
+"""Starting and killing the nodes and the control plane. `infra/kubernetes/lab/machine` is what runs on them."""
+
+import os
+import signal
+from contextlib import suppress
+from pathlib import Path
+
+from quicksand.base.checkout import INFRA
+from quicksand.base.errors import StackError
+from quicksand.base.waiting import until
+from quicksand.runtimes.kubernetes.lab import cgroups, containerd, host, layout, network, programs
+from quicksand.runtimes.kubernetes.lab.layout import CONTROL, NODES, directory
+
+BOOT = INFRA / "kubernetes" / "lab" / "boot"
+START_SECONDS = 120.0
+
+
+def is_up(node: str) -> bool:
+    """Whether the node has processes. It may be partitioned, or not yet ready."""
+    return bool(cgroups.processes(cgroups.of(node)))
+
+
+def start(node: str) -> None:
+    """Start a node that is down, and wait for its containerd. Kubernetes reports it as ready some seconds later."""
+    host.require_root()
+    if not is_up(layout.known(node)) and not is_up(CONTROL):
+        raise StackError(f"the lab is down, so {node} cannot start: run quicksand lab up")
+    boot(node)
+    if node in NODES:
+        if not until(lambda: containerd.responds(node), START_SECONDS):
+            raise StackError(f"containerd did not start on {node}: see the logs in {directory(node) / 'log'}")
+        containerd.add_pause_image(node)
+
+
+def boot(machine: str) -> None:
+    """Start the machine's programs unless it is up. Does not wait for them."""
+    with host.locked(layout.known(machine)):
+        if is_up(machine):
+            return
+        cgroups.remove(machine)
+        network.attach(machine)
+        for name in ("lib", "log"):
+            (directory(machine) / name).mkdir(parents=True, exist_ok=True)
+        (directory(machine) / "booted").touch()
+        host.run(BOOT, environment=_environment(machine))
+
+
+def booted_at(machine: str) -> float:
+    """When it was last started, in seconds since the epoch."""
+    return (directory(machine) / "booted").stat().st_mtime
+
+
+def kill(node: str) -> None:
+    """A power failure: all of the node's processes die at one instant, and no peer gets a FIN or a reset.
+
+    The node stays down until `start` or `up`. Its volumes keep what was written, even without `fsync`.
+    """
+    with host.locked(layout.known(node)):
+        network.detach(node)
+        cgroups.kill(cgroups.of(node))
+        cgroups.remove(node)
+
+
+def freeze_api_server() -> None:
+    """Suspend the API server: connections open, but no request gets a response. DNS keeps its last records."""
+    if not _signal_api_server(signal.SIGSTOP):
+        raise StackError("the lab's API server does not run: run quicksand lab up")
+
+
+def resume_api_server() -> None:
+    """Undo `freeze_api_server`. Does nothing if the API server is not frozen."""
+    _signal_api_server(signal.SIGCONT)
+
+
+def _signal_api_server(number: int) -> bool:
+    host.require_root()
+    for pid in cgroups.processes(cgroups.of(CONTROL)):
+        with suppress(OSError):
+            if Path(f"/proc/{pid}/comm").read_text().strip() == "kube-apiserver":
+                os.kill(pid, number)
+                return True
+    return False
+
+
+def _environment(machine: str) -> dict[str, str]:
+    """Nothing of the caller's is passed on: a proxy, for one, would be unreachable."""
+    return {
+        "PATH": programs.search_path(),
+        "MACHINE": machine,
+        "ADDRESS": layout.address(machine),
+        "CONTROL_ADDRESS": layout.address(CONTROL),
+        "API_PORT": str(layout.API_PORT),
+        "NETWORK_NAMESPACE": str(network.namespace(machine)),
+        "CGROUP": f"{layout.CONTEXT}/{machine}",
+        "LAB": str(layout.HOME),
+        "DIRECTORY": str(directory(machine)),
+        "PKI": str(layout.PKI),
+        "CONTEXT": layout.CONTEXT,
+        "PROGRAMS": str(programs.cache()),
+        "CNI_PLUGINS": str(programs.debian() / "usr" / "lib" / "cni"),
+        "SERVICE_NETWORK": layout.SERVICE_NETWORK,
+        "POD_NETWORK": layout.POD_NETWORK,
+        "NODE_POD_NETWORK": layout.pod_network(machine),
+        "PAUSE_IMAGE": layout.PAUSE_IMAGE,
+    }

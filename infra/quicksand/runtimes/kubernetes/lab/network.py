@@ -1,0 +1,127 @@
+"""The lab's network: a namespace for each machine, joined with the host by a bridge. No machine has a default route.
+
+The bridge is in a namespace, too, so that the host's firewall does not see the traffic between machines. All neighbour
+entries are permanent, because a failed ARP lookup would report a partition as "no route to host".
+"""
+
+import json
+from collections.abc import Iterable
+from pathlib import Path
+
+from quicksand.base.errors import StackError
+from quicksand.runtimes.kubernetes.lab import host
+from quicksand.runtimes.kubernetes.lab.layout import (
+    CONTEXT,
+    HOST_ADDRESS,
+    MACHINES,
+    NODES,
+    SERVICE_NETWORK,
+    address,
+    known,
+    pod_network,
+)
+
+NAMESPACES = Path("/run/netns")
+SWITCH = NAMESPACES / f"{CONTEXT}-switch"
+HOST_LINK = "quicksand-lab"
+
+
+def namespace(machine: str) -> Path:
+    """The file of the machine's network namespace."""
+    return NAMESPACES / f"{CONTEXT}-{known(machine)}"
+
+
+def create() -> None:
+    """Create the bridge and the host's link to it, in place of what an interrupted run has left."""
+    remove()
+    _ip(None, f"netns add {SWITCH.name}", f"link add {HOST_LINK} type veth peer name host netns {SWITCH.name}")
+    _ip(SWITCH, "link add bridge up type bridge", "link set host master bridge up")
+    _ip(None, *_configuration(HOST_LINK, HOST_ADDRESS))
+
+
+def remove() -> None:
+    """Delete all namespaces and links, and with the host's link its routes."""
+    if Path("/sys/class/net", HOST_LINK).exists():
+        _ip(None, f"link delete {HOST_LINK}")
+    for each in (*map(namespace, MACHINES), SWITCH):
+        if each.exists():
+            _ip(None, f"netns delete {each.name}")
+
+
+def attach(machine: str) -> None:
+    """Give the machine a new namespace, without the addresses, rules and connections of its last run."""
+    detach(machine)
+    inside = namespace(machine)
+    _ip(None, f"netns add {inside.name}")
+    _ip(SWITCH, f"link add {machine} up master bridge type veth peer name eth0 netns {inside.name}")
+    # A packet for a Service needs some route before kube-proxy's rules see it.
+    _ip(inside, "link set lo up", *_configuration("eth0", address(machine)), f"route add {SERVICE_NETWORK} dev eth0")
+    _route_services()
+
+
+def detach(machine: str) -> None:
+    """Delete the machine's link and namespace, if it has them."""
+    if machine in _ports():
+        _ip(SWITCH, f"link delete {machine}")
+        _route_services()
+    if namespace(machine).exists():
+        _ip(None, f"netns delete {namespace(machine).name}")
+
+
+def partition(node: str) -> None:
+    """Silently drop every packet between the node and anything else, the host included. The node keeps running.
+
+    Lasts until `heal`, `kill` or `up`. Raises `StackError` if the node is down.
+    """
+    host.require_root()
+    if known(node) not in _ports():
+        raise StackError(f"{node} is down, so it cannot be partitioned: start it with quicksand lab up")
+    _ip(SWITCH, f"link set {node} nomaster")  # the link keeps its carrier, so the node gets no error
+    _route_services()
+
+
+def heal(node: str) -> None:
+    """End the node's partition, if it has one."""
+    if is_partitioned(node):
+        _ip(SWITCH, f"link set {node} master bridge")
+        _route_services()
+
+
+def is_partitioned(node: str) -> bool:
+    """False for a node that is down. Needs root."""
+    host.require_root()
+    return not _ports().get(known(node), True)
+
+
+def _ports() -> dict[str, bool]:
+    """For each link of the switch, whether it is on the bridge."""
+    if not SWITCH.is_mount():
+        return {}
+    links = json.loads(host.run("ip", "-netns", SWITCH.name, "-json", "link", "show"))
+    return {link["ifname"]: "master" in link for link in links}
+
+
+def _route_services() -> None:
+    """The host reaches ClusterIPs through the kube-proxy of the first node that is connected."""
+    if node := next(filter(_ports().get, NODES), None):
+        _ip(None, f"route replace {SERVICE_NETWORK} via {address(node)} dev {HOST_LINK}")
+
+
+def _configuration(link: str, own: str) -> Iterable[str]:
+    yield f"link set {link} address {_mac(own)} up"
+    yield f"address add {own}/24 dev {link}"
+    for other in {HOST_ADDRESS, *map(address, MACHINES)} - {own}:
+        yield f"neighbour replace {other} lladdr {_mac(other)} dev {link} nud permanent"
+    for node in NODES:
+        if address(node) != own:
+            yield f"route add {pod_network(node)} via {address(node)} dev {link}"
+
+
+def _mac(ipv4: str) -> str:
+    return "02:00:" + ":".join(f"{int(part):02x}" for part in ipv4.split("."))
+
+
+def _ip(inside: Path | None, *commands: str) -> None:
+    host.run(
+        "ip", *(("-netns", inside.name) if inside else ()), "-batch", "-", stdin="\n".join([*commands, ""]).encode()
+    )
