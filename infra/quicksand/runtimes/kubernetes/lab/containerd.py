@@ -62,7 +62,7 @@ def link_layers(node: str, layers: Mapping[str, tuple[str, Path]]) -> None:
         found = re.search(r'(?:upperdir=|"Source": ")/var/lib/([^",]+/fs)', mounts)
         if found is None:
             raise StackError(f"containerd on {node} does not use overlayfs: see its log in {directory(node) / 'log'}")
-        host.run("cp", "--archive", "--link", "--no-target-directory", source, directory(node) / "lib" / found[1])
+        host.hard_link(source, directory(node) / "lib" / found[1])
         ctr(node, "snapshots", "commit", chain_id, draft)
 
 

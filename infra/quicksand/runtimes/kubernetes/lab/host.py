@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
+from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 from quicksand.runtimes.kubernetes.lab.layout import HOME
@@ -82,6 +83,11 @@ def run(
         lines = done.stderr.decode(errors="replace").strip().splitlines() or [f"exit status {done.returncode}"]
         raise StackError(f"{name} failed: {'; '.join(lines[-2:])}")
     return done.stdout.decode()
+
+
+def hard_link(source: Path, target: Path) -> None:
+    """Copy a file, or a directory's contents, as hard links. Raises `StackError` across file systems."""
+    run("unshare", "--mount", INFRA / "kubernetes" / "lab" / "link", source, target)
 
 
 def quiet(_message: str) -> None:

@@ -5,7 +5,6 @@ Docker's files, and no layer is read, hashed or written. Any other engine's imag
 """
 
 import json
-import os
 import tempfile
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -52,6 +51,7 @@ def load_images(references: Iterable[str], report: Report = host.quiet) -> None:
         for node in NODES:
             _record(node, kept[node])  # an interruption must not leave a name with its former id
         if not _link(missing):
+            report("copying them with docker save, because the engine's layers cannot be hard-linked")
             _copy(missing, kept)
         for node in NODES:
             _record(node, kept[node] | {each.name: each.id for each in missing})
@@ -88,7 +88,7 @@ def _link(images: list[Image]) -> bool:
     remapped = any(option in "".join(security) for option in ("rootless", "userns"))  # the files have other owners
     if remapped or any(len(each.directories) != len(each.diff_ids) for each in images):
         return False
-    if not all(map(_linkable, configs.values())):
+    if not _linkable(configs[images[0].name]):
         return False
     layers = {}
     for image in images:
@@ -108,11 +108,11 @@ def _link(images: list[Image]) -> bool:
 
 
 def _linkable(file: Path) -> bool:
-    """Not if the engine is on another host, or its files are on another mount."""
+    """Not if the engine is on another host, or its files are on another file system."""
     with tempfile.TemporaryDirectory(dir=STATE) as work:
         try:
-            os.link(file, Path(work, "link"))
-        except OSError:
+            host.hard_link(file, Path(work, "link"))
+        except StackError:
             return False
     return True
 
