@@ -19,7 +19,7 @@ import pytest
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
 from quicksand.runtimes.kubernetes import lab
-from quicksand.runtimes.kubernetes.lab import api, containerd, host, images
+from quicksand.runtimes.kubernetes.lab import api, containerd, host, images, network
 from quicksand.stack import StackError
 
 pytestmark = pytest.mark.long
@@ -126,6 +126,7 @@ def serves(pod: str) -> bool:
 
 def get(address: str, path: str = "/version", port: int = PORT) -> str | None:
     """The file's text; None if it is missing or the server does not respond."""
+    assert f" dev {network.HOST_LINK} " in host.run("ip", "route", "get", address), f"{address} is not in the lab"
     connection = HTTPConnection(address, port, timeout=2)
     try:
         connection.request("GET", path)

@@ -5,6 +5,7 @@ entries are permanent, because a failed ARP lookup would report a partition as "
 """
 
 import json
+import os
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -37,6 +38,7 @@ def create() -> None:
     _ip(None, f"netns add {SWITCH.name}", f"link add {HOST_LINK} type veth peer name host netns {SWITCH.name}")
     _ip(SWITCH, "link add bridge up type bridge", "link set host master bridge up")
     _ip(None, *_configuration(HOST_LINK, HOST_ADDRESS))
+    _route_services()
 
 
 def remove() -> None:
@@ -95,16 +97,16 @@ def is_partitioned(node: str) -> bool:
 
 def _ports() -> dict[str, bool]:
     """For each link of the switch, whether it is on the bridge."""
-    if not SWITCH.is_mount():
+    if not os.path.ismount(SWITCH):  # Path.is_mount is false for a file in Python 3.11
         return {}
     links = json.loads(host.run("ip", "-netns", SWITCH.name, "-json", "link", "show"))
     return {link["ifname"]: "master" in link for link in links}
 
 
 def _route_services() -> None:
-    """The host reaches ClusterIPs through the kube-proxy of the first node that is connected."""
-    if node := next(filter(_ports().get, NODES), None):
-        _ip(None, f"route replace {SERVICE_NETWORK} via {address(node)} dev {HOST_LINK}")
+    """The host reaches ClusterIPs through the first connected node's kube-proxy, and never by its default route."""
+    node = next(filter(_ports().get, NODES), NODES[0])
+    _ip(None, f"route replace {SERVICE_NETWORK} via {address(node)} dev {HOST_LINK}")
 
 
 def _configuration(link: str, own: str) -> Iterable[str]:
