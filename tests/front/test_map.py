@@ -147,6 +147,22 @@ async def test_every_declared_part_has_a_place_of_its_own(page: Page, keep: Keep
             await page.press("Escape")
 
 
+async def test_five_postgres_nodes_have_a_place_each(page: Page, keep: Keep) -> None:
+    state = busy(declared(*PROJECTS["two"]))
+    state["seen"]["nodes"] = [asdict(Node(f"postgres-{n}", "ready", leads=n == 4)) for n in range(1, 6)]
+    async with staged(state) as url:
+        await page.open(url)
+        for screen, size in SIZES.items():
+            await page.screen(size)
+            width = 1000 if screen == "wide" else 350
+            await page.until(f"document.querySelector('#map svg')?.viewBox.baseVal.width === {width}")
+            keep(f"map-five-nodes-{screen}", await page.picture(size, whole=True))
+            assert await page.run(CLASHES) == []
+            assert await page.run("document.querySelectorAll('[data-part^=postgres]').length") == 5
+        await page.click("[data-part='postgres-5']")
+        assert "Postgres node" in await page.run("document.querySelector('#part[open] h2 + p').innerText")
+
+
 async def test_a_phone_has_a_button_on_its_first_screen_and_a_term_explains_itself(page: Page) -> None:
     async with staged(busy(declared(*PROJECTS["two"]))) as url:
         await page.screen(SIZES["narrow"])

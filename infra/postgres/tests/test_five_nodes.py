@@ -23,6 +23,7 @@ from quicksand.runtimes.native import patroni, postgres
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.program import installed
 from quicksand.runtimes.native.temporary import WITH_ITS_PARENT
+from quicksand.runtimes.remote import network_faults
 from quicksand.stack import probes
 from simulator.testing import free_port
 
@@ -198,6 +199,16 @@ def test_a_new_primary_creates_an_added_services_database_and_keeps_the_other_pa
     assert new.sql("SELECT has_database_privilege('added_app', 'additions', 'CONNECT')") == "t"
     for role in ("order_app", "order_owner"):
         assert new.accepts(role, f"first-{role}", "orders")
+
+
+def test_a_reached_stack_finds_the_roles_and_counts_every_standby_as_ready(cluster: StatefulSet, monkeypatch) -> None:
+    monkeypatch.setenv("POSTGRES_NODES", ",".join(cluster.pods))
+    monkeypatch.setattr(network_faults, "_patroni", lambda name: cluster.pods[name].api)  # in place of DNS
+    primary, stack = cluster.primary(), network_faults.ReachedStack("five")
+    assert stack.nodes[0] == primary.place.name
+    assert cluster.pods[stack.nodes[1]].api.follows_synchronously()
+    assert until(lambda: all(map(stack.is_ready, cluster.pods)), WAIT_SECONDS)
+    assert "restart" in stack.actions("postgres-5")
 
 
 def test_a_restore_replaces_the_databases_of_nodes_that_are_held(cluster: StatefulSet) -> None:

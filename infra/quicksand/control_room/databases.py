@@ -1,9 +1,10 @@
-"""Both Postgres nodes, read as `verifier`, who may only look. The one that follows is asked, if it is up to date."""
+"""The Postgres nodes, read as `verifier`, who may only look. A standby is queried, if one is up to date."""
 
 import asyncio
 import math
 import time
 from collections import defaultdict, deque
+from contextlib import suppress
 from typing import TypeAlias
 
 import asyncpg
@@ -91,23 +92,23 @@ class Databases:
     def __init__(self, places: Places, failures: Failures) -> None:
         self._failures = failures
         password = places.password(ROLE)
-        addresses = {"postgres-1": places.first_node, "postgres-2": places.second_node}
-        self._servers = [Server(name, address, password) for name, address in addresses.items()]
+        self._servers = [Server(name, address, password) for name, address in places.nodes.items()]
         self._ranked = self._servers  # whom to ask first
         self._away: set[str] = set()
         self._leader = ""
-        self._caught_up = -math.inf
+        self._caught_up: dict[str, float] = {}  # when each standby last had the newest heartbeat
         self._new_until = 0.0  # so long the leader is a new one
         self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_LOOKS))
 
     async def look(self) -> list[Node]:
-        """Who leads, and how far the other one is behind."""
+        """Which node is the primary, and how far each standby is behind."""
         found = await asyncio.gather(*map(self._state, self._servers))
         beats = {node.name: beat for node, beat in found if node.state == "ready"}
         nodes = [node for node, _ in found]
+        compared = any(node.leads for node in nodes)
         for node in nodes:
             if node.name in beats and not node.leads:
-                node.behind = self._behind(max(beats.values()) - beats[node.name], compared=len(beats) > 1)
+                node.behind = self._behind(node.name, max(beats.values()) - beats[node.name], compared=compared)
         self._note_leader(nodes)
         rank = {
             node.name: (node.state != "ready", node.behind > UP_TO_DATE_SECONDS, bool(node.leads), node.name)
@@ -119,25 +120,23 @@ class Databases:
 
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
         """Rows of a service's database. Raises `AwayError` where no node answers."""
-        first, second = self._ranked
-        try:
-            return await first.ask(service, query, *arguments)
-        except AwayError:
-            if second.name in self._away:
-                raise
-            return await second.ask(service, query, *arguments)
+        *preferred, last = [server for server in self._ranked if server.name not in self._away] or self._ranked[:1]
+        for server in preferred:
+            with suppress(AwayError):
+                return await server.ask(service, query, *arguments)
+        return await last.ask(service, query, *arguments)
 
     def close(self) -> None:
         for server in self._servers:
             server.close()
         self._leader = ""
 
-    def _behind(self, seconds: float, *, compared: bool) -> float:
+    def _behind(self, name: str, seconds: float, *, compared: bool) -> float:
         """The standby's lag, given the difference of the heartbeats. An idle primary writes none, which is no lag."""
         now = time.monotonic()
         if compared and not seconds:
-            self._caught_up = now
-        return min(seconds, now - self._caught_up)
+            self._caught_up[name] = now
+        return min(seconds, now - self._caught_up.get(name, -math.inf))
 
     def _note_leader(self, nodes: list[Node]) -> None:
         if leader := next((node for node in nodes if node.leads), None):

@@ -11,6 +11,7 @@ from quicksand.base.services import SERVICES
 from quicksand.control_room.seen import Instance, State
 
 PATH = "/;csv;norefresh"
+NO_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service
 RATE_SECONDS = 5.0  # over which requests are counted
 # By the result of its last health check: refused is a process that is not there, a timeout one that does not answer.
 STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "silent", "L7STS": "waiting"}
@@ -48,9 +49,7 @@ def instances(rows: Iterable[Row], service: str) -> list[Instance]:
     return [
         Instance(row["svname"], state(row), int(row["lastchg"] or 0))
         for row in rows
-        if row["pxname"] == service
-        and row["svname"] not in ("FRONTEND", "BACKEND")
-        and not row["status"].startswith("MAINT")
+        if row["pxname"] == service and row["svname"] not in NO_INSTANCES and not row["status"].startswith("MAINT")
     ]
 
 

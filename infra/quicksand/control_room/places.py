@@ -9,6 +9,7 @@ from quicksand.base import passwords
 from quicksand.base.errors import StackError
 from quicksand.base.simulators import SIMULATORS
 from quicksand.clients.tokens import Tokens
+from quicksand.runtimes.remote import nodes as postgres
 
 VARIABLES = {
     "edge": "EDGE_URL",
@@ -30,8 +31,7 @@ class Places:
     broker: str
     redis: str
     prometheus: str
-    first_node: str
-    second_node: str
+    nodes: Mapping[str, str]  # by name
     secrets: Path
     simulators: Mapping[str, str]  # URLs, by name
     logs: Path | None = None  # where the services' logs are, if they can be read here
@@ -41,16 +41,18 @@ class Places:
 
     @classmethod
     def load(cls, given: Mapping[str, str]) -> Self:
-        """Raises `StackError` naming what is missing."""
+        """Raises `StackError` naming what is missing or malformed."""
         needed = ("QUICKSAND_SECRETS", *VARIABLES.values(), *(one.http.variable for one in SIMULATORS.values()))
         if missing := [variable for variable in needed if not given.get(variable)]:
             raise StackError(f"the control room needs {', '.join(missing)}: quicksand up sets them")
         found = {name: given[variable] for name, variable in VARIABLES.items()}
+        pair = dict(zip(postgres.DEFAULT, (found.pop("first_node"), found.pop("second_node")), strict=True))
         logs = Path(given["ROOM_LOGS"]) if given.get("ROOM_LOGS") else None
         stand_ins = frozenset(given.get("ROOM_STAND_INS", "").split())
         optional = {address.partition(":")[0]: address for address in given.get("ROOM_OPTIONAL", "").split()}
         return cls(
             **found,
+            nodes=postgres.addresses(given) or pair,
             secrets=Path(given["QUICKSAND_SECRETS"]),
             simulators={name: given[one.http.variable] for name, one in SIMULATORS.items()},
             logs=logs,

@@ -21,7 +21,7 @@ class Instance:
 
 @dataclass
 class Node:
-    """A Postgres node. `behind`: how many seconds what it shows is older than what the other one has.
+    """A Postgres node. `behind`: how many seconds what it shows is older than what the newest one has.
 
     `took_over`: it has become the leader within the last minute. `leads` is `None` if it has no database to query.
     """

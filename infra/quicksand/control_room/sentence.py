@@ -121,6 +121,8 @@ def _primary(seen: Seen) -> Iterator[Sentence]:
         return
     if len(away) == len(there) == 1:
         yield Sentence(f"{away[0].name} {ABSENT[away[0].state]}.", f"{pause} {there[0].name} takes over.")
+    elif len(away) == 1:
+        yield Sentence(f"{away[0].name} {ABSENT[away[0].state]}.", f"{pause} the synchronous standby takes over.")
     else:
         yield Sentence("Postgres has no primary.", f"{pause} a node is promoted.")
 

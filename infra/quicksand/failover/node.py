@@ -29,6 +29,10 @@ class Node:
         """Whether commits wait for it, so that it may take over."""
         return self._ok("/sync")
 
+    def is_standby(self) -> bool:
+        """Whether it runs as a standby, synchronous or not."""
+        return self._ok("/replica")
+
     def name(self) -> str:
         """What Patroni calls it. Raises `FailoverError` where nobody answers."""
         try:

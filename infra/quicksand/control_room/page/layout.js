@@ -222,4 +222,25 @@ function narrow(system) {
   return { ...layout, size: [350, bus + 118], broker: [0, 50, 202, bottom - 42], copies: [[38, bus + 36], [120, bus + 36]], grain: [8, bus + 109.5] };
 }
 
+// Every layout has places for two Postgres nodes. Further ones get rows below the map, in the same two columns.
+export function withNodes(layout, names) {
+  if (!names.length) return layout;
+  const slots = ["postgres-1", "postgres-2"];
+  const others = (all) => Object.fromEntries(Object.entries(all).filter(([key]) => !slots.includes(key.replace(/\.state$/, ""))));
+  const [parts, hits, texts, wires] = [others(layout.parts), others(layout.hits), others(layout.texts), [...layout.wires]];
+  const size = [...layout.size];
+  names.forEach((name, place) => {
+    const [slot, row] = [slots[place % 2], Math.floor(place / 2)];
+    const [[shape, x, y], [left, top, width, height]] = [layout.parts[slot], layout.hits[slot]];
+    const down = row && layout.size[1] - top + (row - 1) * (height + 8);
+    parts[name] = [shape, x, y + down];
+    hits[name] = [left, top + down, width, height];
+    for (const suffix of ["", ".state"]) texts[name + suffix] = layout.texts[slot + suffix].map((value, axis) => (axis === 1 ? value + down : value));
+    if (!row) return;
+    size[1] = top + down + height + 8;
+    if (texts[name][0] > x + 26) wires.push(`M${x + 13} ${parts[names[place - 2]][2] + 29}V${y + down - 1}`); // unless it would cross a label
+  });
+  return { ...layout, parts, hits, texts, wires, size };
+}
+
 export const layouts = { wide, narrow };

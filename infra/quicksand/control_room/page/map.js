@@ -1,7 +1,7 @@
 // The map: what runs, what is in flight, and where it piles up. Shape and word say what colour says, too.
 import { $, count, draw, rate, show } from "./dom.js";
 import { travel } from "./dots.js";
-import { layouts } from "./layout.js";
+import { layouts, withNodes } from "./layout.js";
 import { openPart } from "./part.js";
 import { called, project, system, words } from "./system.js";
 import { explained } from "./terms.js";
@@ -218,7 +218,7 @@ function showNodes(nodes) {
       : behind > BEHIND_SECONDS ? ["alarm", `${behind.toFixed(0)} s behind`] : ["soft", narrow.matches ? "standby" : "no lag"]);
   });
   const [[left, y], [right]] = map.layout.copies;
-  const copied = leader >= 0 && nodes.every(({ state }) => state === "ready");
+  const copied = [0, 1].includes(leader) && nodes.slice(0, 2).every(({ state }) => state === "ready"); // the arrow is in the first row
   const [from, to, way] = leader === 0 ? [left, right, -1] : [right, left, 1];
   map.copies.setAttribute("d", copied ? `M${from} ${y}H${to}m${7 * way}-4l${-7 * way} 4l${7 * way} 4` : "");
   say("#copies", ["soft", copied ? "WAL" : ""]);
@@ -231,8 +231,9 @@ export function showMap(state) {
   const { seen, visitors } = state;
   [latest, starting] = [state, seen.starting];
   const size = narrow.matches ? "narrow" : "wide";
-  const key = JSON.stringify([size, system]);
-  if (map?.key !== key) drawn(chosenLayout(size), key);
+  const nodes = seen.nodes.map(({ name }) => name);
+  const key = JSON.stringify([size, system, nodes]);
+  if (map?.key !== key) drawn(withNodes(chosenLayout(size), nodes), key);
   const { flow: { lanes, started, calls }, figures, broker } = seen;
   const captions = project.captions?.(seen) ?? {};
   const unit = scale(lanes);

@@ -4,13 +4,11 @@ import { $, closeByClickBeside, closer, make, show } from "./dom.js";
 import { file, grafana, links } from "./links.js";
 import { capital, project, system } from "./system.js";
 
-const node = { does: "One of two Postgres nodes. The standby has every commit of the primary, and is promoted if that fails.", board: "data", page: "docs/concepts/postgres.md" };
+const node = { does: "A Postgres node. The synchronous standby has every commit of the primary, and is promoted if that fails.", board: "data", page: "docs/concepts/postgres.md" };
 const SERVERS = {
   edge: { title: "The edge", does: "The reverse proxy and load balancer. It routes each request to a ready instance, and also serves this page.", board: "overview", page: "docs/reference/http-api.md" },
   broker: { title: "RabbitMQ", does: "The message broker. It keeps each event in its subscribers' queues until they have handled it.", board: "messaging", page: "docs/concepts/messaging.md" },
   redis: { title: "Redis", does: "The cache, and the counters of the rate limits. No data is lost if it fails.", board: "data", page: "docs/concepts/cache.md" },
-  "postgres-1": node,
-  "postgres-2": node,
 };
 
 function aboutService(name, { external, paths, simulators }) {
@@ -25,7 +23,7 @@ function aboutService(name, { external, paths, simulators }) {
 function about(name) {
   const known = name in system.services ? aboutService(name, system.services[name])
     : name in system.simulators ? { does: capital(`${system.simulators[name]}.`), board: "resilience", page: "docs/how-to/drills.md#manual-fault-injection" }
-    : SERVERS[name];
+    : SERVERS[name] ?? node;
   return { title: name, ...known, ...project.parts?.[name] };
 }
 

@@ -5,7 +5,7 @@ const EVERYWHERE = {
   vhost: "A RabbitMQ namespace with its own queues and permissions. Each service publishes in its own.",
   partition: "One of a subscriber's queues. All events of a saga use the same one, so they keep their sequence while other sagas run in parallel.",
   primary: "The Postgres node that takes all writes.",
-  standby: "The Postgres node that replicates the primary. It serves reads, and is promoted if the primary fails.",
+  standby: "A Postgres node that replicates the primary and serves reads. The synchronous one is promoted if the primary fails.",
   WAL: "The write-ahead log: every change, which the primary streams to the standby.",
   parked: "Dead-lettered: an event or an effect that has failed for good, and waits in a table for an operator.",
   Invariants: "Guarantees that must hold under any failure. They are verified against the databases, the external systems and the responses that clients got.",

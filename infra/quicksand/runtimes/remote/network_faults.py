@@ -12,6 +12,7 @@ import socket
 import urllib.request
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, suppress
+from functools import partial
 from threading import Event, Thread
 from urllib.parse import urlsplit
 
@@ -21,6 +22,7 @@ from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.base.tokens import ADMIN, Signer
 from quicksand.failover import FailoverError, Node, switch_over
+from quicksand.runtimes.remote import nodes as postgres
 from quicksand.runtimes.remote import stack
 from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal
 
@@ -29,11 +31,11 @@ PATRONI_PORT = 8008
 ANSWER_SECONDS = 3.0
 RESTART_SECONDS = 120.0
 PAUSE_MS = "1000"  # Redis cannot be woken from a pause, so it is frozen by many short ones
-REDIS, NODES = "redis", ("postgres-1", "postgres-2")
+REDIS = "redis"
 OTHERS = ("rabbitmq", *(one.container for one in SIMULATORS.values()), "edge")  # they offer nothing of this kind
+NODE_ACTIONS = frozenset({"restart", "failover"})
 ACTIONS = {
     **dict.fromkeys(SERVICES, frozenset({"kill", "freeze"})),
-    **dict.fromkeys(NODES, frozenset({"restart", "failover"})),
     REDIS: frozenset({"kill", "freeze", "control"}),
 }
 
@@ -60,11 +62,23 @@ class ReachedStack(stack.RemoteStack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        first, second = NODES
-        return (second, first) if _patroni(second).leads() else (first, second)
+        """The primary and its synchronous standby. If a role is vacant, the first of the other nodes stands in."""
+        names = self.postgres_nodes
+        primary = next((name for name in names if _patroni(name).leads()), names[0])
+        others = [name for name in names if name != primary]
+        return primary, next((name for name in others[1:] if _patroni(name).follows_synchronously()), others[0])
+
+    @property
+    def postgres_nodes(self) -> tuple[str, ...]:
+        return postgres.names(os.environ)
 
     def names(self) -> list[str]:
-        return [*(name for service in SERVICES for name in self.instances(service)), REDIS, *NODES, *OTHERS]
+        return [
+            *(name for service in SERVICES for name in self.instances(service)),
+            REDIS,
+            *self.postgres_nodes,
+            *OTHERS,
+        ]
 
     def components(self) -> list[Component]:
         """Those that can be asked."""
@@ -77,8 +91,8 @@ class ReachedStack(stack.RemoteStack):
         return list(found)
 
     def check(self, component: str) -> Callable[[], bool]:
-        if component in NODES:
-            return lambda: _patroni(component).leads() or _patroni(component).follows_synchronously()
+        if component in self.postgres_nodes:
+            return partial(self._serves, component)
 
         def serves() -> bool:
             with suppress(OSError, KeyError, StackError):
@@ -90,7 +104,16 @@ class ReachedStack(stack.RemoteStack):
 
         return serves
 
+    def _serves(self, name: str) -> bool:
+        """Only one standby is synchronous. Another one serves if it runs, and that role is taken."""
+        node, others = _patroni(name), (_patroni(other) for other in self.postgres_nodes if other != name)
+        if node.leads() or node.follows_synchronously():
+            return True
+        return node.is_standby() and any(other.follows_synchronously() for other in others)
+
     def actions(self, component: str) -> frozenset[str]:
+        if component in self.postgres_nodes:
+            return NODE_ACTIONS
         return ACTIONS.get(component) or ACTIONS.get(split_instance(component)[0], frozenset())
 
     def kill(self, component: str) -> None:
@@ -123,7 +146,7 @@ class ReachedStack(stack.RemoteStack):
 
     def failover(self) -> None:
         try:
-            switch_over([_patroni(node) for node in NODES], self.secret("patroni"), self._report)
+            switch_over([_patroni(node) for node in self.postgres_nodes], self.secret("patroni"), self._report)
         except FailoverError as error:
             raise StackError(str(error)) from None
 

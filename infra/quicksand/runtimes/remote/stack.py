@@ -11,6 +11,7 @@ from typing import Any
 from quicksand import stack
 from quicksand.base import addresses
 from quicksand.base.simulators import SIMULATORS
+from quicksand.runtimes.remote import nodes as postgres
 from quicksand.stack import Component, StackError
 
 NAMES = {variable for variable, _ in addresses.URLS.values()} | {*addresses.SERVERS.values()}
@@ -56,8 +57,8 @@ class RemoteStack(stack.Stack):
         return Path(_variable("QUICKSAND_SECRETS"))
 
     def dsn(self, role: str, database: str) -> str:
-        """Both nodes are named, and the client finds the one that leads now."""
-        hosts = ",".join(map(_variable, NODES))
+        """All nodes are named, and the client finds the one that leads now."""
+        hosts = ",".join(postgres.addresses(os.environ).values() or map(_variable, NODES))
         address = f"{role}:{self.secret(role)}@{hosts}/{database}"
         return f"postgresql://{address}?sslmode=disable&target_session_attrs=primary"
 
