@@ -146,7 +146,7 @@ def test_the_host_reaches_pods_services_and_node_ports_and_pods_resolve_services
     assert get(pod["podIP"]) == "one"
     assert until(lambda: get(service) == "one", 30)
     assert until(lambda: all(get(lab.address(node), port=NODE_PORT) for node in lab.NODES), 30)
-    assert service in kubectl("exec", "web", "--", "getent", "hosts", "web")
+    assert service in kubectl("exec", "web", "--", "getent", "hosts", "web.default")
     for node in lab.NODES:
         assert host.run("ip", "-netns", f"{lab.CONTEXT}-{node}", "route", "show", "default") == ""
 
