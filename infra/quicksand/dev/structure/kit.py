@@ -23,7 +23,7 @@ LAYERS = {
         {"base", "failover", "archive"},
         {"former"},
     ),
-    "quicksand.runtimes": ({"select"}, {"swarm"}, {"compose", "remote"}, {"native", "docker"}),
+    "quicksand.runtimes": ({"select"}, {"swarm", "kubernetes"}, {"compose", "remote"}, {"native", "docker"}),
 }
 SHOP = words.Words(words.SHOP)
 # Below infra: what records releases, which had the shop inside; this check; tests; generated files without a notice.
