@@ -36,6 +36,7 @@ jobs:
           - test-compose-oldest
           - test-installed-all
           - test-swarm-all
+          - test-lab
           - test-bare-all
           - test-room-soak
           - test-docs

@@ -12,7 +12,7 @@ runs:
     - uses: mamba-org/setup-micromamba@v2  # for Compose, Mailpit and actionlint (infra/offline/conda)
       with: {init-shell: none}
     - name: Debian's keys, and the mirror that its own image uses
-      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest')
+      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest') || contains(inputs.parts, 'lab')
       shell: bash
       run: |
         docker run --rm debian:trixie cat /usr/share/keyrings/debian-archive-keyring.gpg > "$RUNNER_TEMP/keyring"
