@@ -49,6 +49,14 @@ rows:
       normal: The p90 from an event to the event that it causes. The step that rises is the slow one.
       unit: s
       queries: histogram_quantile(0.9, sum by (step, le) (rate(saga_step_duration_seconds_bucket[$__rate_interval])))
+      colours:
+        payment.captured.v1: "#2bb3a3"
+        payment.declined.v1: "#9fdcc4"
+        payment.voided.v1: "#7f93b8"
+        payment.refunded.v1: neutral
+        order.confirmed.v1: "#a57be8"
+        order.cancelled.v1: "#e583b9"
+        notification.sent.v1: "#b8a07e"
       size: [12, 9]
       needs: orders
     - title: Accepted and rejected orders

@@ -9,7 +9,6 @@
       sum(rate(timeline_harvest_ratio_sum[$__rate_interval])) / sum(rate(timeline_harvest_ratio_count[$__rate_interval]))
   steps: {~: bad, 0.99: good}
   maximum: 1
-  size: [12, 7]
   needs: requests for timelines
 - title: Missing timeline parts
   board: resilience
@@ -17,7 +16,6 @@
   normal: 0. The parts that timelines lack, by service and reason.
   unit: suffix:/s
   queries: sum by (dependency, result) (rate(timeline_parts_total{result!="answered"}[$__rate_interval]))
-  size: [12, 7]
 - title: Order throughput
   board: drills
   replaces: Event throughput

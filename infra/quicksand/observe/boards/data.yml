@@ -29,27 +29,31 @@ panels:
       / database_pool_limit_connections)
     steps: {~: good, 1: bad}
     maximum: 1
-    size: [12, 8]
   - title: Pool wait time
     normal: The p95, below 5 ms. It includes the time to open a connection.
     unit: s
     queries: >-
       histogram_quantile(0.95, sum by (service, le)
       (rate(database_pool_wait_seconds_bucket{service=~"$service",instance=~"$instance"}[$__rate_interval])))
-    size: [6, 8]
   - title: Pool and lock timeouts
-    normal: 0. Each is a failed request, because a pool had no connection or a row stayed locked.
+    normal: >-
+      0. Each is a failed request, because a pool had no connection or a row stayed locked. Connections are abandoned when
+      their node hangs and the services move to the new primary.
     unit: suffix:/s
     queries:
       "{{service}} pool {{pool}}": >-
         sum by (service, pool) (rate(database_pool_timeouts_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
       "{{service}} lock on {{table}}": >-
         sum by (service, table) (rate(database_row_locked_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
-    size: [6, 8]
+      abandoned: sum(rate(database_connections_left_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
+    colours: {abandoned: warning}
   - title: Failed Redis calls
-    normal: 0. Commands that failed or timed out.
+    normal: 0. Commands that failed or timed out. Meanwhile each process counts a customer's rate limit alone.
     unit: suffix:/s
-    queries: sum by (service) (rate(redis_away_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
+    queries:
+      "{{service}}": sum by (service) (rate(redis_away_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
+      rate limit fallbacks: sum(rate(throttled_locally_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
+    colours: {fallbacks: warning}
   - title: Replication lag
     normal: 0 s, by a heartbeat row. Above 5 s, the services read from the primary.
     unit: s
@@ -190,15 +194,13 @@ rows:
           sum by (service) (database_pool_limit_connections{service=~"$service"})
           + count by (service) (database_connection_limit{service=~"$service"})
         "{{service}} limit": min by (service) (database_connection_limit{service=~"$service"})
-    - title: Abandoned connections
-      normal: 0. A burst means that a node hung, and the services have moved to the new primary.
-      unit: suffix:/s
-      queries: sum by (service, role) (rate(database_connections_left_total{service=~"$service"}[$__rate_interval]))
+      size: [12, 8]
     - title: Missing indexes
       normal: 0. Indexes of a migration that are gone or invalid. Queries slow down as their tables grow.
       unit: none
       queries: sum by (service) (max by (service, index) (database_index_missing{service=~"$service"}))
       steps: {~: good, 1: bad}
+      size: [12, 8]
   Cache and Redis:
     - title: Cache reads
       normal: Mostly hit. behind means that the reader has written since, and away that Redis did not respond.

@@ -2,14 +2,23 @@ title: Messaging
 question: Do events arrive in time? If not, is it the outbox, the broker or a consumer?
 panels:
   - title: Outbox age
-    normal: The oldest unpublished event, below a second. It grows while the broker is down or rejects events. None is lost.
+    normal: >-
+      The oldest unpublished event, below a second. It grows while the broker is down or rejects events. None is lost.
+      The p95 is of the events that the broker has confirmed, and stays below 100 ms.
     unit: s
-    queries: max by (service) (outbox_oldest_age_seconds{service=~"$service"})
+    queries:
+      "{{service}}": max by (service) (outbox_oldest_age_seconds{service=~"$service"})
+      p95 when published: >-
+        histogram_quantile(0.95, sum by (le) (rate(outbox_publish_age_seconds_bucket{service=~"$service"}[$__rate_interval])))
     steps: {~: good, 15: bad}
   - title: Queue depth
-    normal: Near 0. It is the consumer lag. A subscriber whose line grows is slow, frozen or down.
+    normal: >-
+      Near 0. It is the consumer lag. A subscriber whose line grows is slow, frozen or down. Unacknowledged messages are at
+      most a batch or two for each consumer, and stay flat while one is frozen.
     unit: short
-    queries: sum by (consumer) (queue:messages_ready:partition{consumer=~"$service"})
+    queries:
+      "{{consumer}}": sum by (consumer) (queue:messages_ready:partition{consumer=~"$service"})
+      all unacknowledged: sum(rabbitmq_detailed_queue_messages_unacked)
   - title: Event latency
     normal: "The p95 from the publisher's commit to the subscriber's, below a second: outbox, broker and consumer together."
     unit: s
@@ -38,12 +47,15 @@ panels:
         sum by (service, result)
         (rate(messages_processed_total{service=~"$service",instance=~"$instance",result!="ok"}[$__rate_interval]))
   - title: Dead letters and retries
-    normal: 0. A failing event is retried, then parked. Later events of its $SUBJECTS are quarantined behind it.
+    normal: >-
+      0. A failing event is retried, then parked. Later events of its $SUBJECTS are quarantined behind it. Blocked
+      $SUBJECTS are those whose next event the broker rejected.
     unit: short
     queries:
       "{{service}} parked": max by (service) (parked_messages{service=~"$service"})
       "{{service}} in retry": max by (service) (retrying_subjects{service=~"$service"})
       "{{service}} quarantined": max by (service) (quarantined_subjects{service=~"$service"})
+      "{{service}} blocked": max by (service) (outbox_blocked_subjects{service=~"$service"})
       "{{type}} newly parked": sum by (type) (increase(messages_parked_total{service=~"$service"}[$__rate_interval]))
       in dead-letter queues: sum(rabbitmq_detailed_queue_messages{queue=~".+[.]dead"})
     steps: {~: good, 1: bad}
@@ -64,24 +76,6 @@ panels:
     steps: {~: bad, 1: good}
     size: [12, 7]
 rows:
-  Outbox:
-    - title: Outbox depth
-      normal: A handful. Blocked $SUBJECTS are those whose next event the broker rejected.
-      unit: short
-      queries:
-        "{{service}}": max by (service) (outbox_pending_events{service=~"$service"})
-        "{{service}} blocked $SUBJECTS": max by (service) (outbox_blocked_subjects{service=~"$service"})
-    - title: Publish latency
-      normal: The p95 from an event's transaction to the broker's confirmation, below 100 ms.
-      unit: s
-      queries: >-
-        histogram_quantile(0.95, sum by (service, le) (rate(outbox_publish_age_seconds_bucket{service=~"$service"}[$__rate_interval])))
-      needs: $SUBJECTS
-    - title: Relay heartbeat age
-      normal: Below a second, or a few while the broker is down. Above a minute, the relay hangs.
-      unit: s
-      queries: max by (service, instance) (relay_pass_age_seconds{service=~"$service",instance=~"$instance"})
-      steps: {~: good, 60: bad}
   Consumers and partitions:
     - title: Queue depth by partition
       normal: Empty, or one colour. A row that stands out is a stuck partition, and a block is a whole subscriber.
@@ -101,27 +95,24 @@ rows:
         0 partitions per minute. given: an instance joined or stopped. lost: one died or was frozen. free: all had stopped.
       unit: none
       queries: sum by (service, reason) (rate(partitions_taken_total{service=~"$service"}[1m])) * 60
-      size: [6, 8]
     - title: Lease age
       normal: About a second. After 8 seconds, other instances take the partitions over.
       unit: s
       queries: max by (service) (partition_lease_age_seconds{service=~"$service",instance=~"$instance"})
       steps: {~: good, 8: bad}
-      size: [6, 8]
-    - title: Unacknowledged messages
-      normal: At most a batch or two for each consumer. A flat line above 0 is a frozen consumer.
-      unit: short
-      queries: sum by (vhost) (rabbitmq_detailed_queue_messages_unacked)
-      size: [6, 8]
     - title: Consumer batch size
       normal: 1 event per transaction under light load, and up to 50 under heavy load.
       unit: none
       queries: >-
         sum by (service) (rate(consumer_batch_size_events_sum{service=~"$service"}[$__rate_interval]))
         / sum by (service) (rate(consumer_batch_size_events_count{service=~"$service"}[$__rate_interval]))
-      size: [6, 8]
       needs: $SUBJECTS
-  Broker:
+  Relay and broker:
+    - title: Relay heartbeat age
+      normal: Below a second, or a few while the broker is down. Above a minute, the relay hangs.
+      unit: s
+      queries: max by (service, instance) (relay_pass_age_seconds{service=~"$service",instance=~"$instance"})
+      steps: {~: good, 60: bad}
     - title: Broker memory
       normal: Far below the limit. Above it, the broker blocks all publishers.
       unit: bytes
@@ -144,12 +135,10 @@ rows:
       normal: 0 per minute. unreachable and closed mean that the broker was down, unanswered and blocked that it stalled.
       unit: none
       queries: sum by (service, reason) (rate(broker_connection_failures_total{service=~"$service"}[1m])) * 60
-      size: [12, 7]
     - title: Topology drift
       normal: 0. Otherwise a queue, binding, policy or limit was changed by hand, and `quicksand doctor` names it.
       unit: none
       queries:
         differences: max(broker_differences) and time() - max(broker_compared_timestamp_seconds) < 120
       steps: {~: good, 1: bad}
-      size: [12, 7]
       needs: the control room or doctor --export-drift

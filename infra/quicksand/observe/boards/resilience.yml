@@ -11,12 +11,16 @@ panels:
         circuit_breaker_state{state="half_open",service=~"$service"})
     states: {0: [closed, good], 1: [half-open, warning], 2: [open, bad]}
   - title: Dependency calls
-    normal: ok. Calls with the result open or full were not sent, because of the circuit breaker or the bulkhead.
+    normal: >-
+      ok. Calls with the result open or full were not sent, because of the circuit breaker or the bulkhead. A breaker that
+      keeps tripping has a dependency that is down, or fails in part.
     unit: suffix:/s
     queries:
       ok: sum(rate(guarded_calls_total{service=~"$service",result="ok"}[$__rate_interval]))
       "{{dependency}} {{result}}": >-
         sum by (dependency, result) (rate(guarded_calls_total{service=~"$service",result!="ok"}[$__rate_interval]))
+      breaker trips: sum(rate(circuit_breaker_transitions_total{service=~"$service",to="open"}[$__rate_interval]))
+    colours: {trips: bad}
     size: [16, 8]
   - title: Dependency latency
     normal: The p95 of the calls to external systems. At the timeout, the dependency hangs.
@@ -25,20 +29,14 @@ panels:
       histogram_quantile(0.95, sum by (service, kind, le)
       (rate(effect_call_duration_seconds_bucket{service=~"$service"}[$__rate_interval])))
     needs: a service with effects, and $SUBJECTS
-    size: [12, 7]
-  - title: Pending effects
-    normal: A handful. Calls to external systems wait in the database, so an outage loses none.
-    unit: short
-    queries: max by (service, kind) (effects_pending{service=~"$service"})
-    needs: a service with effects
-    size: [12, 7]
   - title: Oldest pending effect
-    normal: A few seconds. An effect with a deadline is given up then, and the others never are.
+    normal: >-
+      A few seconds. Calls to external systems wait in the database, so an outage loses none. An effect with a deadline is
+      given up then, and the others never are.
     unit: s
     queries: max by (service, kind) (effects_oldest_age_seconds{service=~"$service"})
     steps: {~: good, 30: bad}
     needs: a service with effects
-    size: [12, 7]
   - title: Bulkhead utilisation
     normal: Far below 100 %. At 100 %, calls to that dependency wait and are then rejected. Other dependencies are not affected.
     unit: percentunit
@@ -47,7 +45,6 @@ panels:
         max by (service, dependency) (bulkhead_in_use{service=~"$service"} / bulkhead_limit{service=~"$service"})
     steps: {~: good, 1: bad}
     maximum: 1
-    size: [12, 7]
 rows:
   Retries:
     - title: Effect attempts
@@ -80,21 +77,11 @@ rows:
       colours: {handled: good, ignored: neutral, unconfigured: bad, unverified: bad, malformed: warning, oversized: warning}
       size: [24, 7]
   Limits and fallbacks:
-    - title: Circuit breaker transitions
-      normal: 0 openings per minute. A breaker that keeps opening has a dependency that is down, or fails in part.
-      unit: none
-      queries:
-        "{{service}} to {{dependency}}": >-
-          sum by (service, dependency) (rate(circuit_breaker_transitions_total{service=~"$service",to="open"}[1m])) * 60
     - title: Bulkhead queue
       normal: 0 calls wait for a slot.
       unit: none
       queries:
         "{{service}} to {{dependency}}": max by (service, dependency) (bulkhead_waiting{service=~"$service"})
-    - title: Rate limit fallbacks
-      normal: 0. Requests that one process counted alone against a customer's limit, because Redis was unavailable.
-      unit: reqps
-      queries: sum by (service) (rate(throttled_locally_total{service=~"$service"}[$__rate_interval]))
   Faults:
     - title: Systemic faults
       normal: Running. A service pauses an activity while its environment is broken, and its log names the cause.

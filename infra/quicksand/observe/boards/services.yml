@@ -4,11 +4,13 @@ panels:
   - title: Request rate
     normal: >-
       Follows the load. The requests that the edge passes to each service.
-      `all` also has those that it sheds or serves from its cache.
+      `all` also has those that it sheds or serves from its cache. After a lost connection or a timeout, the edge
+      retries a request on another instance.
     unit: reqps
     queries:
       all: sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval]))
       "{{proxy}}": sum by (proxy) (rate(haproxy_backend_http_requests_total{proxy=~"$BACKENDS",proxy=~"$service"}[$__rate_interval]))
+      retried: sum(rate(haproxy_backend_retry_warnings_total{proxy=~"$BACKENDS",proxy=~"$service"}[$__rate_interval]))
   - title: Failed requests
     normal: >-
       0. The 5xx responses that customers get, by the service that the request was for, whether or not it arrived there.
@@ -96,14 +98,12 @@ rows:
       normal: 0. After five 500s in a row on one route, the edge ejects the instance if enough others serve.
       unit: none
       queries: sum by (service, instance) (http_route_failing{job="services",service=~"$service",instance=~"$instance"})
-    - title: Edge retries
-      normal: 0. The edge retries a request on another instance after a lost connection or a timeout.
-      unit: reqps
-      queries: sum by (proxy) (rate(haproxy_backend_retry_warnings_total{proxy=~"$BACKENDS",proxy=~"$service"}[$__rate_interval]))
+      size: [12, 8]
     - title: Transaction retries
       normal: 0, except in a failover, when each command waits for the new primary.
       unit: suffix:/s
       queries: sum by (service) (rate(transaction_retries_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
+      size: [12, 8]
   Resources:
     - title: CPU
       normal: Below one core for each instance, because a process has one event loop.

@@ -24,22 +24,12 @@ panels:
     queries: max by (sloth_slo) (slo:objective:ratio)
     size: [8, 5]
     minimum: ~
-  - title: Error ratio
-    normal: Near 0 %. The share that missed its SLO, over five minutes.
-    unit: percentunit
-    queries: max by (sloth_slo) (slo:sli_error:ratio_rate5m)
   - title: Burn rate history
     normal: Below 1, over one hour. A whole hour above the dashed line pages.
     unit: none
     queries: max by (sloth_slo) (slo:sli_error:ratio_rate1h) / max by (sloth_slo) (slo:error_budget:ratio)
     steps: {~: good, 13.44: bad}
-  - title: Error budget history
-    normal: Flat. Each incident is a step down, which is recovered seven days later.
-    unit: percentunit
-    queries: max by (sloth_slo) (slo:period_error_budget_remaining:ratio)
-    steps: {~: bad, 0.0: good}
-    minimum: ~
-    maximum: 1
+    size: [24, 8]
   - title: Violations by invariant
     normal: 0. The numbers are those of `quicksand verify`, which names each invariant and what violates it.
     unit: none
