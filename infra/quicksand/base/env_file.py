@@ -90,8 +90,8 @@ def _value(statement: re.Match[str], known: Mapping[str, str]) -> str:
     if statement["single"] is not None:
         return re.sub(r"\\([\s\S])", lambda pair: "'" if pair[1] == "'" else pair[0], statement["single"])
     if statement["double"] is not None:
-        return _interpolate(ESCAPE.sub(_unescape, statement["double"]), known)
-    return _interpolate(statement["bare"].partition(" #")[0].rstrip(), known)
+        return interpolate(ESCAPE.sub(_unescape, statement["double"]), known)
+    return interpolate(statement["bare"].partition(" #")[0].rstrip(), known)
 
 
 def _unescape(escape: re.Match[str]) -> str:
@@ -100,7 +100,8 @@ def _unescape(escape: re.Match[str]) -> str:
     return chr(int(escape[1], 8)) if escape[1].isdigit() else escape[0].encode().decode("unicode_escape")
 
 
-def _interpolate(value: str, known: Mapping[str, str]) -> str:
+def interpolate(value: str, known: Mapping[str, str]) -> str:
+    """The text with `$NAME`, `${NAME:-default}` and `$$` replaced. Raises `ValueError` where Compose rejects it."""
     done = ""
     while reference := REFERENCE.search(value):
         done, value = done + value[: reference.start()], value[reference.end() :]
@@ -127,7 +128,7 @@ def _braced(inside: str, known: Mapping[str, str]) -> str:
     """`NAME`, `NAME-default`, `NAME+replacement` or `NAME?error`. After a colon, an empty variable counts as unset."""
     if not (form := BRACED.fullmatch(inside)):
         raise ValueError("write ${NAME} or ${NAME:-default}, or put the value in single quotes")
-    value, word = known.get(form["name"], ""), _interpolate(form["word"] or "", known)
+    value, word = known.get(form["name"], ""), interpolate(form["word"] or "", known)
     is_set = bool(value) if form["colon"] else form["name"] in known
     if form["operator"] == "+":
         return word if is_set else ""

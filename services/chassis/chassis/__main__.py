@@ -27,6 +27,7 @@ def main() -> None:
         action="store_true",
         help="if a migration is incompatible with the running version, apply none and print the first",
     )
+    migrating.add_argument("--wait-seconds", type=float, default=0, help="how long to wait for the database to exist")
     checking = commands.add_parser("check", help="check a service's connections and privileges")
     checking.add_argument("service")
     checking.add_argument("--definitions", metavar="COMMAND", help="how the advice gets the broker's definitions")
@@ -40,7 +41,7 @@ def main() -> None:
         return
     gc.enable()
     if arguments.command == "migrate":
-        migrate(arguments.service, while_serving=arguments.while_serving)
+        migrate(arguments.service, while_serving=arguments.while_serving, wait_seconds=arguments.wait_seconds)
     elif arguments.command == "check":
         from chassis.check import command  # noqa: PLC0415  a service starts sooner without it
 

@@ -19,7 +19,8 @@ from quicksand.base.simulators import SIMULATORS
 
 DECLARATION = "service.toml"
 # What `{host}` stands for, by runtime: the machine on which the stack was started.
-HOSTS = {"native": "127.0.0.1", "compose": "host.docker.internal", "swarm": "host.docker.internal"}
+# Of clusters, only Docker Desktop's and kind on it know this name.
+HOSTS = {"native": "127.0.0.1"} | dict.fromkeys(("compose", "swarm", "kubernetes"), "host.docker.internal")
 
 
 class Address(NamedTuple):

@@ -14,10 +14,13 @@ from pathlib import Path
 from launcher import write
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
+from quicksand.base.frontends import FRONTENDS
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.dev.generate import conflicts
 from quicksand.dev.project import files as project_files
+from quicksand.dev.scaffold import dependency
+from quicksand.runtimes.kubernetes import chart_files
 
 COMMAND = "quicksand generate"
 SHOWN_LINES = 20
@@ -77,19 +80,28 @@ def _refuse_conflicts() -> None:
 def generated() -> tuple[dict[Path, bytes], set[Path]]:
     """What each file must hold, and the files that lie among them and are generated no more."""
     modules = [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
-    patterns = [pattern for module in modules for pattern in module.PATTERNS]
+    patterns = [pattern for module in (*modules, chart_files) for pattern in module.PATTERNS]
     made = {
         str(path): content.encode() if isinstance(content, str) else content
         for module in modules
         for path, content in module.files().items()
     }
+    static = project_files.static(patterns)
+    made |= chart_files.files(_written() | static | made, dependency.version(KIT))
     if KIT == CHECKOUT:
         found = {path for pattern in patterns for path in CHECKOUT.glob(pattern) if path.is_file()}
     else:
-        made = project_files.complete(project_files.static(patterns) | made)
+        made = project_files.complete(static | made)
         found = {*project_files.listed()}
     files = {CHECKOUT / path: content for path, content in made.items()}
     return files, found - set(files)
+
+
+def _written() -> dict[str, bytes]:
+    """The project's own files that the chart is derived from."""
+    patterns = (".env", "services/*/compose.yml", *(f"{one.place}/**/*" for one in FRONTENDS.values()))
+    found = (file for pattern in patterns for file in CHECKOUT.glob(pattern) if file.is_file())
+    return {file.relative_to(CHECKOUT).as_posix(): file.read_bytes() for file in found}
 
 
 def drift() -> Iterator[str]:

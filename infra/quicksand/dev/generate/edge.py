@@ -58,6 +58,7 @@ def regions(
             "frontends": "\n".join(map(backend, frontends)),
         },
         "infra/edge/compose.cfg": {"backends": "\n".join(map(_backend, names))},
+        "infra/edge/kubernetes.cfg": {"backends": "\n".join(map(_backend_in_cluster, names))},
     }
 
 
@@ -104,6 +105,13 @@ def _shield(service: str) -> Iterator[str]:
 def _backend(service: str) -> str:
     instances = f"{service}- 10 {service}:8080 check port 8081 resolvers docker init-addr none"
     return f"backend {service} from service\n    server-template {instances}\n"
+
+
+def _backend_in_cluster(service: str) -> str:
+    checked = '.${EDGE_DOMAIN}:8080" check port 8081 resolvers cluster init-addr none'
+    return f"backend {service} from service\n" + _indented(
+        f'server-template {service}- 20 "{service}-pods{checked}', f'server any "{service}{checked} backup'
+    )
 
 
 def _json(path: str, members: dict[str, str]) -> str:

@@ -16,6 +16,7 @@ SERVERS = (
     "compose",
     "edge",
     "etcd",
+    "kubernetes",
     "localhost",
     "postgres",
     "prometheus",

@@ -127,7 +127,10 @@ def _rabbitmq(one: Row, name: str) -> Row:
     """
     volumes = [volume for volume in one["volumes"] if "rendered" not in json.dumps(volume)]
     volumes = _named(volumes, "infra/rabbitmq/compose.conf", "infra/swarm/rabbitmq.conf")
-    volumes.append("./infra/swarm/start-broker:/start-broker:ro")
+    volumes += [
+        "./infra/rabbitmq/cluster.conf:/etc/quicksand/30-cluster.conf:ro",
+        "./infra/swarm/start-broker:/start-broker:ro",
+    ]
     passwords = {"broker-users": "users.json", "broker-cookie": ".erlang.cookie"}
     return one | {
         "hostname": name,

@@ -16,6 +16,7 @@ from alembic.operations import Operations
 from alembic.script import ScriptDirectory
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
+from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
 from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
@@ -87,14 +88,22 @@ def _scripts(service: str) -> ScriptDirectory:
     return ScriptDirectory.from_config(config)
 
 
-def migrate(service: str, *, while_serving: bool = False) -> None:
+def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 0) -> None:
     """Apply the service's missing migrations. Raises `NotMigratedError` if the schema is too new for this code.
 
     `while_serving`: if the code that made the schema could not work with the new one, only print the migration's name.
+    `NoDatabaseError` is retried for `wait_seconds`: a database that is created at the same time has no roles at first.
     """
-    owner = MigrationSettings.load().database(service, database_of(service))
-    if left := upgrade(service, Database(owner), while_serving=while_serving):
-        print(left)
+    for attempt in Retrying(
+        retry=retry_if_exception_type(NoDatabaseError),
+        stop=stop_after_delay(wait_seconds),
+        wait=wait_fixed(1),
+        reraise=True,
+    ):
+        with attempt:
+            owner = MigrationSettings.load().database(service, database_of(service))
+            if left := upgrade(service, Database(owner), while_serving=while_serving):
+                print(left)
 
 
 def database_of(service: str) -> str:

@@ -1,0 +1,38 @@
+# For production: your images, your passwords, your servers and your Prometheus. Copy this file, and fill in what is empty.
+# To keep a bundled server, remove its lines.
+environment: production
+existingSecret: quicksand  # quicksand kubernetes secret ~/quicksand-secrets | kubectl apply --server-side -n NAMESPACE -f -
+certificatesSecret: ""     # one with the key ca.pem, if a private CA has signed your servers' certificates
+
+image:
+  prefix: ""               # registry.example/team/
+  tag: latest              # a version, or a commit
+
+pod: {spreadOverZones: true}
+
+service:
+  minReplicas: 3
+  env:                     # docs/how-to/external-servers.md, docs/how-to/login.md
+    QS_DATABASE_TLS: "true"
+    QS_BROKER_TLS: "true"
+    QS_BROKER_PORT: "5671"
+    QS_REDIS_TLS: "true"
+  resources:
+    requests: {cpu: 500m, memory: 256Mi}
+services: {}               # the addresses and secrets of the third parties that the simulators stood in for
+
+postgres: {enabled: false, hosts: []}
+rabbitmq: {enabled: false, host: "", managementUrl: ""}
+redis: {enabled: false, host: ""}
+simulators: {enabled: false}
+
+edge:
+  replicas: 3
+  trustedProxies: []       # the network of the Ingress controller's pods
+ingress: {enabled: true, className: "", host: "", tlsSecret: ""}
+
+monitoring: {enabled: false}
+grafana: {enabled: false}
+prometheusOperator: {podMonitor: true, prometheusRule: true}
+networkPolicy:
+  metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]

@@ -1,0 +1,172 @@
+# The defaults: a stack for development on three nodes, of which any one may be lost. values-laptop.yaml and
+# values-production.yaml change them; docs/how-to/kubernetes.md is the manual. files/project.yaml has what follows from the
+# project's own declarations: its services, simulators, images and networks.
+
+# production rejects the development passwords, and has no control room.
+environment: development
+
+# A Secret with all passwords and keys: `quicksand kubernetes secret` prints one. Empty: the committed development
+# passwords. The chart never makes up a password, and none passes through Helm.
+existingSecret: ""
+
+# A Secret whose keys the services and the tools see as files in /certificates, for TLS to external servers.
+certificatesSecret: ""
+
+# Look at the cluster before anything is installed. It needs the permission to list Namespaces and StorageClasses.
+preflight: true
+
+clusterDomain: cluster.local
+
+# The project's own images are <prefix><name>:<tag>.
+image:
+  prefix: ""               # such as registry.example/team/; empty: "<project>-", as `docker compose build` names them
+  tag: latest
+  tags: {}                 # by name, in place of `tag`. A pod is replaced only if its image's tag changes
+  pullPolicy: IfNotPresent
+  pullSecrets: []          # names
+
+# Third-party images, in place of those in .env: {rabbitmq: .., postgres_exporter: ..} for IMAGE_RABBITMQ and so on.
+images: {}
+
+# Empty: the cluster's default.
+storageClass: ""
+
+# For every pod. Each component below has a `pod` with the same fields, which takes precedence.
+pod:
+  annotations: {}
+  labels: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  spreadOverZones: false   # true on a cluster whose nodes all have a zone; pods are always spread over nodes
+  lostNodeSeconds: 10      # a pod without a volume leaves an unreachable node after this long; Kubernetes' default is 300
+
+# No container has a CPU limit by default: a throttled process misses its heartbeats.
+
+# For every service. `services` has the same fields by name, and `replicas`: services: {NAME: {replicas: 3}}
+service:
+  minReplicas: 2           # service.toml's `replicas` counts if it is higher
+  autoscaled: false        # true: the chart sets no number of replicas, so that an upgrade does not undo an autoscaler
+  env: {}                  # settings, beside those of service.toml: docs/reference/settings.md
+  secrets: {}              # more files in /run/secrets, each with its key in the Secret
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}  # the memory limit is service.toml's
+  pod: {}
+services: {}
+
+migrations:
+  # true permits a migration that the running version cannot work with. The services are then stopped before their new
+  # version starts. false: such an upgrade fails, and the running version keeps serving.
+  allowDowntime: false
+
+# HAProxy, the one way in.
+edge:
+  replicas: 2
+  balance: leastconn       # or roundrobin, source
+  env: {}                  # QS_CORS_ORIGINS, and what the front ends need for a login
+  # The networks of an Ingress controller or another proxy in front. For their requests, the limits per client apply to the
+  # last address in X-Forwarded-For. Without them, all clients behind a proxy share one limit.
+  trustedProxies: []
+  service:
+    type: ClusterIP        # NodePort and LoadBalancer keep the client's address
+    nodePort: null
+    annotations: {}
+  resources:
+    requests: {cpu: 50m, memory: 64Mi}
+    limits: {memory: 256Mi}
+  pod: {}
+
+ingress:
+  enabled: false           # needs edge.trustedProxies
+  className: ""
+  host: ""
+  tlsSecret: ""
+  annotations: {}
+
+postgres:
+  enabled: true            # false: an external server, in `hosts`
+  hosts: []                # such as [db.example:5432]; the services find the primary among them
+  members: 3               # under Patroni: a primary, a synchronous standby, and further standbys
+  clients: [all]           # the networks that pg_hba.conf admits; better the cluster's pod network
+  storage: 10Gi
+  backupStorage: 10Gi      # of each member; unused if the Secret's key backup.conf names an object store
+  resources:
+    requests: {cpu: 200m, memory: 384Mi}
+    limits: {memory: 1536Mi}  # 128 MB are shared, and each connection takes 7 MB under load
+  pod: {}
+
+rabbitmq:
+  enabled: true            # false: an external broker, in `host`
+  host: ""
+  managementUrl: ""        # of the external broker, for verify and doctor
+  members: 3               # each has a member of every quorum queue
+  storage: 5Gi
+  resources:
+    requests: {cpu: 200m, memory: 256Mi}
+    limits: {memory: 896Mi}   # it blocks publishers at 512 MiB
+  pod: {}
+
+redis:
+  enabled: true            # false: an external server, in `host`
+  host: ""
+  resources:
+    requests: {cpu: 20m, memory: 32Mi}
+    limits: {memory: 128Mi}   # it keeps 64 MiB at most
+  pod: {}
+
+# Of third-party systems: services/*/simulator.toml. Each is one pod with one volume.
+simulators:
+  enabled: true
+  env: {}                  # by simulator: {NAME: {VARIABLE: value}}
+  storage: 2Gi
+  pod: {}
+
+# In development only.
+controlRoom:
+  enabled: true
+  resources:
+    requests: {cpu: 20m, memory: 96Mi}
+    limits: {memory: 384Mi}
+  pod: {}
+
+# The jobs, `helm test`, and commands that `quicksand` runs in the cluster.
+tools:
+  env: {}
+  resources:
+    requests: {cpu: 50m, memory: 128Mi}
+    limits: {memory: 512Mi}
+  pod: {}
+
+# The bundled Prometheus, Alertmanager and Pushgateway.
+monitoring:
+  enabled: true
+  prometheusUrl: http://127.0.0.1:8082    # where a browser finds them: the links of alerts begin with these
+  alertmanagerUrl: http://127.0.0.1:8095
+  retention: 7d
+  retentionSize: 1GB
+  storage: 2Gi
+  resources:                              # of Prometheus
+    requests: {cpu: 50m, memory: 160Mi}
+    limits: {memory: 448Mi}
+  pod: {}
+
+# For the Prometheus Operator, beside the bundled Prometheus or in its place.
+prometheusOperator:
+  podMonitor: false
+  prometheusRule: false
+  labels: {}               # by which your Prometheus selects them
+
+grafana:
+  enabled: true            # needs monitoring.enabled
+  dashboards: true         # ConfigMaps with the label grafana_dashboard, which another Grafana's sidecar finds, too
+  url: http://127.0.0.1:8094
+  resources:
+    requests: {cpu: 20m, memory: 256Mi}
+    limits: {memory: 448Mi}
+  pod: {}
+
+# A pod accepts connections only from pods that share one of its Compose networks, and the edge from anywhere.
+networkPolicy:
+  enabled: true
+  metricsFrom: []          # peers that may scrape, such as [{namespaceSelector: {matchLabels: {name: monitoring}}}]

@@ -1,0 +1,188 @@
+"""The generated part of the Helm chart: Chart.yaml, and `files`, because Helm reads nothing outside a chart.
+
+files/project.yaml is derived from the services' declarations and the Compose files, so that all runtimes have the same
+settings, networks and secrets. The other files are copies of the servers' configuration.
+"""
+
+import re
+import shlex
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from quicksand.base import compose_files, env_file
+from quicksand.base.frontends import FRONTENDS
+from quicksand.base.passwords import FILES, RABBITMQ_USERS
+from quicksand.base.plain_yaml import dump
+from quicksand.base.ports import DEFAULT_BASE
+from quicksand.base.project import PROJECT
+from quicksand.base.services import ADDRESSES, ROOM, SERVICES, Service
+from quicksand.base.shared_secrets import SHARED_SECRETS
+from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
+from quicksand.runtimes.kubernetes import chart_monitoring, secret
+
+Row = dict[str, Any]
+
+CHART = "infra/kubernetes/chart"
+PATTERNS = [f"{CHART}/Chart.yaml", f"{CHART}/files/**/*"]
+HEAD = "# Generated from {} by `quicksand generate`.\n"
+COPIED = re.compile(
+    r"infra/((?:edge|redis)/.*|rabbitmq/(?:rabbitmq\.conf|cluster\.conf|advanced\.config|enabled_plugins))"
+)
+IMAGE = re.compile(r"^IMAGE_(\w+)=[\"']?([^\s\"']+)", re.MULTILINE)
+# The chart sets these from its values, or has no use for them.
+NOT_PASSED = {"ENVIRONMENT", "QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST"}
+NOT_PASSED |= {shared.variable for shared in SHARED_SECRETS}
+BINARY_UNITS = {"k": "Ki", "m": "Mi", "g": "Gi"}
+
+
+def files(sources: Mapping[str, bytes], version: str) -> dict[str, bytes]:
+    """Each file by its path below the checkout. `sources` has the checkout's files as they are being generated."""
+    copies = {found[1]: content for path, content in sources.items() if (found := COPIED.fullmatch(path))}
+    del copies["edge/compose.cfg"]
+    for one in FRONTENDS.values():
+        copies |= {
+            f"{_directory(one.name)}/{name}": sources[f"{one.place}/{name}"] for name in _below(one.place, sources)
+        }
+    described = project(sources, copies)
+    own = copies | chart_monitoring.files(described, sources)
+    own["project.yaml"] = (HEAD.format("services/*/*.toml and the Compose files") + dump(described)).encode()
+    return {f"{CHART}/Chart.yaml": _chart(version), **{f"{CHART}/files/{name}": own[name] for name in sorted(own)}}
+
+
+def _chart(version: str) -> bytes:
+    chart = {
+        "apiVersion": "v2",
+        "name": PROJECT.name.replace("_", "-"),
+        "description": f"The services of {PROJECT.name} with their edge, servers and monitoring",
+        "version": version,
+        "kubeVersion": ">=1.31.0-0",  # StatefulSets that count from 1, and the preStop action `sleep`
+    }
+    return (HEAD.format("quicksand.toml") + dump(chart)).encode()
+
+
+def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
+    """The content of files/project.yaml."""
+    compose = compose_files.merged(lambda path: sources[path].decode())
+    containers = compose["services"]
+    components = {name: _component(one, compose["secrets"]) for name, one in containers.items()}
+    mounts = {"edge": "/etc/edge"} | {_directory(one.name): f"/{one.place}" for one in FRONTENDS.values()}
+    # No job renders the broker's users for this one, so it needs their passwords.
+    components["topology"]["secrets"] = {f"{user}_password": secret.key(FILES[user]) for user in RABBITMQ_USERS}
+    elsewhere = {
+        *SERVICES,
+        *(f"migrate-{name}" for name in SERVICES),
+        *(one.container for one in SIMULATORS.values()),
+        "secrets",
+        "localhost",
+        "hands",
+        "etcd",
+    }
+    return {
+        "name": PROJECT.name,
+        "room": ROOM,
+        "images": {name.lower(): image for name, image in IMAGE.findall(sources[".env"].decode())},
+        "services": {name: _service(one, components) for name, one in SERVICES.items()},
+        "simulators": {
+            one.container: _simulator(one, containers[one.container], components) for one in SIMULATORS.values()
+        },
+        "components": {name: one for name, one in components.items() if name not in elsewhere},
+        "edgeDirectories": {
+            name: {"mountPath": path, "files": [*_below(name, copies)]} for name, path in mounts.items()
+        },
+        "hostPorts": host_ports(),
+        "developmentSecrets": secret.development(sources),
+    }
+
+
+def host_ports(base: int = DEFAULT_BASE) -> dict[str, str]:
+    """The variables that say where a browser finds the simulators."""
+    return {port.host_variable: str(base + port.offset) for port in PORTS}
+
+
+def environment(container: Row, variables: Mapping[str, str]) -> dict[str, str]:
+    """A Compose service's environment with these variables put in, without what has no value."""
+    written = {name: str(value) for name, value in container.get("environment", {}).items() if value is not None}
+    found = {name: env_file.interpolate(value, variables) for name, value in written.items() if name not in NOT_PASSED}
+    return {name: value for name, value in found.items() if value}
+
+
+def _component(container: Row, secrets: Row) -> Row:
+    """What the chart takes from a Compose service."""
+    keys = {
+        each["target"]: secret.key_of(each["source"], secrets[each["source"]]["file"])
+        for each in container.get("secrets", [])
+    }
+    required = secret.required_keys()
+    found = {
+        "networks": [*container.get("networks", [])],
+        "env": environment(container, host_ports()),
+        "secrets": {file: key for file, key in keys.items() if key in required},
+        "optionalSecrets": {file: key for file, key in keys.items() if key not in required},
+    }
+    # Compose's `entrypoint` is Kubernetes' `command`. Both take `$$` for `$`.
+    commands = {"command": container.get("entrypoint"), "args": container.get("command")}
+    return found | {field: _escaped(words) for field, words in commands.items() if words}
+
+
+def _escaped(command: str | list[str]) -> list[str]:
+    words = shlex.split(command) if isinstance(command, str) else command
+    return [env_file.interpolate(word, host_ports()).replace("$", "$$") for word in words]
+
+
+def _service(one: Service, components: Mapping[str, Row]) -> Row:
+    own, migration = components[one.name], components[f"migrate-{one.name}"]
+    shared = {name: value for name, value in own["env"].items() if name not in one.variables("compose", **ADDRESSES)}
+    return own | {
+        "replicas": one.replicas,
+        "env": shared | one.variables("kubernetes", **ADDRESSES),
+        "resources": {"limits": {"memory": _quantity(one.memory)}},
+        "migration": {"networks": migration["networks"], "secrets": migration["secrets"]},
+    }
+
+
+def _simulator(one: Simulator, container: Row, components: Mapping[str, Row]) -> Row:
+    third_party = re.fullmatch(r"\$\{IMAGE_(\w+)\}", container["image"])
+    image = (
+        {"builtImage": one.name}
+        if one.built
+        else {"thirdPartyImage": third_party[1].lower()}
+        if third_party
+        else {"image": container["image"]}
+    )
+    return (
+        components[one.container]
+        | image
+        | {
+            "user": int(container.get("user", "10001").partition(":")[0]),
+            "urlVariable": one.http.variable,
+            "ports": {protocol.replace("_", "-"): port.container_port for protocol, port in one.ports.items()},
+            "ready": one.ready,
+            "metrics": one.metrics,
+            "memory": _quantity(container.get("mem_limit", "256m")),
+            "volume": next(_volumes(container), ""),
+        }
+    )
+
+
+def _volumes(container: Row) -> Iterator[str]:
+    """Where it mounts named volumes."""
+    for each in container.get("volumes", []):
+        if isinstance(each, dict) and each["type"] == "volume":
+            yield each["target"]
+        elif isinstance(each, str) and each[0] not in "./$":
+            yield each.split(":")[1]
+
+
+def _quantity(size: str) -> str:
+    """Compose's 256m is Kubernetes' 256Mi."""
+    return re.sub(r"([kmg])b?$", lambda unit: BINARY_UNITS[unit[1]], str(size).lower())
+
+
+def _directory(frontend: str) -> str:
+    return f"frontend-{frontend.replace('_', '-')}"
+
+
+def _below(directory: str, paths: Mapping[str, bytes]) -> Iterator[str]:
+    """The files in this directory, without hidden ones."""
+    names = sorted(path.removeprefix(f"{directory}/") for path in paths if path.startswith(f"{directory}/"))
+    return (name for name in names if "/." not in f"/{name}")
