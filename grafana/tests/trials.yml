@@ -44,6 +44,20 @@ TargetDown:
     'up{job="services",service="order",instance="10.0.0.3:8081"}': 0
     'autoscale_wanted_instances{job="autoscale",service="order"}': 2
     'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': 95
+  silent while one pod terminates and another one waits to start:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': 0
+    'up{job="services",service="order",workload="order",pod="new",instance="new"}': 1
+    'startup_waiting{job="services",pod="new",instance="new",dependency="schema"}': 1
+    'workload_pod_in_transition{workload="order",pod="old"}': 1
+    'workload_pod_in_transition{workload="order",pod="new"}': 1
+  fires for a pod that should be running, while another one starts:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': 0
+    'workload_pod_in_transition{workload="order",pod="old"}': 0
+    'workload_pod_in_transition{workload="order",pod="new"}': 1
+  fires for a pod that takes too long to start:
+    'up{job="services",service="order",workload="order",pod="new",instance="new"}': 0
+    'workload_pod_in_transition{workload="order",pod="new"}': "1x24 0+0"
+  fires for a pod while the workload exporter is down: {'up{job="services",service="order",workload="order",pod="old",instance="old"}': 0}
 InstanceGone:
   fires:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"
@@ -82,6 +96,45 @@ InstanceGone:
   silent at 12m30s by itself after ten minutes:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0x180"
     'up{job="services",service="order",instance="10.0.0.3:8081"}': "1+0x20 stale"
+  silent after a rollout whose surge pod has gone:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': "1+0x20 stale"
+    'up{job="services",service="order",workload="order",pod="new",instance="new"}': 1
+    'workload_wanted_instances{workload="order"}': 1
+    'workload_ready_instances{workload="order"}': "2x20 1+0"
+    'workload_updating{workload="order"}': "1x20 0+0"
+  silent after a scale-in on Kubernetes:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': "1+0x20 stale"
+    'up{job="services",service="order",workload="order",pod="new",instance="new"}': 1
+    'workload_wanted_instances{workload="order"}': "2x20 1+0"
+    'workload_ready_instances{workload="order"}': "2x20 1+0"
+    'workload_updating{workload="order"}': 0
+  silent while a scale-out starts its pods:
+    'workload_wanted_instances{workload="order"}': "1x24 3+0"
+    'workload_ready_instances{workload="order"}': 1
+    'workload_updating{workload="order"}': 0
+  fires when a scale-out never gets its pods:
+    'workload_wanted_instances{workload="order"}': "1x2 3+0"
+    'workload_ready_instances{workload="order"}': 1
+    'workload_updating{workload="order"}': 0
+  fires when a pod is lost and not replaced:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': "1+0x20 stale"
+    'up{job="services",service="order",workload="order",pod="new",instance="new"}': 1
+    'workload_wanted_instances{workload="order"}': 2
+    'workload_ready_instances{workload="order"}': "2x20 1+0"
+    'workload_updating{workload="order"}': 0
+  fires for a service that was scaled to zero:
+    'up{job="services",service="order",workload="order",pod="old",instance="old"}': "1+0x20 stale"
+    'workload_wanted_instances{workload="order"}': "1x20 0+0"
+    'workload_ready_instances{workload="order"}': "1x20 0+0"
+    'workload_updating{workload="order"}': 0
+  silent while a StatefulSet is updated:
+    'workload_wanted_instances{workload="postgres"}': 3
+    'workload_ready_instances{workload="postgres"}': 2
+    'workload_updating{workload="postgres"}': 1
+  fires when that update is stuck:
+    'workload_wanted_instances{workload="postgres"}': 3
+    'workload_ready_instances{workload="postgres"}': 2
+    'workload_updating{workload="postgres"}': "1x24 0+0"
 BackendWithoutServer:
   fires: {'haproxy_backend_active_servers{proxy="order"}': 0}
   silent: {'haproxy_backend_active_servers{proxy="order"}': 1, 'haproxy_backend_active_servers{proxy="order_load"}': 0}
@@ -191,11 +244,23 @@ BulkheadSaturated:
 NoPrimary:
   fires: {'patroni_primary{name="postgres-1"}': 0, 'patroni_primary{name="postgres-2"}': 0}
   silent: {'patroni_primary{name="postgres-1"}': 1, 'patroni_primary{name="postgres-2"}': 0}
+  silent during the switchover of a rollout:
+    patroni_primary: "1x44 0+0"
+    'workload_updating{workload="postgres"}': 1
+  fires when that switchover fails:
+    patroni_primary: "1x24 0+0"
+    'workload_updating{workload="postgres"}': 1
 NoSynchronousStandby:
   fires: {'patroni_sync_standby{name="postgres-1"}': 0}
   silent: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_sync_standby{name="postgres-2"}': 1}
   silent while etcd is away: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': 100}
   fires while etcd is there: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': "0+5"}
+  silent during a rollout of Postgres:
+    patroni_sync_standby: 0
+    'workload_updating{workload="postgres"}': 1
+  fires during a rollout of something else:
+    patroni_sync_standby: 0
+    'workload_updating{workload="order"}': 1
 BackupBehind:
   fires: {backup_age_seconds: "100000+5", backup_log_waiting_seconds: 0}
   silent: {backup_age_seconds: "86000+5", backup_log_waiting_seconds: 1}
@@ -290,6 +355,10 @@ SettingsDiffer:
   silent at 2m45s near the end of a rolling update:
     'setting_value{service="payment",instance="payment",setting="QS_EFFECT_CONCURRENCY"}': "32x11 2x48"
     'setting_value{service="payment",instance="payment-2",setting="QS_EFFECT_CONCURRENCY"}': "32x33 2x26"
+  silent during a slow rollout:
+    'setting_value{service="order",instance="old",setting="QS_POOL_SIZE"}': 5
+    'setting_value{service="order",instance="new",setting="QS_POOL_SIZE"}': 9
+    'workload_updating{workload="order"}': 1
 IndexMissing:
   fires: {'database_index_missing{service="order",index="orders_deadline"}': 1}
   silent: {'database_index_missing{service="order",index="orders_deadline"}': 0}

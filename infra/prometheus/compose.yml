@@ -5,10 +5,12 @@ global:
   scrape_interval: 5s
   scrape_timeout: 4s
   evaluation_interval: 5s
+  external_labels: {grafana_url: "http://127.0.0.1:8094"}  # what the alerts' links to dashboards begin with
 
 rule_files: [rules/*.yml]
 
 alerting:
+  alert_relabel_configs: [{action: labeldrop, regex: grafana_url}]
   alertmanagers:
     - static_configs: [{targets: ["alertmanager:9093"]}]
 

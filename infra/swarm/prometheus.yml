@@ -1,7 +1,13 @@
 # Generated from infra/prometheus/compose.yml by `quicksand generate`: see docs/how-to/docker-swarm.md.
-global: {scrape_interval: 5s, scrape_timeout: 4s, evaluation_interval: 5s}
+global:
+  scrape_interval: 5s
+  scrape_timeout: 4s
+  evaluation_interval: 5s
+  external_labels: {grafana_url: 'http://127.0.0.1:8094'}
 rule_files: [rules/*.yml]
 alerting:
+  alert_relabel_configs:
+  - {action: labeldrop, regex: grafana_url}
   alertmanagers:
   - static_configs:
     - targets: ['alertmanager:9093']

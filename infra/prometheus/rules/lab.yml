@@ -10,7 +10,7 @@ groups:
     annotations:
       summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
-      dashboard_url: http://127.0.0.1:8094/d/slo
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate1m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01)
     labels:
@@ -19,7 +19,7 @@ groups:
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
-      dashboard_url: http://127.0.0.1:8094/d/slo
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate1m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01)
     labels:
@@ -28,4 +28,4 @@ groups:
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
-      dashboard_url: http://127.0.0.1:8094/d/slo
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'

@@ -10,7 +10,7 @@ groups:
     annotations:
       summary: '{{ $value }} orders are past their expiry and still without an outcome'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagaStuck'
-      dashboard_url: http://127.0.0.1:8094/d/overview
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: CompensationRatioHigh
     expr: sum(rate(sagas_completed_total{outcome!="confirmed"}[2m])) / sum(rate(sagas_completed_total[2m])) > 0.3 and sum(rate(sagas_completed_total[2m])) > 0.2
     for: 1m
@@ -19,7 +19,7 @@ groups:
     annotations:
       summary: '{{ $value | humanizePercentage }} of the completed orders were cancelled'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#CompensationRatioHigh'
-      dashboard_url: http://127.0.0.1:8094/d/overview
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
 - name: payment
   rules:
   - alert: SettlementDiffers
@@ -29,7 +29,7 @@ groups:
     annotations:
       summary: the provider's ledger and our books differ in {{ $value }} payments of the last settled day
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementDiffers'
-      dashboard_url: http://127.0.0.1:8094/d/overview
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: SettlementMissed
     expr: max(settlement_due_seconds) > 3600
     for: 1m
@@ -38,7 +38,7 @@ groups:
     annotations:
       summary: a day's payments should have been compared with the provider's ledger {{ $value | humanizeDuration }} ago
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed'
-      dashboard_url: http://127.0.0.1:8094/d/overview
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: WebhooksMissing
     expr: sum(increase(payment_updates_total{trigger="poll"}[2m])) > 5 and sum(rate(payment_updates_total{trigger="poll"}[2m])) > sum(rate(payment_updates_total{trigger="webhook"}[2m]))
     for: 30s
@@ -47,4 +47,4 @@ groups:
     annotations:
       summary: most confirmations and refunds are noticed by polling, because the provider's webhooks are lost or late
       runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing'
-      dashboard_url: http://127.0.0.1:8094/d/overview
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'

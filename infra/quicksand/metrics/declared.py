@@ -17,6 +17,7 @@ from quicksand.metrics.drift import registry as drift
 from quicksand.metrics.drill import registry as drill
 from quicksand.metrics.metric import Metric
 from quicksand.metrics.verdict import registry as verdict
+from quicksand.metrics.workloads import registry as workloads
 
 PACKAGES = sorted(file.parent.name for file in Path(chassis.__path__[0]).glob("*/metrics.py"))
 SHARED = (*(f"chassis.{package}.metrics" for package in PACKAGES), "chassis.messaging.saga")
@@ -43,6 +44,7 @@ def declared() -> list[Metric]:
         ("verify", _of_registry(verdict({1: 0}, 0))),
         ("doctor", _of_registry(drift(0))),
         ("autoscale", _of_registry(autoscale(1))),
+        ("the workload exporter (Kubernetes)", _of_registry(workloads([]))),
         ("drills", _of_registry(drill("over", {}, passed=True))),
     ]
     metrics = [

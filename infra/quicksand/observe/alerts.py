@@ -12,7 +12,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED
 
 SEVERITIES = ("page", "ticket")
-GRAFANA = "http://127.0.0.1:8094"  # where Compose publishes it by default
+GRAFANA = "{{ $externalLabels.grafana_url }}"  # each runtime's prometheus.yml says where a browser finds it
 Name = Annotated[str, StringConstraints(pattern=r"^[a-zA-Z_][a-zA-Z0-9_:]*$")]
 Duration = Annotated[str, StringConstraints(pattern=r"^(\d+(ms|[smhdwy]))+$")]
 

@@ -1,0 +1,39 @@
+"""The state of the Deployments and StatefulSets on Kubernetes."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from prometheus_client import CollectorRegistry, Gauge
+
+
+@dataclass(frozen=True)
+class Workload:
+    """`in_transition` has each of its pods by name, and whether that is starting or terminating."""
+
+    name: str
+    wanted: int
+    ready: int
+    updating: bool
+    in_transition: Mapping[str, bool]
+
+
+def registry(workloads: Iterable[Workload]) -> CollectorRegistry:
+    """The gauges of these workloads."""
+    own = CollectorRegistry()
+
+    def gauge(name: str, meaning: str, *labels: str) -> Gauge:
+        return Gauge(name, meaning, ("workload", *labels), registry=own)
+
+    wanted = gauge("workload_wanted_instances", "Desired pods of a Deployment or StatefulSet.")
+    ready = gauge("workload_ready_instances", "Ready pods of a Deployment or StatefulSet.")
+    updating = gauge("workload_updating", "1 while its first start or a rollout makes progress.")
+    in_transition = gauge(
+        "workload_pod_in_transition", "1 while a pod terminates, or starts for at most five minutes.", "pod"
+    )
+    for workload in workloads:
+        wanted.labels(workload.name).set(workload.wanted)
+        ready.labels(workload.name).set(workload.ready)
+        updating.labels(workload.name).set(workload.updating)
+        for pod, value in workload.in_transition.items():
+            in_transition.labels(workload.name, pod).set(value)
+    return own
