@@ -145,7 +145,8 @@ monitoring:
   alertmanagerUrl: http://127.0.0.1:8095
   retention: 7d
   retentionSize: 1GB
-  storage: 2Gi
+  storage: 2Gi                            # of Prometheus
+  smallStorage: 1Gi                       # of each of the other two: silences, and pushed metrics
   resources:                              # of Prometheus
     requests: {cpu: 50m, memory: 160Mi}
     limits: {memory: 448Mi}
@@ -156,11 +157,12 @@ prometheusOperator:
   podMonitor: false
   prometheusRule: false
   labels: {}               # by which your Prometheus selects them
+  runbooksUrl: ""          # where a browser finds docs/runbooks: an alert links to <runbooksUrl>/<alert>.md
 
 grafana:
   enabled: true            # needs monitoring.enabled
   dashboards: true         # ConfigMaps with the label grafana_dashboard, which another Grafana's sidecar finds, too
-  url: http://127.0.0.1:8094
+  url: http://127.0.0.1:8094  # where a browser finds this Grafana or yours: alerts link to its dashboards
   resources:
     requests: {cpu: 20m, memory: 256Mi}
     limits: {memory: 448Mi}

@@ -44,7 +44,7 @@ def files(sources: Mapping[str, bytes], version: str) -> dict[str, bytes]:
             f"{_directory(one.name)}/{name}": sources[f"{one.place}/{name}"] for name in _below(one.place, sources)
         }
     described = project(sources, copies)
-    own = copies | chart_monitoring.files(described, sources)
+    own = copies | chart_monitoring.files(sources)
     own["project.yaml"] = (HEAD.format("services/*/*.toml and the Compose files") + dump(described)).encode()
     return {f"{CHART}/Chart.yaml": _chart(version), **{f"{CHART}/files/{name}": own[name] for name in sorted(own)}}
 

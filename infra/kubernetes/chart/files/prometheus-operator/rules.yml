@@ -1,0 +1,626 @@
+# Generated from infra/prometheus/rules by `quicksand generate`.
+groups:
+- name: alerts
+  rules:
+  - alert: InvariantViolated
+    expr: max by (invariant) (verify_invariant_violations{namespace="${NAMESPACE}"}) > 0
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'verify found {{ $value }} that break invariant {{ $labels.invariant }}', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#InvariantViolated', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
+  - alert: LoadShed
+    expr: sum by (service, reason) (rate(http_requests_refused_total{namespace="${NAMESPACE}",reason!="rate"}[1m])) > 1
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#LoadShed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: TargetDown
+    expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"})
+      >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"} and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"}
+      < 240) or startup_waiting{namespace="${NAMESPACE}"} > 0) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s])
+      > 0
+    for: 15s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.instance }} ({{ $labels.job }}) {{ with $labels.dependency }}waits to start, for the
+        {{ . }}{{ else }}does not answer Prometheus{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#TargetDown',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: InstanceGone
+    expr: max_over_time(min_over_time(service:up:count{namespace="${NAMESPACE}"}[30s])[10m:15s]) - (service:up:count{namespace="${NAMESPACE}"}
+      or 0 * max_over_time(service:up:count{namespace="${NAMESPACE}"}[10m])) > 0 unless on (service) (service:up:count{namespace="${NAMESPACE}"}
+      >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"} and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"}
+      < 720) unless on (service) label_replace(workload_wanted_instances{namespace="${NAMESPACE}"} > 0, "service", "$1", "workload",
+      "(.+)") or max by (service) (label_replace( min by (workload) (min_over_time(workload_wanted_instances{namespace="${NAMESPACE}"}[3m]))
+      - max by (workload) (workload_ready_instances{namespace="${NAMESPACE}"}) > 0 unless on (workload) workload_updating{namespace="${NAMESPACE}"}
+      > 0, "service", "$1", "workload", "(.+)"))
+    for: 30s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} is missing {{ $value }} of its instances', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#InstanceGone', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: SettingsDiffer
+    expr: max by (service, setting) (setting_value{namespace="${NAMESPACE}"}) != min by (service, setting) (setting_value{namespace="${NAMESPACE}"})
+      unless on (service) label_replace(workload_updating{namespace="${NAMESPACE}"} > 0, "service", "$1", "workload", "(.+)")
+    for: 2m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the instances of {{ $labels.service }} differ in {{ $labels.setting }}', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: BackendWithoutServer
+    expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0
+    for: 10s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the edge has no ready instance of {{ $labels.proxy }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#BackendWithoutServer',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: InstanceFailing
+    expr: max by (service, instance, route, method) (max_over_time(http_route_failing{namespace="${NAMESPACE}"}[15s])) > 0
+    for: 40s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.instance }} responds 500 to {{ $labels.method }} {{ $labels.route }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#InstanceFailing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: EventLoopLagHigh
+    expr: histogram_quantile(0.9, sum by (service, instance, le) (rate(event_loop_lag_seconds_bucket{namespace="${NAMESPACE}"}[1m])))
+      > 0.25
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.instance }} comes back to its work {{ $value | humanizeDuration }} too late', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#EventLoopLagHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: OutboxStalled
+    expr: max by (service) (outbox_oldest_age_seconds{namespace="${NAMESPACE}"}) > 15
+    for: 15s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'an event of {{ $labels.service }} has waited in the outbox for {{ $value | humanizeDuration }}',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxStalled', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: BrokerConnectionDown
+    expr: min by (service, instance, vhost, purpose) (broker_connected{namespace="${NAMESPACE}"}) == 0
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.instance }} has had no connection to {{ $labels.purpose }} in {{ $labels.vhost }} for
+        30 s', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: RelayHung
+    expr: max by (service, instance) (relay_pass_age_seconds{namespace="${NAMESPACE}"}) > 60
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the relay of {{ $labels.instance }} has not ended a pass for {{ $value | humanizeDuration }}',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#RelayHung', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: EffectsStalled
+    expr: max by (service, kind) (effects_oldest_age_seconds{namespace="${NAMESPACE}"}) > 30
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'a {{ $labels.kind }} of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsStalled', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/resilience'}
+  - alert: TimersOverdue
+    expr: max by (service) (timers_overdue_seconds{namespace="${NAMESPACE}"}) > 30
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'a timer of {{ $labels.service }} has been due for {{ $value | humanizeDuration }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#TimersOverdue', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: MessageAgeHigh
+    expr: histogram_quantile(0.9, sum by (service, vhost, le) (rate(message_age_seconds_bucket{namespace="${NAMESPACE}"}[1m])))
+      > 5
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} handles events of {{ $labels.vhost }} {{ $value | humanizeDuration }} late',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#MessageAgeHigh', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: PartitionSkew
+    expr: max by (vhost, consumer) (queue:messages_ready:partition{namespace="${NAMESPACE}"}) > 2.5 * avg by (vhost, consumer)
+      (queue:messages_ready:partition{namespace="${NAMESPACE}"}) and max by (vhost, consumer) (queue:messages_ready:partition{namespace="${NAMESPACE}"})
+      > 100
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others
+        few', runbook_url: '{{ $externalURL }}/user/runbooks.html#PartitionSkew', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: EventsFailing
+    expr: max by (service) (retrying_subjects{namespace="${NAMESPACE}"}) > 0
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} retries failing events of {{ $value }} orders', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#EventsFailing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: ParkedMessages
+    expr: max by (service) (parked_messages{namespace="${NAMESPACE}"}) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $value }} events or effects of {{ $labels.service }} wait for a person', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#ParkedMessages', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: DeadLetters
+    expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{namespace="${NAMESPACE}",queue=~".+[.]dead"}) > 0
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $value }} dead letters in {{ $labels.queue }} of {{ $labels.vhost }}, and nobody parks them',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#DeadLetters', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: QueueWithoutConsumer
+    expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{namespace="${NAMESPACE}",queue!~".+[.]marker"}) == 0
+    for: 15s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'nobody consumes {{ $labels.queue }} in {{ $labels.vhost }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#QueueWithoutConsumer',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: PartitionWithoutHolder
+    expr: max by (service, partition) (partition_held{namespace="${NAMESPACE}"}) == 0
+    for: 30s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'no instance of {{ $labels.service }} consumes partition {{ $labels.partition }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#PartitionWithoutHolder', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: UnroutableMessages
+    expr: sum by (service, type) (increase(messages_published_total{namespace="${NAMESPACE}",result="returned"}[5m])) > 0
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#UnroutableMessages', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: BrokerDataLost
+    expr: sum by (service) (increase(outbox_republished_total{namespace="${NAMESPACE}"}[5m])) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the broker has lost its data, and {{ $labels.service }} republishes its outbox', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#BrokerDataLost', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: BrokerDrift
+    expr: max(broker_differences{namespace="${NAMESPACE}"}) > 0 and time() - max(broker_compared_timestamp_seconds{namespace="${NAMESPACE}"})
+      < 120
+    for: 20s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the broker differs from its declaration in {{ $value }} places, which quicksand doctor names',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerDrift', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: BrokerAlarm
+    expr: max(rabbitmq_alarms_memory_used_watermark{namespace="${NAMESPACE}"}) > 0 or max(rabbitmq_alarms_free_disk_space_watermark{namespace="${NAMESPACE}"})
+      > 0
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'RabbitMQ blocks everybody who publishes: memory or disk is short', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#BrokerAlarm', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+  - alert: BrokerMemoryHigh
+    expr: max(rabbitmq_process_resident_memory_bytes{namespace="${NAMESPACE}"} / rabbitmq_resident_memory_limit_bytes{namespace="${NAMESPACE}"})
+      > 0.8
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'RabbitMQ has used {{ $value | humanizePercentage }} of what it may before it blocks publishers',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: SystemicFault
+    expr: max by (service, cause) (max_over_time(systemic_fault{namespace="${NAMESPACE}"}[30s])) > 0
+    for: 35s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} has paused, because its environment is broken ({{ $labels.cause }})', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#SystemicFault', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+  - alert: TokenIssuerDown
+    expr: sum by (service) (rate(token_key_fetches_total{namespace="${NAMESPACE}",outcome="failed"}[1m])) > 0
+    for: 2m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} cannot fetch the keys of the OpenID Connect issuer', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#TokenIssuerDown', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+  - alert: CircuitBreakerOpen
+    expr: max by (service, dependency) (circuit_breaker_state{namespace="${NAMESPACE}",state!="closed"}) > 0 and sum by (service,
+      dependency) (rate(guarded_calls_total{namespace="${NAMESPACE}"}[1m])) > 0
+    for: 5s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} leaves {{ $labels.dependency }} alone: it fails or is too slow', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#CircuitBreakerOpen', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+  - alert: RetryAmplification
+    expr: sum by (service, kind) (rate(effect_calls_total{namespace="${NAMESPACE}",result=~"done|retry"}[1m])) / sum by (service,
+      kind) (rate(effect_calls_total{namespace="${NAMESPACE}",result="done"}[1m])) > 2
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} makes {{ $value }} calls for each {{ $labels.kind }} that succeeds', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+  - alert: BulkheadSaturated
+    expr: max by (service, dependency) (bulkhead_in_use{namespace="${NAMESPACE}"} / bulkhead_limit{namespace="${NAMESPACE}"})
+      >= 1
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'all of {{ $labels.service }}''s calls to {{ $labels.dependency }} are taken', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#BulkheadSaturated', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+  - alert: NoPrimary
+    expr: sum(patroni_primary{namespace="${NAMESPACE}"}) == 0 unless (max(workload_updating{namespace="${NAMESPACE}",workload="postgres"})
+      > 0 and max(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[30s])) > 0)
+    for: 5s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'no Postgres node leads: nothing can be written', runbook_url: '{{ $externalURL }}/user/runbooks.html#NoPrimary',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: EtcdAway
+    expr: min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"}) - patroni_dcs_last_seen{namespace="${NAMESPACE}"})
+      > 10
+    for: 5s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'no Postgres node reaches etcd: start it, and restart neither node', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#EtcdAway', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: NoSynchronousStandby
+    expr: sum(patroni_sync_standby{namespace="${NAMESPACE}"}) == 0 unless min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"})
+      - patroni_dcs_last_seen{namespace="${NAMESPACE}"}) > 5 unless max(max_over_time(workload_updating{namespace="${NAMESPACE}",workload="postgres"}[30s]))
+      > 0
+    for: 10s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'no standby is synchronous: if the primary is lost now, nobody can write until it is back', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#NoSynchronousStandby', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: BackupBehind
+    expr: max(backup_age_seconds{namespace="${NAMESPACE}"}) > 26 * 3600 or max(backup_log_waiting_seconds{namespace="${NAMESPACE}"})
+      > 120
+    for: 2m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the backups are {{ $value | humanizeDuration }} behind: what is newer may not be restorable',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#BackupBehind', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: ReplicaNotStreaming
+    expr: sum(patroni_postgres_streaming{namespace="${NAMESPACE}"}) == 0
+    for: 10s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'no replica gets the log: reads are the primary''s, and grow old elsewhere', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#ReplicaNotStreaming', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: ReplicaLagHigh
+    expr: max(replica_lag_seconds{namespace="${NAMESPACE}"}) > 3
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the replica is {{ $value | humanizeDuration }} behind', runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: ReplicaUnusable
+    expr: min by (service) (replica_usable{namespace="${NAMESPACE}"}) == 0
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} reads from the primary, because the replica is away, failing or behind',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaUnusable', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
+  - alert: RowLocked
+    expr: sum by (service, table) (increase(database_row_locked_total{namespace="${NAMESPACE}"}[30s])) > 0
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} rejects requests, because a row of {{ $labels.table }} stays locked', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#RowLocked', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: PoolExhausted
+    expr: max by (service, instance, pool) ( database_pool_in_use_connections{namespace="${NAMESPACE}"} / database_pool_limit_connections{namespace="${NAMESPACE}"})
+      >= 1 or max by (service, instance, pool) (increase(database_pool_timeouts_total{namespace="${NAMESPACE}"}[1m])) > 0
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.instance }} has no connection left in its pool {{ $labels.pool }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#PoolExhausted', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: ConnectionLimitLow
+    expr: min by (service) (database_connection_limit{namespace="${NAMESPACE}"}) < sum by (service) (database_pool_limit_connections{namespace="${NAMESPACE}"})
+      + count by (service) (database_connection_limit{namespace="${NAMESPACE}"})
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
+  - alert: IndexMissing
+    expr: max by (service, index) (database_index_missing{namespace="${NAMESPACE}"}) > 0
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the database of {{ $labels.service }} lacks the index {{ $labels.index }}', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#IndexMissing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: CacheHitRatioLow
+    expr: sum by (cache) (rate(cache_requests_total{namespace="${NAMESPACE}",result=~"hit|negative|absent"}[2m])) / sum by
+      (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m])) < 0.5 and sum by (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m]))
+      > 1
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the cache answers only {{ $value | humanizePercentage }} of the reads of {{ $labels.cache }}',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
+  - alert: RedisEvictions
+    expr: increase(redis_evicted_keys_total{namespace="${NAMESPACE}"}[5m]) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'Redis threw {{ $value }} keys out within five minutes: it is too small for what is read', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#RedisEvictions', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: RedisAway
+    expr: sum by (service) (rate(redis_away_total{namespace="${NAMESPACE}"}[1m])) > 0.1 or min(redis_up{namespace="${NAMESPACE}"})
+      == 0
+    for: 15s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'Redis does not answer: reads are slower, and right', runbook_url: '{{ $externalURL }}/user/runbooks.html#RedisAway',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+- name: burn-rates
+  rules:
+  - alert: AvailabilityBurning
+    expr: (max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 13.44 * 0.001 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-availability"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[1h:1m])) / 60 > 13.44
+      * 0.001) or (max(slo:sli_error:ratio_rate30m{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 3.5 * 0.001 and
+      max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[6h:1m]))
+      / 360 > 3.5 * 0.001)
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
+        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        $externalLabels.grafana_url }}/d/slo'}
+  - alert: AvailabilityBurning
+    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-availability"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[1d:1m])) / 1440 > 1.4
+      * 0.001) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 0.98 * 0.001 and
+      max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[3d:1m]))
+      / 4320 > 0.98 * 0.001)
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
+        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        $externalLabels.grafana_url }}/d/slo'}
+  - alert: OrdersLatencyBurning
+    expr: ((max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[1h:1m])) / 60 > 13.44
+      * 0.01) or (max(slo:sli_error:ratio_rate30m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 3.5 * 0.01 and
+      max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[6h:1m]))
+      / 360 > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{namespace="${NAMESPACE}",resource="cpu"}[5m]))
+      > 0.5 and sum(rate(process_cpu_seconds_total{namespace="${NAMESPACE}",job="services"}[5m])) < 0.5)
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
+        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+  - alert: OrdersLatencyBurning
+    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[1d:1m])) / 1440 >
+      1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 0.98 * 0.01
+      and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[3d:1m]))
+      / 4320 > 0.98 * 0.01)
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
+        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+  - alert: SagasInTimeBurning
+    expr: (max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[1h:1m])) / 60 > 13.44
+      * 0.01) or (max(slo:sli_error:ratio_rate30m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 3.5 * 0.01 and
+      max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[6h:1m]))
+      / 360 > 3.5 * 0.01)
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
+        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+  - alert: SagasInTimeBurning
+    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[1d:1m])) / 1440 >
+      1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 0.98 * 0.01
+      and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[3d:1m]))
+      / 4320 > 0.98 * 0.01)
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
+        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+- name: instances
+  rules:
+  - record: service:up:count
+    expr: count by (service) (up{namespace="${NAMESPACE}",job="services"})
+    labels: {namespace: '${NAMESPACE}'}
+- name: lab
+  rules:
+  - alert: AvailabilityBurning
+    expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 13.44 * 0.001 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-availability"})
+      > 13.44 * 0.001)
+    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
+        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        $externalLabels.grafana_url }}/d/slo'}
+  - alert: OrdersLatencyBurning
+    expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
+      > 13.44 * 0.01)
+    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
+        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+  - alert: SagasInTimeBurning
+    expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
+      > 13.44 * 0.01)
+    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
+        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+- name: queues
+  rules:
+  - record: queue:messages_ready:partition
+    expr: label_replace(rabbitmq_detailed_queue_messages_ready{namespace="${NAMESPACE}",queue=~".+[.]p[0-9]+"}, "consumer",
+      "$1", "queue", "(.+)[.]p[0-9]+")
+    labels: {namespace: '${NAMESPACE}'}
+- name: order
+  rules:
+  - alert: SagaStuck
+    expr: max(sagas_in_flight{namespace="${NAMESPACE}",state="overdue"}) > 0
+    for: 1m
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $value }} orders are past their expiry and still without an outcome', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#SagaStuck', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
+  - alert: CompensationRatioHigh
+    expr: sum(rate(sagas_completed_total{namespace="${NAMESPACE}",outcome!="confirmed"}[2m])) / sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m]))
+      > 0.3 and sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m])) > 0.2
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $value | humanizePercentage }} of the completed orders were cancelled', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#CompensationRatioHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
+- name: payment
+  rules:
+  - alert: SettlementDiffers
+    expr: max(settlement_differences{namespace="${NAMESPACE}"}) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the provider''s ledger and our books differ in {{ $value }} payments of the last settled day',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementDiffers', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/overview'}
+  - alert: SettlementMissed
+    expr: max(settlement_due_seconds{namespace="${NAMESPACE}"}) > 3600
+    for: 1m
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'a day''s payments should have been compared with the provider''s ledger {{ $value | humanizeDuration
+        }} ago', runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/overview'}
+  - alert: WebhooksMissing
+    expr: sum(increase(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m])) > 5 and sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m]))
+      > sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="webhook"}[2m]))
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'most confirmations and refunds are noticed by polling, because the provider''s webhooks are lost
+        or late', runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/overview'}
+- name: slo-availability
+  rules:
+  - record: slo:sli_error:ratio_rate1m
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate5m
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[5m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[5m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 5m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate30m
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[30m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[30m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 30m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1h
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1h, namespace: '${NAMESPACE}'}
+  - record: slo:objective:ratio
+    expr: vector(0.999)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+  - record: slo:error_budget:ratio
+    expr: vector(1 - 0.999)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+  - record: slo:time_period:days
+    expr: vector(7)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+  - record: slo:current_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-availability"})
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+- name: slo-availability-long
+  interval: 30s
+  rules:
+  - record: slo:sli_error:ratio_rate2h
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[2h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[2h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 2h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate6h
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[6h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[6h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 6h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1d
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1d]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1d]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1d, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate3d
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[3d]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[3d]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 3d, namespace: '${NAMESPACE}'}
+  - record: slo:period_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (avg_over_time(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-availability"}[7d]))
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+  - record: slo:period_error_budget_remaining:ratio
+    expr: 1 - slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"} * count_over_time(slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[7d])
+      / 20160
+    labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, namespace: '${NAMESPACE}'}
+- name: slo-orders-latency
+  rules:
+  - record: slo:sli_error:ratio_rate1m
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1m]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[1m])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 1m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate5m
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[5m]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[5m])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[5m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 5m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate30m
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[30m]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[30m])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[30m]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 30m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1h
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1h]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[1h])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 1h, namespace: '${NAMESPACE}'}
+  - record: slo:objective:ratio
+    expr: vector(0.99)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+  - record: slo:error_budget:ratio
+    expr: vector(1 - 0.99)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+  - record: slo:time_period:days
+    expr: vector(7)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+  - record: slo:current_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+- name: slo-orders-latency-long
+  interval: 30s
+  rules:
+  - record: slo:sli_error:ratio_rate2h
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[2h]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[2h])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[2h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 2h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate6h
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[6h]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[6h])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[6h]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 6h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1d
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1d]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[1d])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[1d]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 1d, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate3d
+    expr: (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[3d]))
+      - sum(rate(http_server_request_duration_seconds_bucket{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202",le="0.3"}[3d])))
+      / (sum(rate(http_server_request_duration_seconds_count{namespace="${NAMESPACE}",job="services",route="/orders",method="POST",status="202"}[3d]))
+      > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, sloth_window: 3d, namespace: '${NAMESPACE}'}
+  - record: slo:period_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (avg_over_time(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[7d]))
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+  - record: slo:period_error_budget_remaining:ratio
+    expr: 1 - slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"} * count_over_time(slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[7d])
+      / 20160
+    labels: {sloth_service: shop, sloth_slo: orders-latency, sloth_id: shop-orders-latency, namespace: '${NAMESPACE}'}
+- name: slo-sagas-in-time
+  rules:
+  - record: slo:sli_error:ratio_rate1m
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1m])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[1m])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1m])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 1m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate5m
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[5m])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[5m])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[5m])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 5m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate30m
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[30m])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[30m])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[30m])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 30m, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1h
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1h])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[1h])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1h])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 1h, namespace: '${NAMESPACE}'}
+  - record: slo:objective:ratio
+    expr: vector(0.99)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}
+  - record: slo:error_budget:ratio
+    expr: vector(1 - 0.99)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}
+  - record: slo:time_period:days
+    expr: vector(7)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}
+  - record: slo:current_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}
+- name: slo-sagas-in-time-long
+  interval: 30s
+  rules:
+  - record: slo:sli_error:ratio_rate2h
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[2h])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[2h])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[2h])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 2h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate6h
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[6h])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[6h])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[6h])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 6h, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate1d
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1d])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[1d])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[1d])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 1d, namespace: '${NAMESPACE}'}
+  - record: slo:sli_error:ratio_rate3d
+    expr: (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[3d])) - sum(rate(saga_duration_seconds_bucket{namespace="${NAMESPACE}",le="10.0"}[3d])))
+      / (sum(rate(saga_duration_seconds_count{namespace="${NAMESPACE}"}[3d])) > 0) or vector(0)
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, sloth_window: 3d, namespace: '${NAMESPACE}'}
+  - record: slo:period_burn_rate:ratio
+    expr: sum by (sloth_service, sloth_slo, sloth_id) (avg_over_time(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[7d]))
+      / on (sloth_id) group_left () slo:error_budget:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}
+  - record: slo:period_error_budget_remaining:ratio
+    expr: 1 - slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"} * count_over_time(slo:period_burn_rate:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[7d])
+      / 20160
+    labels: {sloth_service: shop, sloth_slo: sagas-in-time, sloth_id: shop-sagas-in-time, namespace: '${NAMESPACE}'}

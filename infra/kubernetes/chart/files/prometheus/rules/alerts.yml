@@ -1,0 +1,416 @@
+# The alerts that every project has. Each has a runbook of its name, which Prometheus serves in runbooks.html beside this file.
+# The severity `page` wakes somebody; the other one can wait for the morning. The SLOs' alerts are in burn-rates.yml, and
+# the services' own in services.yml.
+groups:
+  - name: alerts
+    rules:
+      - alert: InvariantViolated
+        expr: max by (invariant) (verify_invariant_violations) > 0
+        labels: {severity: page}
+        annotations:
+          summary: verify found {{ $value }} that break invariant {{ $labels.invariant }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InvariantViolated"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/overview"
+      # Does everything answer?
+      - alert: LoadShed
+        expr: sum by (service, reason) (rate(http_requests_refused_total{reason!="rate"}[1m])) > 1
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#LoadShed"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # An instance that `autoscale` starts or stops is asked for a while, too. The others must all answer.
+      # An instance that waits to start answers, and is as useless as one that is down.
+      # On Kubernetes a pod may start and terminate. The window covers the slowest job's last failed scrape.
+      - alert: TargetDown
+        expr: >-
+          (up{job!="load"} == 0
+          unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
+          and on (service) time() - autoscale_step_timestamp_seconds < 240)
+          or startup_waiting > 0)
+          unless on (pod) max_over_time(workload_pod_in_transition[30s]) > 0
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} ({{ $labels.job }})
+            {{ with $labels.dependency }}waits to start, for the {{ . }}{{ else }}does not answer Prometheus{{ end }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#TargetDown"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # A target that Docker's DNS no longer names has no `up` that could be 0: there are fewer than there were. "Were" is
+      # for half a minute: one that comes back with another address counts twice until Prometheus lets go of the old one.
+      # "No longer" is for half a minute, too: that long an instance may take to be replaced.
+      # What `autoscale` has taken away is not missed. Its word counts until the higher number has left the window.
+      # On Kubernetes the ready pods of every workload are compared with the desired number instead, except during a rollout.
+      # A scale-out has three minutes. The first rule still applies to a service that was scaled to zero.
+      - alert: InstanceGone
+        expr: >-
+          max_over_time(min_over_time(service:up:count[30s])[10m:15s])
+          - (service:up:count or 0 * max_over_time(service:up:count[10m])) > 0
+          unless on (service) (service:up:count >= on (service) autoscale_wanted_instances
+          and on (service) time() - autoscale_step_timestamp_seconds < 720)
+          unless on (service) label_replace(workload_wanted_instances > 0, "service", "$1", "workload", "(.+)")
+          or max by (service) (label_replace(
+          min by (workload) (min_over_time(workload_wanted_instances[3m])) - max by (workload) (workload_ready_instances) > 0
+          unless on (workload) workload_updating > 0, "service", "$1", "workload", "(.+)"))
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.service }} is missing {{ $value }} of its instances"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InstanceGone"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # A rolling update has instances with both values, too, but not for this long.
+      - alert: SettingsDiffer
+        expr: >-
+          max by (service, setting) (setting_value) != min by (service, setting) (setting_value)
+          unless on (service) label_replace(workload_updating > 0, "service", "$1", "workload", "(.+)")
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the instances of {{ $labels.service }} differ in {{ $labels.setting }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SettingsDiffer"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      - alert: BackendWithoutServer
+        # generated: backends, those of services only
+        expr: haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0
+        # end of generated
+        for: 10s
+        labels: {severity: page}
+        annotations:
+          summary: the edge has no ready instance of {{ $labels.proxy }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BackendWithoutServer"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # The gauge drops while the edge tries the instance again. One burst of errors holds it for 15 s, and does not page.
+      - alert: InstanceFailing
+        expr: max by (service, instance, route, method) (max_over_time(http_route_failing[15s])) > 0
+        for: 40s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} responds 500 to {{ $labels.method }} {{ $labels.route }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#InstanceFailing"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      - alert: EventLoopLagHigh
+        expr: >-
+          histogram_quantile(0.9, sum by (service, instance, le) (rate(event_loop_lag_seconds_bucket[1m])))
+          > 0.25
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} comes back to its work {{ $value | humanizeDuration }} too late"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EventLoopLagHigh"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # Do events arrive, in time, everywhere?
+      - alert: OutboxStalled
+        expr: max by (service) (outbox_oldest_age_seconds) > 15
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: an event of {{ $labels.service }} has waited in the outbox for {{ $value | humanizeDuration }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxStalled"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: BrokerConnectionDown
+        expr: min by (service, instance, vhost, purpose) (broker_connected) == 0
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has had no connection to {{ $labels.purpose }} in {{ $labels.vhost }} for 30 s"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: RelayHung
+        expr: max by (service, instance) (relay_pass_age_seconds) > 60
+        labels: {severity: page}
+        annotations:
+          summary: the relay of {{ $labels.instance }} has not ended a pass for {{ $value | humanizeDuration }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RelayHung"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: EffectsStalled
+        expr: max by (service, kind) (effects_oldest_age_seconds) > 30
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: a {{ $labels.kind }} of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsStalled"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      - alert: TimersOverdue
+        expr: max by (service) (timers_overdue_seconds) > 30
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: a timer of {{ $labels.service }} has been due for {{ $value | humanizeDuration }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#TimersOverdue"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      - alert: MessageAgeHigh
+        expr: histogram_quantile(0.9, sum by (service, vhost, le) (rate(message_age_seconds_bucket[1m]))) > 5
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} handles events of {{ $labels.vhost }} {{ $value | humanizeDuration }} late"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#MessageAgeHigh"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: PartitionSkew
+        expr: >-
+          max by (vhost, consumer) (queue:messages_ready:partition)
+          > 2.5 * avg by (vhost, consumer) (queue:messages_ready:partition)
+          and max by (vhost, consumer) (queue:messages_ready:partition) > 100
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others few
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionSkew"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: EventsFailing
+        expr: max by (service) (retrying_subjects) > 0
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          # generated: subjects, from quicksand.toml by `quicksand generate`
+          summary: "{{ $labels.service }} retries failing events of {{ $value }} orders"
+          # end of generated
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EventsFailing"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: ParkedMessages
+        expr: max by (service) (parked_messages) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} events or effects of {{ $labels.service }} wait for a person"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ParkedMessages"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: DeadLetters
+        expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~".+[.]dead"}) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} dead letters in {{ $labels.queue }} of {{ $labels.vhost }}, and nobody parks them"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#DeadLetters"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: QueueWithoutConsumer
+        expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue!~".+[.]marker"}) == 0
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: nobody consumes {{ $labels.queue }} in {{ $labels.vhost }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#QueueWithoutConsumer"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: PartitionWithoutHolder
+        expr: max by (service, partition) (partition_held) == 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: no instance of {{ $labels.service }} consumes partition {{ $labels.partition }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionWithoutHolder"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: UnroutableMessages
+        expr: sum by (service, type) (increase(messages_published_total{result="returned"}[5m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#UnroutableMessages"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: BrokerDataLost
+        expr: sum by (service) (increase(outbox_republished_total[5m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: the broker has lost its data, and {{ $labels.service }} republishes its outbox
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDataLost"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      # The Pushgateway keeps the last count for ever, also when nobody compares any more.
+      - alert: BrokerDrift
+        expr: max(broker_differences) > 0 and time() - max(broker_compared_timestamp_seconds) < 120
+        for: 20s
+        labels: {severity: ticket}
+        annotations:
+          summary: the broker differs from its declaration in {{ $value }} places, which quicksand doctor names
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDrift"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: BrokerAlarm
+        expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "RabbitMQ blocks everybody who publishes: memory or disk is short"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerAlarm"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: BrokerMemoryHigh
+        expr: max(rabbitmq_process_resident_memory_bytes / rabbitmq_resident_memory_limit_bytes) > 0.8
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: RabbitMQ has used {{ $value | humanizePercentage }} of what it may before it blocks publishers
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      # Is a dependency failing, and do the guards hold?
+      # Requests report the fault only while they come, so the last half minute counts.
+      - alert: SystemicFault
+        expr: max by (service, cause) (max_over_time(systemic_fault[30s])) > 0
+        for: 35s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.service }} has paused, because its environment is broken ({{ $labels.cause }})"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SystemicFault"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      - alert: TokenIssuerDown
+        expr: sum by (service) (rate(token_key_fetches_total{outcome="failed"}[1m])) > 0
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} cannot fetch the keys of the OpenID Connect issuer"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#TokenIssuerDown"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      - alert: CircuitBreakerOpen
+        expr: >-
+          max by (service, dependency) (circuit_breaker_state{state!="closed"}) > 0
+          and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0
+        for: 5s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} leaves {{ $labels.dependency }} alone: it fails or is too slow"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#CircuitBreakerOpen"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      - alert: RetryAmplification
+        expr: >-
+          sum by (service, kind) (rate(effect_calls_total{result=~"done|retry"}[1m]))
+          / sum by (service, kind) (rate(effect_calls_total{result="done"}[1m])) > 2
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} makes {{ $value }} calls for each {{ $labels.kind }} that succeeds"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RetryAmplification"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      - alert: BulkheadSaturated
+        expr: max by (service, dependency) (bulkhead_in_use / bulkhead_limit) >= 1
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: all of {{ $labels.service }}'s calls to {{ $labels.dependency }} are taken
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BulkheadSaturated"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      # Are the databases, their replica and the cache well?
+      # A rollout of Postgres on Kubernetes includes a switchover, which may take half a minute.
+      - alert: NoPrimary
+        expr: >-
+          sum(patroni_primary) == 0
+          unless (max(workload_updating{workload="postgres"}) > 0 and max(max_over_time(patroni_primary[30s])) > 0)
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "no Postgres node leads: nothing can be written"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#NoPrimary"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # Counted until the scrape, not until now: a late scrape is no fault of etcd.
+      - alert: EtcdAway
+        expr: min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "no Postgres node reaches etcd: start it, and restart neither node"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdAway"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # Without etcd no node knows that it is synchronous. That is EtcdAway, whose runbook says the opposite.
+      # A rollout on Kubernetes restarts each standby.
+      - alert: NoSynchronousStandby
+        expr: >-
+          sum(patroni_sync_standby) == 0 unless min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 5
+          unless max(max_over_time(workload_updating{workload="postgres"}[30s])) > 0
+        for: 10s
+        labels: {severity: page}
+        annotations:
+          summary: "no standby is synchronous: if the primary is lost now, nobody can write until it is back"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # A base backup is due each day, and the log is archived within a second.
+      - alert: BackupBehind
+        expr: max(backup_age_seconds) > 26 * 3600 or max(backup_log_waiting_seconds) > 120
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the backups are {{ $value | humanizeDuration }} behind: what is newer may not be restorable"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#BackupBehind"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: ReplicaNotStreaming
+        expr: sum(patroni_postgres_streaming) == 0
+        for: 10s
+        labels: {severity: ticket}
+        annotations:
+          summary: "no replica gets the log: reads are the primary's, and grow old elsewhere"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaNotStreaming"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: ReplicaLagHigh
+        expr: max(replica_lag_seconds) > 3
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: the replica is {{ $value | humanizeDuration }} behind
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: ReplicaUnusable
+        expr: min by (service) (replica_usable) == 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} reads from the primary, because the replica is away, failing or behind"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaUnusable"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: RowLocked
+        expr: sum by (service, table) (increase(database_row_locked_total[30s])) > 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} rejects requests, because a row of {{ $labels.table }} stays locked"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RowLocked"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: PoolExhausted
+        expr: >-
+          max by (service, instance, pool) (
+          database_pool_in_use_connections / database_pool_limit_connections) >= 1
+          or max by (service, instance, pool) (increase(database_pool_timeouts_total[1m])) > 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has no connection left in its pool {{ $labels.pool }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#PoolExhausted"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # Without a replica all three pools are on the primary. Each instance has one more connection, to watch the node.
+      - alert: ConnectionLimitLow
+        expr: >-
+          min by (service) (database_connection_limit)
+          < sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: IndexMissing
+        expr: max by (service, index) (database_index_missing) > 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "the database of {{ $labels.service }} lacks the index {{ $labels.index }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#IndexMissing"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: CacheHitRatioLow
+        expr: >-
+          sum by (cache) (rate(cache_requests_total{result=~"hit|negative|absent"}[2m]))
+          / sum by (cache) (rate(cache_requests_total[2m])) < 0.5
+          and sum by (cache) (rate(cache_requests_total[2m])) > 1
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: the cache answers only {{ $value | humanizePercentage }} of the reads of {{ $labels.cache }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: RedisEvictions
+        expr: increase(redis_evicted_keys_total[5m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Redis threw {{ $value }} keys out within five minutes: it is too small for what is read"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisEvictions"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: RedisAway
+        expr: sum by (service) (rate(redis_away_total[1m])) > 0.1 or min(redis_up) == 0
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: "Redis does not answer: reads are slower, and right"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisAway"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
