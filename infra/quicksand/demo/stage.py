@@ -51,7 +51,7 @@ def breakable_stack(addresses: Addresses, name: str) -> Stack | None:
     """The stack on this host, if these are its addresses and its instances can be frozen and added."""
     try:
         stack = runtimes.running(name)
-        if stack.runtime == "swarm" or not stack.components():
+        if stack.runtime in {"swarm", "kubernetes"} or not stack.components():
             return None
         return stack if stack.addresses["EDGE_URL"] == addresses.edge else None
     except StackError:

@@ -278,6 +278,8 @@ def refuse_unable(stack: Stack, action: str, targets: Iterable[str]) -> None:
             continue
         if action == "control":
             raise StackError(f"{component} takes such commands inside its container only: use quicksand drill")
+        if stack.runtime == "kubernetes":
+            raise StackError(f"this cluster cannot {action} {component}: use the lab (quicksand lab up)")
         raise StackError(f"only the container engine can {action} {component}: use the profile hands, or make")
 
 

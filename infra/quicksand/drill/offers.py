@@ -108,7 +108,7 @@ def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
         title=drill.title,
         question=drill.question,
         seen=drill.seen or f'{drill.title}. The panel "{panel.title}" shows it.',
-        cannot="it needs a Swarm cluster: quicksand swarm up"
+        cannot="it needs a cluster: quicksand lab up, or quicksand swarm up"
         if cannot and drill.name.startswith("machine-")
         else cannot,
         parts=[_part(name) for name in drill.fault.components],

@@ -14,6 +14,8 @@ from quicksand.base.parser import Parser
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.clients.command import sentences
 from quicksand.runtimes import compose, docker
+from quicksand.runtimes.kubernetes import one_off
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
 
 
 def main() -> None:
@@ -28,6 +30,8 @@ def main() -> None:
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
             words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
             sys.exit(docker.show(*words, *sys.argv[1:], environment=stack.environment()))
+        elif isinstance(stack, KubernetesStack):
+            sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *sys.argv[1:]]))
         else:
             os.environ.update(stack.variables(service))
     runpy.run_module("chassis", run_name="__main__", alter_sys=True)

@@ -18,6 +18,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import EXTERNAL
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.ops import external, faults, starting
+from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import RUNTIMES, for_down, implementation, running
 from quicksand.stack import Component, StackError, remembered, rotation
 from quicksand.stack.rotation import KINDS, TOKENS
@@ -34,6 +35,7 @@ def main() -> None:
     for name in ("runtime", "confirm"):  # those who act on them read the environment
         if value := getattr(arguments, name, None):
             os.environ[name.upper()] = value
+    _export_cluster(arguments)
     try:
         with output.may_close():
             COMMANDS.get(arguments.command, _fault)(arguments)
@@ -41,6 +43,21 @@ def main() -> None:
         sys.exit(str(error))
     except KeyboardInterrupt:
         sys.exit(starting.INTERRUPTED)
+
+
+def _export_cluster(arguments: argparse.Namespace) -> None:
+    """Any of these options chooses Kubernetes."""
+    values = os.pathsep.join(getattr(arguments, "values", []))
+    given = {target.CONTEXT: getattr(arguments, "context", ""), target.NAMESPACE: getattr(arguments, "namespace", "")}
+    for variable, value in (
+        given | {target.REGISTRY: getattr(arguments, "registry", ""), target.VALUES: values}
+    ).items():
+        if value:
+            if (arguments.runtime or "kubernetes") != "kubernetes":
+                sys.exit(
+                    f"--{variable.partition('_')[2].lower()} is for Kubernetes: leave out --runtime {arguments.runtime}"
+                )
+            os.environ.update({variable: value, "RUNTIME": "kubernetes"})
 
 
 def _parser() -> Parser:
@@ -61,6 +78,11 @@ def _parser() -> Parser:
     up.add_argument("--base-port", default=base, help=f"the edge's port; {BLOCK - 1} more follow (env BASE_PORT)")
     up.add_argument("--replicas", type=int, help="instances of each service (default: as in service.toml)")
     up.add_argument("--set", action="append", default=[], metavar="SERVICE.QS_X=VALUE", help="override a setting")
+    cluster = up.add_argument_group("on Kubernetes; each is kept for the next commands")
+    cluster.add_argument("--context", help=f"of kubectl; its current one is never used (env {target.CONTEXT})")
+    cluster.add_argument("--namespace", help=f"it is created if it is missing (env {target.NAMESPACE})")
+    cluster.add_argument("--registry", help="where to push the images, or local; the lab needs none")
+    cluster.add_argument("--values", action="append", default=[], metavar="FILE", help="the chart's values; repeatable")
     down = command("down", "stop the stack, and keep its data")
     down.add_argument("--volumes", action="store_true", help="also delete the data")
     down.add_argument("--confirm", metavar="STACK", help="the stack's name, to delete production data (env CONFIRM)")
@@ -104,15 +126,17 @@ def _down(arguments: argparse.Namespace) -> None:
 
 def _status(arguments: argparse.Namespace) -> None:
     components = running(arguments.stack).components()
-    print(f"{'COMPONENT':<22}{'STATE':<12}{'PID':>8}{'FOR':>10}  PORTS")
+    on_nodes = any(one.node for one in components)
+    print(f"{'COMPONENT':<22}{'STATE':<12}{'NODE' if on_nodes else 'PID':>8}{'FOR':>10}  PORTS")
     for one in components:
         ports = " ".join(map(str, one.ports))
-        print(f"{one.name:<22}{one.state:<12}{one.pid or '-':>8}{_age(one):>10}  {ports}")
+        where = one.node if on_nodes else one.pid
+        print(f"{one.name:<22}{one.state:<12}{where or '-':>8}{_age(one):>10}  {ports}")
     sys.exit(0 if all(one.state == "ready" for one in components) else 1)
 
 
 def _age(component: Component) -> str:
-    if not component.pid:
+    if not (component.pid or (component.node and component.started)):
         return "-"
     minutes, seconds = divmod(int(time.time() - component.started), 60)
     return f"{minutes // 60}h{minutes % 60:02}m" if minutes >= 60 else f"{minutes}m{seconds:02}s"

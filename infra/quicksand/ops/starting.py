@@ -33,8 +33,9 @@ def up(
         if not stack.up(replicas=replicas, settings=settings):
             _say(f"'{stack.name}' is up already, nothing to do")
     finally:
-        if stack.running:  # if only a part of it
-            remembered.started(name, runtime, base_port)
+        with suppress(StackError):  # a cluster that cannot be asked; the first error says so
+            if stack.running:  # if only a part of it
+                remembered.started(name, runtime, base_port)
     _say("\n".join(addresses.lines(stack.places)))
 
 

@@ -5,18 +5,21 @@ import sys
 from importlib import import_module
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.runtimes.kubernetes import target
 from quicksand.stack import DEFAULT_STACK, Report, Stack, StackError, remembered
 
 # Each runtime's class, below this package.
 CLASSES = {
     "compose": "compose.ComposeStack",
     "swarm": "swarm.SwarmStack",
+    "kubernetes": "kubernetes.stack.KubernetesStack",
     "native": "native.NativeStack",
     "remote": "remote.stack.RemoteStack",
     "reached": "remote.network_faults.ReachedStack",
 }
 # The first that this machine can run starts a new stack.
-RUNTIMES = ("compose", "swarm", "native")
+LOCAL = ("compose", "swarm", "native")
+RUNTIMES = (*LOCAL, "kubernetes")  # a cluster is used only if it was named
 ELSEWHERE = ("remote", "reached")  # stacks that others have started
 PORTABLE = ("compose",)  # all others need Linux
 PLACES = {"compose": "containers", "native": "plain processes"}  # swarm: three engines start where RUNTIME says so
@@ -40,7 +43,7 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
     """
     named = name or remembered.name()
     name = named or DEFAULT_STACK
-    for runtime in reversed(_allowed()):  # the engine of containers takes longest to ask
+    for runtime in reversed(_allowed(name)):  # the engine of containers takes longest to ask
         if (stack := implementation(runtime)(name, report=report)).running:
             if not named and stack.checkout not in {None, CHECKOUT}:
                 raise ForeignError(
@@ -53,8 +56,9 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 
 def for_up(name: str) -> tuple[str, str]:
     """How to bring this stack up, and why: as RUNTIME says, as it runs already, where its data is, or as can be."""
-    if len(allowed := _allowed()) == 1:
-        return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else "plain processes need Linux"
+    if len(allowed := _allowed(name)) == 1:
+        why = "its cluster is named" if allowed == ("kubernetes",) else "plain processes need Linux"
+        return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else why
     try:
         return running(name).runtime, "it runs that way already"
     except StackError:
@@ -77,8 +81,10 @@ def for_down(name: str | None) -> str:
     except ForeignError:
         raise
     except StackError:
-        name, allowed = name or remembered.name_or_default(), _allowed()
-    if len(allowed) > 1 and (holders := _holders(name)):
+        name = name or remembered.name_or_default()
+    if len(allowed := _allowed(name)) == 1:
+        return allowed[0]
+    if holders := _holders(name):
         return holders[0]
     return next((runtime for runtime in allowed if implementation(runtime)(name).exists), allowed[-1])
 
@@ -99,13 +105,13 @@ def _holders(name: str) -> list[str]:
     return sorted(found, key=lambda runtime: runtime != last)
 
 
-def _allowed() -> tuple[str, ...]:
-    """All that this system has, or the one in RUNTIME. Raises `StackError` if that one cannot be."""
-    here = RUNTIMES if sys.platform == "linux" else PORTABLE
+def _allowed(name: str) -> tuple[str, ...]:
+    """All that this system has, the stack's cluster, or the one in RUNTIME. Raises `StackError` if that cannot be."""
+    here = LOCAL if sys.platform == "linux" else PORTABLE
     forced = os.environ.get("RUNTIME")
     if not forced:
-        return here
-    if forced in (*here, *ELSEWHERE):
+        return ("kubernetes",) if target.in_shell() or remembered.runtime(name) == "kubernetes" else here
+    if forced in (*here, "kubernetes", *ELSEWHERE):
         return (forced,)
     if forced in RUNTIMES:
         raise StackError(f"RUNTIME={forced} needs Linux: leave it out, and the stack runs in containers")

@@ -1,4 +1,4 @@
-"""What a stack can do, whichever way it runs. Each runtime implements this: `NativeStack`, `ComposeStack`.
+"""What a stack can do, whichever way it runs. Each runtime implements this.
 
 Operations return when they are done, and raise `StackError` when they cannot be. Mypy sees to it that a runtime has all
 that is only described here.
@@ -40,6 +40,7 @@ class Component:
     pid: int  # 0 where it does not run
     started: float  # UNIX time
     ports: tuple[int, ...]
+    node: str = ""  # of a Kubernetes cluster
 
 
 class Extra(Protocol):

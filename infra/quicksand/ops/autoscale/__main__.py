@@ -1,6 +1,6 @@
 """`quicksand autoscale [SERVICE ..]`: add an instance while a backlog lasts, and remove it later.
 
-For Compose and Swarm. It runs until it is interrupted, and leaves the instances as they are then.
+For Compose, Swarm and Kubernetes. It runs until it is interrupted, and leaves the instances as they are then.
 """
 
 import argparse
@@ -42,7 +42,7 @@ def parse(words: list[str]) -> argparse.Namespace:
     add = parser.add_argument
     add("services", nargs="*", metavar="SERVICE", help="services to scale (all)")
     add("--stack", help="stack name (default: $STACK, or the last one started)")
-    add("--min", type=int, help="minimum instances per service (as in service.toml; on Swarm at least 2)")
+    add("--min", type=int, help="minimum instances per service (as in service.toml; in a cluster at least 2)")
     add("--max", type=int, default=4, help="maximum instances per service (4)")
     add("--backlog", type=float, default=5, metavar="SECONDS", help="scale up above this time to drain (5)")
     add("--pause", type=float, default=30, metavar="SECONDS", help="cooldown between scaling steps (30)")

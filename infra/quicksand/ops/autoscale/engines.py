@@ -8,6 +8,7 @@ from quicksand.base.services import SERVICES
 from quicksand.ops.autoscale.readings import Count
 from quicksand.runtimes import compose, docker
 from quicksand.runtimes.compose.changing import Change
+from quicksand.runtimes.kubernetes.stack import MIN_REPLICAS, KubernetesStack
 from quicksand.runtimes.swarm import deployed
 from quicksand.runtimes.swarm.translate import REPLICAS
 from quicksand.stack import Report, Stack, StackError
@@ -88,13 +89,33 @@ class Swarm:
         return docker.run(*self._stack.manager, *words, timeout_seconds=SCALE_SECONDS)
 
 
+class Kubernetes:
+    def __init__(self, stack: KubernetesStack) -> None:
+        self._stack = stack
+
+    def declared(self, service: str) -> int:
+        return max(MIN_REPLICAS, SERVICES[service].replicas)
+
+    def counts(self) -> dict[str, Count]:
+        found = self._stack.release().workloads
+        return {name: Count(found[name].replicas, found[name].ready_replicas) for name in SERVICES if name in found}
+
+    def add(self, service: str, instances: int) -> None:
+        self._stack.scale({service: instances})
+
+    def remove(self, service: str, instances: int) -> None:
+        self._stack.scale({service: instances})
+
+
 def of(stack: Stack, report: Report) -> Engine:
     """Raises `StackError` for a stack without an engine."""
     if isinstance(stack, compose.ComposeStack):
         return Compose(stack, report)
     if isinstance(stack, deployed.DeployedStack):
         return Swarm(stack)
+    if isinstance(stack, KubernetesStack):
+        return Kubernetes(stack)
     raise StackError(
-        f"autoscale needs Compose or Swarm, and '{stack.name}' does not run there:"
+        f"autoscale needs Compose, Swarm or Kubernetes, and '{stack.name}' does not run there:"
         " choose its number of instances yourself, as in: quicksand up --replicas 2"
     )

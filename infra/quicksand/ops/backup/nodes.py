@@ -1,5 +1,6 @@
 """Runs the commands of `quicksand.archive` on the Postgres nodes."""
 
+import re
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -94,4 +95,5 @@ class RestoreLock(ExitStack):
 
 
 def _failure(node: str, said: str) -> StackError:
+    said = re.sub(r"command terminated with exit code \d+", "", said)  # kubectl's line
     return StackError(f"{node}: {(said.strip() or 'the command has failed without a message').splitlines()[-1]}")

@@ -52,6 +52,8 @@ def _checker(name: str) -> Callable[[str], int]:
         return _natively(name)
     if runtime == "compose":
         return _in_containers(name)
+    if runtime == "kubernetes":
+        return _in_pods(name)
     raise StackError(f"with RUNTIME={runtime}, run this in a container of the service: python -m chassis check SERVICE")
 
 
@@ -71,6 +73,13 @@ def _natively(name: str) -> Callable[[str], int]:
 def _in_containers(name: str) -> Callable[[str], int]:
     run, definitions = _compose(name)
     return lambda service: run(service, "python", *_words(service, definitions))
+
+
+def _in_pods(name: str) -> Callable[[str], int]:
+    from quicksand.runtimes.kubernetes import one_off, stack  # noqa: PLC0415  only where it is used
+
+    cluster = stack.KubernetesStack(name).cluster
+    return lambda service: one_off.run(cluster, f"check-{service}", ["python", *_words(service, PLAIN_DEFINITIONS)])
 
 
 def _observer(name: str) -> int:

@@ -11,6 +11,7 @@ from quicksand.base.services import SERVICES
 from quicksand.ops.story.steps import Step, Turn
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import container_stack
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import Stack
 
 KNOWN = {"time", "level", "service", "event", "subject", "correlation_id", "event_id", "trace_id", "span_id"}
@@ -23,6 +24,8 @@ def search(stack: Stack, ids: Collection[str], since: datetime) -> Lines | None:
     """`None` where the logs cannot be read from here. `since` only saves time."""
     if stack.runtime == "native":
         return in_files(Path(stack.addresses["QUICKSAND_DIRECTORY"], "logs"), ids)
+    if isinstance(stack, KubernetesStack):
+        return _in_pods(stack, ids, since)
     if not isinstance(stack, container_stack.ContainerStack):
         return None
     ours = {name: one for name, one in stack.containers.items() if one.service in SERVICES}
@@ -33,6 +36,17 @@ def search(stack: Stack, ids: Collection[str], since: datetime) -> Lines | None:
 
     with ThreadPoolExecutor() as pool:
         return [line for lines in pool.map(of, ours) for line in lines]
+
+
+def _in_pods(stack: KubernetesStack, ids: Collection[str], since: datetime) -> Lines:
+    found = []
+    for name, pod in stack.release().components.items():
+        if pod and pod.workload in SERVICES and pod.container_id:
+            text = stack.cluster.run(
+                "logs", pod.name, f"--since-time={since.astimezone().isoformat(timespec='seconds')}"
+            )
+            found += _naming(name, text.splitlines(), ids)
+    return found
 
 
 def in_files(directory: Path, ids: Collection[str]) -> Lines:

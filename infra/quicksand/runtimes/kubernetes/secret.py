@@ -1,15 +1,23 @@
 """The Secret that the chart reads. A key is a file's place in a directory of secrets, with a dot for the slash."""
 
+import base64
 from collections.abc import Mapping
+from pathlib import Path
+from secrets import token_hex
 
-from quicksand.base.passwords import FILES
+from quicksand.base import backup_settings
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS
+from quicksand.runtimes.docker import preflight, production
+from quicksand.runtimes.docker.preflight import SIGNING_KEY
 
+NAME = "quicksand"  # of the one that `quicksand up` makes
 DEVELOPMENT = "infra/compose/secrets"
-TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"
 COOKIE = "erlang/cookie"  # by which the brokers know each other. It cannot be rotated while they serve
 BACKUP_CONF = "backup.conf"
-REQUIRED = (*FILES.values(), "grafana/admin", TOKEN_KEYS, COOKIE, BACKUP_CONF)
+KEYS = (preflight.TOKEN_KEYS, SIGNING_KEY)
+REQUIRED = (*preflight.SECRETS, COOKIE, BACKUP_CONF)
 
 
 def key(place: str) -> str:
@@ -34,3 +42,36 @@ def development(sources: Mapping[str, bytes]) -> dict[str, str]:
     paths[BACKUP_CONF] = "infra/compose/backup.conf"
     found = {key(place): sources[path].decode() for place, path in paths.items()}
     return dict(sorted((found | {key(COOKIE): "dev-only-erlang-cookie"}).items()))
+
+
+def contents(directory: Path, *, environment: str) -> dict[str, bytes]:
+    """The Secret's data from a directory of secrets, BACKUP_CONF and the simulators' variables. Raises `StackError`.
+
+    A directory that has no cookie for the brokers gets one.
+    """
+    production.refuse_committed(directory)
+    preflight.refuse_secrets(directory)
+    _add_cookie(directory / COOKIE)
+    files = {place: directory / place for place in (*REQUIRED, SIGNING_KEY) if (directory / place).is_file()}
+    files[BACKUP_CONF] = backup_settings.file_for_containers()
+    for shared in SHARED_SECRETS:
+        file = preflight.shared_file(shared)
+        if environment == preflight.DEVELOPMENT or file != CHECKOUT / DEFAULT.format(preflight.environment()):
+            files[shared.place] = file
+    return {key(place): content for place, file in sorted(files.items()) if (content := file.read_bytes()).strip()}
+
+
+def manifest(name: str, data: Mapping[str, bytes]) -> dict[str, object]:
+    encoded = {key: base64.b64encode(content).decode() for key, content in data.items()}
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": encoded}
+
+
+def _add_cookie(file: Path) -> None:
+    try:
+        if not file.exists():
+            file.parent.mkdir(exist_ok=True)
+            file.write_text(token_hex(32) + "\n")
+    except OSError as error:
+        raise StackError(
+            f"{file} is missing and cannot be written ({error.strerror}): put a random word there"
+        ) from None

@@ -1,0 +1,106 @@
+"""`kubectl` and `helm` for one namespace of one context: every call has a timeout, every failure is one sentence."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+from dataclasses import dataclass
+from typing import Any
+
+from quicksand.base.errors import StackError
+from quicksand.runtimes.kubernetes import lab
+
+Row = dict[str, Any]
+
+TIMEOUT_SECONDS = 60.0
+REQUEST_TIMEOUT = "--request-timeout=10s"
+UNREACHABLE = re.compile(
+    r"connection to the server .* was refused|Unable to connect to the server|cluster unreachable"
+    r"|context deadline exceeded|Client\.Timeout|no route to host|network is unreachable",
+    re.IGNORECASE,
+)
+UNKNOWN_CONTEXT = re.compile(r"context \S+ does not exist|context was not found")
+# What `kubectl exec` and Helm put around the message that matters.
+NOISE = re.compile(
+    r"command terminated with exit code \d+|Use --debug flag.*|^(?:[Ee]rror: )(?:(?:UPGRADE|INSTALLATION) FAILED: )?"
+    r"(?:execution error at \([^)]*\): )?|^(?:level=|[IWE]\d{4} ).*",
+    re.MULTILINE,
+)
+
+
+@dataclass(frozen=True)
+class Cluster:
+    context: str
+    namespace: str
+
+    @property
+    def is_lab(self) -> bool:
+        return self.context == lab.CONTEXT
+
+    def kubectl(self, *words: str) -> list[str]:
+        """The command line. Raises `StackError` if there is no `kubectl`, or the lab is down."""
+        return [*self._program("kubectl"), f"--context={self.context}", f"--namespace={self.namespace}", *words]
+
+    def run(self, *words: str, stdin: str = "", timeout_seconds: float = TIMEOUT_SECONDS) -> str:
+        """What `kubectl` prints. Raises `StackError`."""
+        return self._run(self.kubectl(*words), f"kubectl {words[0]}", stdin, timeout_seconds)
+
+    def helm(self, *words: str, stdin: str = "", timeout_seconds: float = 300.0) -> str:
+        """What `helm` prints. Raises `StackError`."""
+        command = [*self._program("helm"), f"--kube-context={self.context}", f"--namespace={self.namespace}", *words]
+        return self._run(command, f"helm {words[0]}", stdin, timeout_seconds)
+
+    def show(self, *words: str) -> int:
+        """Run `kubectl` on this terminal. Returns its exit status."""
+        return subprocess.run(self.kubectl(*words), check=False).returncode  # noqa: S603  no shell
+
+    def get(self, *words: str) -> list[Row]:
+        """The objects that `kubectl get` finds. One that is named and missing is left out."""
+        found = json.loads(self.run("get", *words, "--output=json", "--ignore-not-found", REQUEST_TIMEOUT) or "{}")
+        rows: list[Row] = found.get("items", [found] if found else [])
+        return rows
+
+    def patch(self, kind: str, name: str, change: Row) -> None:
+        self.run("patch", kind, name, "--type=merge", f"--patch={json.dumps(change)}", REQUEST_TIMEOUT)
+
+    def apply(self, document: Row, manager: str = "quicksand") -> None:
+        """Set these fields, and keep what other managers have set. The document is on no command line."""
+        options = ("--server-side", "--force-conflicts", f"--field-manager={manager}")
+        self.run("apply", *options, "--filename=-", stdin=json.dumps(document))
+
+    def _program(self, name: str) -> list[str]:
+        if self.is_lab:
+            if not lab.running():
+                raise StackError("the lab is down: start it with quicksand lab up")
+            return [str(lab.program(name)), f"--kubeconfig={lab.KUBECONFIG}"]
+        if found := shutil.which(name) or lab.program(name):
+            return [str(found)]
+        raise StackError(f"there is no {name} command here: install it, and put it on the PATH")
+
+    def _run(self, command: list[str], what: str, stdin: str, timeout_seconds: float) -> str:
+        direct = {"NO_PROXY": "*", "no_proxy": "*"} if self.is_lab else {}  # no proxy can reach the lab
+        try:
+            done = subprocess.run(  # noqa: S603  no shell
+                command,
+                input=stdin,
+                env=os.environ | direct,
+                capture_output=True,
+                text=True,
+                errors="replace",
+                check=False,
+                timeout=timeout_seconds,
+            )
+        except subprocess.TimeoutExpired:
+            raise StackError(f"{what} did not end within {timeout_seconds:.0f} s: {self._advice}") from None
+        if done.returncode == 0:
+            return done.stdout
+        if UNKNOWN_CONTEXT.search(done.stderr):
+            raise StackError(f"there is no context '{self.context}': name one that kubectl config get-contexts lists")
+        if UNREACHABLE.search(done.stderr) and "command terminated" not in done.stderr:
+            raise StackError(f"the cluster '{self.context}' does not respond: {self._advice}")
+        raise StackError(" ".join(NOISE.sub("", done.stderr).split()) or f"{what} failed without a message")
+
+    @property
+    def _advice(self) -> str:
+        return "see quicksand lab status" if self.is_lab else f"see kubectl --context {self.context} cluster-info"

@@ -1,0 +1,184 @@
+"""Stopping, starting and breaking one component, or one node of the lab.
+
+Kubernetes restarts what is killed and replaces what is deleted. So a component stays down only by a lower number of
+replicas, or for a Postgres member by the file `hold` in its volume. Freezing, cutting off and everything about nodes
+need the lab: no other cluster's nodes are ever touched.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from threading import Lock
+
+from quicksand.base.errors import StackError
+from quicksand.base.waiting import until
+from quicksand.runtimes.kubernetes import lab
+from quicksand.runtimes.kubernetes.cluster import Cluster
+from quicksand.runtimes.kubernetes.lab import host
+from quicksand.runtimes.kubernetes.release import CLUSTERED, STOPPED, Pod, Release, Workload
+
+HOLD = "/var/lib/postgresql/data/hold"
+STOP_SECONDS = 180.0
+DRAIN_SECONDS = 600
+_changing = Lock()  # instances get their names by counting, so they are stopped one at a time
+
+
+class Components:
+    """Each method raises `StackError` for a name that is none, and for what cannot be done here."""
+
+    def __init__(self, cluster: Cluster, read: Callable[[], Release]) -> None:
+        self._cluster, self._read = cluster, read
+
+    def pods(self, component: str, release: Release | None = None) -> list[Pod]:
+        """Its pod, if it has one. `rabbitmq` is all brokers."""
+        release = release or self._read()
+        if component == "rabbitmq" and component in release.workloads:
+            return release.pods_of(component)
+        if component not in release.components:
+            raise StackError(f"there is no component '{component}': choose one of {', '.join(release.components)}")
+        return [*filter(None, [release.components[component]])]
+
+    def running(self, component: str) -> list[Pod]:
+        if found := [pod for pod in self.pods(component) if pod.container_id]:
+            return found
+        raise StackError(f"{component} does not run: start it with: quicksand start {component}")
+
+    def execute(self, pod: Pod, *command: str, stdin: str = "", timeout_seconds: float = 60) -> str:
+        """What a command prints in the pod's main container."""
+        words = ("exec", "--stdin", pod.name, f"--container={pod.container['name']}", "--", *command)
+        return self._cluster.run(*words, stdin=stdin, timeout_seconds=timeout_seconds)
+
+    def kill(self, component: str) -> None:
+        """Outside the lab, where no signal can be sent, the pod gets one second to stop."""
+        for pod in (pods := self.running(component)):
+            if self._cluster.is_lab:
+                lab.kill_container(pod.node, pod.container_id)
+            else:
+                self._cluster.run("delete", "pod", pod.name, "--grace-period=1", "--wait=false")
+        self._wait_ended(pods)
+
+    def restart(self, component: str) -> None:
+        pods = self.running(component)
+        self._cluster.run("delete", "pod", *(pod.name for pod in pods), "--wait=false")
+        self._wait_ended(pods)
+
+    def stop(self, component: str, *, gracefully: bool = True) -> None:
+        with _changing:
+            release = self._read()
+            pods, workload = self.pods(component, release), release.workload_of(component)
+            if component in workload.stopped:
+                return
+            if workload.name == "rabbitmq" != component:
+                raise StackError("a StatefulSet cannot stop one member: stop rabbitmq, or its node")
+            if workload.name == "postgres":
+                self.execute(self.running(component)[0], "touch", HOLD)
+                self._record(workload, [*workload.stopped, component], workload.replicas)
+            else:
+                self._scale_down(workload, component, pods, gracefully=gracefully)
+        if workload.name != "postgres":
+            self._wait_ended(pods)
+        elif gracefully:
+            self.restart(component)
+        else:
+            self.kill(component)
+
+    def launch(self, component: str) -> None:
+        """Undo `stop`, without waiting until it is ready."""
+        with _changing:
+            release = self._read()
+            self.pods(component, release)
+            workload = release.workload_of(component)
+            left = [name for name in workload.stopped if name != component]
+            if workload.name == "postgres":
+                self._wait(lambda: self._release_hold(component), f"{component} does not start")
+                self._record(workload, left, workload.replicas)
+            elif component in workload.stopped:
+                more = len(self._cluster.get("services", f"--selector=quicksand/member-of={component}")) or 1
+                self._record(workload, left, workload.replicas + more)
+
+    def freeze(self, component: str) -> None:
+        self.refuse_outside_lab("freeze a container")
+        for pod in self.running(component):
+            lab.pause_container(pod.node, pod.container_id)
+
+    def resume(self, component: str) -> None:
+        self.refuse_outside_lab("freeze a container")
+        for pod in self.pods(component):
+            lab.resume_container(pod.node, pod.container_id)
+
+    @contextmanager
+    def cut(self, instance: str, servers: Iterable[str]) -> Iterator[None]:
+        """The instance's pod drops every packet to and from these components' pods and Services."""
+        release, (pod,) = self._read(), self.running(instance)
+        others = [other for server in servers for other in self.pods(server, release)]
+        names = {name for other in others for name in (other.name, other.workload)}
+        services = [
+            row["spec"]["clusterIP"] for row in self._cluster.get("services") if row["metadata"]["name"] in names
+        ]
+        addresses = ",".join([*services, *(other.address for other in others if other.address)])
+        iptables = (
+            "nsenter",
+            "--net",
+            f"--target={lab.container_pid(pod.node, pod.container_id)}",
+            "iptables",
+            "--wait",
+        )
+        try:
+            host.run(*iptables, "--append", "OUTPUT", "--destination", addresses, "--jump", "DROP")
+            host.run(*iptables, "--append", "INPUT", "--source", addresses, "--jump", "DROP")
+            yield
+        finally:  # the rules are the pod's, and outlast a restart of its container
+            for same in self._read().pods:
+                if same.name == pod.name and same.container_id:
+                    host.run(
+                        "nsenter",
+                        "--net",
+                        f"--target={lab.container_pid(same.node, same.container_id)}",
+                        "iptables",
+                        "--flush",
+                    )
+
+    def drain(self, node: str) -> None:
+        """Evict its pods as the disruption budgets allow."""
+        options = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={DRAIN_SECONDS}s")
+        self._cluster.run("drain", node, *options, timeout_seconds=DRAIN_SECONDS + 10)
+
+    def refuse_outside_lab(self, what: str) -> None:
+        if not self._cluster.is_lab:
+            raise StackError(f"Kubernetes cannot {what}: that needs the lab (quicksand lab up)")
+
+    def _scale_down(self, workload: Workload, component: str, pods: list[Pod], *, gracefully: bool) -> None:
+        for pod in pods:
+            last = {"controller.kubernetes.io/pod-deletion-cost": "-1000"}  # a ReplicaSet deletes this one first
+            self._cluster.patch("pod", pod.name, {"metadata": {"annotations": last}})
+        self._record(
+            workload, [*workload.stopped, component], 0 if workload.name in CLUSTERED else workload.replicas - 1
+        )
+        names = {pod.name for pod in pods}
+        for pod in () if gracefully else pods:
+            if self._cluster.is_lab and pod.container_id:
+                with suppress(StackError):  # it may have ended
+                    lab.kill_container(pod.node, pod.container_id)
+            self._cluster.run("delete", "pod", pod.name, "--grace-period=1", "--wait=false", "--ignore-not-found")
+        self._wait(
+            lambda: all(pod.terminating for pod in self._read().pods if pod.name in names),
+            f"Kubernetes has stopped another instance than {component}",
+        )
+
+    def _record(self, workload: Workload, stopped: list[str], replicas: int) -> None:
+        metadata = {"annotations": {STOPPED: ",".join(stopped) or None}}
+        self._cluster.patch(workload.kind, workload.name, {"metadata": metadata, "spec": {"replicas": replicas}})
+
+    def _release_hold(self, member: str) -> bool:
+        with suppress(StackError):  # its container is between two starts
+            self.execute(self.running(member)[0], "rm", "-f", HOLD)
+            return True
+        return False
+
+    def _wait_ended(self, pods: list[Pod]) -> None:
+        """Until Kubernetes knows it: before that, they count as ready."""
+        ids = {pod.container_id for pod in pods} - {""}
+        self._wait(lambda: not ids & {pod.container_id for pod in self._read().pods}, "a container does not stop")
+
+    def _wait(self, holds: Callable[[], bool], otherwise: str) -> None:
+        if not until(holds, STOP_SECONDS, poll_seconds=1):
+            raise StackError(f"{otherwise}: see quicksand status")

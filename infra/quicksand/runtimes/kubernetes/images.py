@@ -1,0 +1,87 @@
+"""Building the project's images, and bringing them to where a cluster finds them."""
+
+import os
+from collections.abc import Mapping
+
+from quicksand.base.errors import StackError
+from quicksand.base.services import ROOM, SERVICES
+from quicksand.base.simulators import SIMULATORS
+from quicksand.runtimes import docker
+from quicksand.runtimes.docker import building
+from quicksand.runtimes.docker import images as sets
+from quicksand.runtimes.kubernetes import lab
+from quicksand.runtimes.kubernetes.cluster import Cluster, Row
+from quicksand.stack import Report
+
+LOCAL = "local"  # as a registry: the cluster runs on this machine's Docker engine, and has its images
+# By the image's name: the Compose service that builds it.
+BUILT = {name: name for name in (*SERVICES, ROOM, "tools")} | {"postgres": "postgres-1"}
+BUILT |= {one.name: one.container for one in SIMULATORS.values() if one.built}
+UNUSED = {"python", "postgres", "debian", "tempo"}  # of .env's images
+TRANSFER_SECONDS = 1800.0
+
+
+def refuse_without_registry(cluster: Cluster, registry: str) -> None:
+    if not (registry or cluster.is_lab):
+        raise StackError(
+            f"the cluster '{cluster.context}' needs a registry for the images: add --registry registry.example/team, or"
+            f" --registry {LOCAL} if it uses this machine's Docker engine"
+        )
+
+
+def provide(stack: str, cluster: Cluster, registry: str, report: Report) -> Row:
+    """Build the images, and push or load them. Returns the chart's values that name them. Raises `StackError`.
+
+    A tag is the image's id, so only pods whose image has changed are replaced.
+    """
+    chosen = sets.choose()
+    building.refuse_unreadable()
+    environment = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": stack}
+    report(f"building the images, on {chosen.where}")
+    if docker.show(
+        "compose", *chosen.options, "--profile=*", "build", "--quiet", *BUILT.values(), environment=environment
+    ):
+        raise StackError("the images could not be built: see above")
+    variables = chosen.variables | {name: value for name, value in os.environ.items() if name in chosen.variables}
+    has_grafana = "grafana" in variables.get("COMPOSE_PROFILES", "").split(",")
+    others = {
+        name.removeprefix("IMAGE_").lower(): image for name, image in variables.items() if name.startswith("IMAGE_")
+    }
+    others = {
+        name: image for name, image in others.items() if name not in UNUSED and (has_grafana or name != "grafana")
+    }
+    pushes = not cluster.is_lab and registry != LOCAL
+    prefix = f"{registry}/{stack}-" if pushes else f"{stack}-"
+    tags = {name: _id(f"{stack}-{name}") for name in BUILT}
+    copies = {f"{prefix}{name}:{tag}": f"{stack}-{name}" for name, tag in tags.items()}
+    if cluster.is_lab:
+        _pull(others)
+        copies |= {sets.tagged(image): image for image in others.values() if "@" in image}
+        others = {name: sets.tagged(image) for name, image in others.items()}
+    elif pushes and chosen.files != sets.SETS["official"].files:  # no registry has those of infra/offline
+        moved = {name: f"{prefix}{name}:{_id(image)}" for name, image in others.items()}
+        copies |= {moved[name]: image for name, image in others.items()}
+        others = moved
+    for copy, image in copies.items():
+        docker.run("tag", image, copy)
+    if cluster.is_lab:
+        lab.load_images([*copies, *others.values()], report)
+    elif pushes:
+        report(f"pushing {len(copies)} images to {registry}")
+        for copy in copies:
+            docker.run("push", "--quiet", copy, timeout_seconds=TRANSFER_SECONDS)
+    if cluster.is_lab or pushes:  # else each build's images would stay in the engine for ever
+        docker.both("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
+    return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": has_grafana}}
+
+
+def _id(image: str) -> str:
+    return docker.run("image", "inspect", "--format", "{{.Id}}", image).strip().removeprefix("sha256:")[:12]
+
+
+def _pull(images: Mapping[str, str]) -> None:
+    for image in images.values():
+        try:
+            _id(image)
+        except StackError:
+            docker.run("pull", "--quiet", image, timeout_seconds=TRANSFER_SECONDS)

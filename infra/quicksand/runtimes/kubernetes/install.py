@@ -1,0 +1,202 @@
+"""`quicksand up` and `down` on Kubernetes: Helm, with the values that follow from this checkout and the options."""
+
+import json
+import time
+from contextlib import suppress
+from dataclasses import replace
+from hashlib import sha256
+from pathlib import Path
+
+import yaml
+
+from quicksand.base import compose_files, login
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+from quicksand.base.services import SERVICES
+from quicksand.base.simulators import SIMULATORS
+from quicksand.base.waiting import until
+from quicksand.runtimes.docker import ports, preflight, production
+from quicksand.runtimes.kubernetes import chart_files, forwarder, images, lab, secret, target
+from quicksand.runtimes.kubernetes.cluster import Cluster, Row
+from quicksand.runtimes.kubernetes.release import INSTANCE, OURS
+from quicksand.runtimes.kubernetes.target import Target
+from quicksand.stack import Report, Settings
+
+CHART = CHECKOUT / chart_files.CHART
+PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # its ConfigMaps, which Helm does not know
+STOP_SECONDS = 300.0
+
+
+def install(
+    name: str, wanted: Target, *, base_port: int | None, replicas: int | None, settings: Settings, report: Report
+) -> bool:
+    """Install or upgrade the release, without waiting for it. Returns False if it is as wanted. Raises `StackError`.
+
+    Values, the cluster and the secrets are checked before anything is built or created.
+    """
+    started, cluster = time.monotonic(), Cluster(wanted.context, wanted.namespace)
+    preflight.refuse_environment()
+    images.refuse_without_registry(cluster, wanted.registry)
+    before = status(cluster, name)
+    if before and not (wanted.environment or wanted.values):
+        raise StackError(
+            f"'{name}' was installed elsewhere, and would lose its values: add --values, or use helm upgrade"
+        )
+    own, directory = _own_values(wanted), wanted.directory
+    environment = own.get(
+        "environment", wanted.environment if wanted.environment == preflight.PRODUCTION else preflight.environment()
+    )
+    makes_secret = directory != production.COMMITTED and own.get("existingSecret", secret.NAME) == secret.NAME
+    data = secret.contents(directory, environment=environment) if makes_secret else {}
+    values: Row = {"environment": environment, "existingSecret": secret.NAME if makes_secret else ""}
+    options = _options(replicas, settings)
+    unchecked = (
+        ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
+    )  # it is not there yet
+    _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
+
+    values |= images.provide(name, cluster, wanted.registry, report)
+    report(f"the cluster has the images after {time.monotonic() - started:.0f} s")
+    _create_namespace(cluster)
+    if makes_secret:
+        cluster.apply(secret.manifest(secret.NAME, data))
+    target.remember(name, replace(wanted, secrets=str(directory), environment=environment))
+    layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
+    description = f"quicksand up, {_digest(layers)}"
+    if (before.get("status"), before.get("description")) == ("deployed", description):
+        return False
+    # The conflicts are with `kubectl scale`, by which a component is stopped. Helm 3 has none.
+    forcing = [] if cluster.helm("version", "--short").startswith("v3") else ["--force-conflicts"]
+    _upgrade(cluster, name, layers, f"--description={description}", *forcing)
+    return True
+
+
+def status(cluster: Cluster, name: str) -> Row:
+    """Helm's `info` on the release; empty if there is none. Raises `StackError` if the cluster cannot be asked."""
+    try:
+        found: Row = json.loads(cluster.helm("status", name, "--output=json", timeout_seconds=60))["info"]
+    except StackError as error:
+        if "release: not found" not in str(error):
+            raise
+        return {}
+    return found
+
+
+def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> None:
+    """Return when its pods are gone. Production's volumes go only if `confirmed` is its name. Raises `StackError`."""
+    cluster, ours = Cluster(known.context, known.namespace), f"--selector={INSTANCE}={name}"
+    is_installed = bool(status(cluster, name))
+    has_volumes = bool(cluster.get("persistentvolumeclaims", ours))
+    environment = known.environment
+    if is_installed:
+        environment = json.loads(cluster.helm("get", "values", name, "--all", "--output=json"))["environment"]
+    if volumes and has_volumes and environment != preflight.DEVELOPMENT and confirmed != name:
+        raise StackError(
+            f"'{name}' may be in production: to delete its data, name it: quicksand down --volumes --confirm {name}"
+        )
+    if is_installed:
+        # Clients first, and Patroni needs its Role until it has stopped. What is deleted need not stop with care.
+        for kinds in () if volumes else ("deployments,jobs", "statefulsets"):
+            cluster.run("delete", kinds, ours, "--wait=false", "--cascade=foreground")
+            _wait_gone(cluster, kinds, ours)
+        cluster.helm("uninstall", name)
+        cluster.run("delete", "pods", f"{ours},{OURS}", "--wait=false", "--grace-period=1")
+        _wait_gone(cluster, "pods", ours)
+    if is_installed or has_volumes:
+        forwarder.stop(cluster)
+    if volumes and (has_volumes or is_installed):
+        # Patroni's state first: with it and without the volumes, the next members would wait for a primary for ever.
+        cluster.run("delete", "configmaps", f"--selector={PATRONI}")
+        cluster.run("delete", "persistentvolumeclaims", ours, timeout_seconds=STOP_SECONDS)
+        if cluster.is_lab:
+            lab.recycle()
+    if volumes:
+        target.forget(name, known)
+
+
+def _wait_gone(cluster: Cluster, kinds: str, selector: str) -> None:
+    if not until(lambda: not cluster.get(kinds, selector), STOP_SECONDS, poll_seconds=1):
+        raise StackError(f"some {kinds} have not ended, perhaps on a lost node: see kubectl get pods --output wide")
+
+
+def _upgrade(cluster: Cluster, name: str, layers: list[Row], *options: str) -> None:
+    merged: Row = {}
+    for layer in layers:
+        merged = _merged(merged, layer)
+    try:
+        cluster.helm(
+            "upgrade",
+            "--install",
+            name,
+            str(CHART),
+            "--values=-",
+            "--history-max=10",
+            *options,
+            stdin=json.dumps(merged),
+        )
+    except StackError as error:
+        _, schema, reasons = str(error).partition(" - at ")
+        if schema:
+            raise StackError(f"the values are wrong at {reasons}: see {chart_files.CHART}/values.yaml") from None
+        raise
+
+
+def _merged(base: Row, over: Row) -> Row:
+    both = {key for key, value in over.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
+    return base | over | {key: _merged(base[key], over[key]) for key in both}
+
+
+def _own_values(wanted: Target) -> Row:
+    found: Row = {}
+    for file in wanted.values:
+        try:
+            document = yaml.safe_load(Path(file).read_bytes()) or {}
+        except OSError as error:
+            raise StackError(f"{file} cannot be read ({error.strerror}): correct --values") from None
+        except yaml.YAMLError as error:
+            raise StackError(f"{file} is not YAML: {' '.join(str(error).split())}") from None
+        if not isinstance(document, dict):
+            raise StackError(f"{file} has no values: write them as in {chart_files.CHART}/values.yaml")
+        found = _merged(found, document)
+    return found
+
+
+def _options(replicas: int | None, settings: Settings) -> Row:
+    """From `--replicas` and `--set`, and the shell's settings for a login."""
+    services: Row = {name: {"env": dict(variables)} for name, variables in settings.items() if name != "edge"}
+    if replicas is not None:
+        services = _merged(services, {name: {"replicas": replicas} for name in SERVICES})
+    edge = login.given(*login.EDGE) | dict(settings.get("edge", {}))
+    return {"services": services, "service": {"env": login.given(*login.TOKENS)}, "edge": {"env": edge}}
+
+
+def _addresses(base: int) -> Row:
+    """Where a browser on this machine finds the pages that others link to."""
+    block, containers = ports.block(base), compose_files.merged()["services"]
+    linked = {variable: port for variable, port in block.items() if variable != "LOADTEST_PORT"}
+    url = {
+        name: f"http://127.0.0.1:{block[f'{name.upper()}_PORT']}" for name in ("prometheus", "alertmanager", "grafana")
+    }
+    simulators = {
+        one.container: chart_files.environment(containers[one.container], block) for one in SIMULATORS.values()
+    }
+    return {
+        "edge": {"env": linked},
+        "simulators": {"env": simulators},
+        "monitoring": {"prometheusUrl": url["prometheus"], "alertmanagerUrl": url["alertmanager"]},
+        "grafana": {"url": url["grafana"]},
+    }
+
+
+def _create_namespace(cluster: Cluster) -> None:
+    with suppress(StackError):  # an account for one namespace may not ask
+        if not cluster.get("namespace", cluster.namespace):
+            metadata = {"name": cluster.namespace, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
+            cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
+
+
+def _digest(layers: list[Row]) -> str:
+    digest = sha256(json.dumps(layers, sort_keys=True, default=str).encode())
+    for file in sorted(filter(Path.is_file, CHART.rglob("*"))):
+        digest.update(file.read_bytes())
+    return digest.hexdigest()[:12]

@@ -1,0 +1,149 @@
+"""A Helm release's workloads, jobs and pods at one moment, under the names that `quicksand` uses on every runtime."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+from itertools import count
+
+from quicksand.base.ports import instance
+from quicksand.runtimes.kubernetes.cluster import Cluster, Row
+
+NAME, INSTANCE = "app.kubernetes.io/name", "app.kubernetes.io/instance"
+OURS = "app.kubernetes.io/part-of=quicksand"
+STOPPED = "quicksand/stopped"  # a workload's annotation: the components that were stopped, with commas
+CLUSTERED = ("postgres", "rabbitmq")  # their members have fixed names
+
+
+@dataclass(frozen=True)
+class Pod:
+    row: Row
+
+    @property
+    def name(self) -> str:
+        return str(self.row["metadata"]["name"])
+
+    @property
+    def workload(self) -> str:
+        return str(self.row["metadata"]["labels"][NAME])
+
+    @property
+    def node(self) -> str:
+        return str(self.row["spec"].get("nodeName", ""))
+
+    @property
+    def address(self) -> str:
+        return str(self.row["status"].get("podIP", ""))
+
+    @property
+    def container(self) -> Row:
+        """The main one, without sidecars."""
+        main: Row = self.row["spec"]["containers"][0]
+        return main
+
+    @property
+    def status(self) -> Row:
+        """Of the main container. Empty before the pod is scheduled."""
+        statuses: list[Row] = self.row["status"].get("containerStatuses", [])
+        return next((each for each in statuses if each["name"] == self.container["name"]), {})
+
+    @property
+    def container_id(self) -> str:
+        """Empty unless it runs."""
+        return str(self.status["containerID"].partition("//")[2]) if self.started else ""
+
+    @property
+    def started(self) -> float:
+        """UNIX time; 0 unless it runs."""
+        running = self.status.get("state", {}).get("running")
+        return datetime.fromisoformat(running["startedAt"]).timestamp() if running else 0.0
+
+    @property
+    def terminating(self) -> bool:
+        return "deletionTimestamp" in self.row["metadata"]
+
+    @property
+    def ready(self) -> bool:
+        conditions = self.row["status"].get("conditions", [])
+        return not self.terminating and any(each["type"] == "Ready" and each["status"] == "True" for each in conditions)
+
+    @property
+    def state(self) -> str:
+        """`ready`, `starting`, `stopping`, or Kubernetes' reason why it does not run."""
+        if self.terminating or self.ready:
+            return "ready" if self.ready else "stopping"
+        reasons = (each.get("reason") for each in self.status.get("state", {}).values())
+        return "starting" if self.started else str(next(filter(None, reasons), "Pending"))
+
+
+@dataclass(frozen=True)
+class Workload:
+    """A Deployment or a StatefulSet."""
+
+    row: Row
+
+    @property
+    def kind(self) -> str:
+        return str(self.row["kind"])
+
+    @property
+    def name(self) -> str:
+        return str(self.row["metadata"]["name"])
+
+    @property
+    def replicas(self) -> int:
+        return int(self.row["spec"]["replicas"])
+
+    @property
+    def ready_replicas(self) -> int:
+        return int(self.row["status"].get("readyReplicas", 0))
+
+    @property
+    def stopped(self) -> list[str]:
+        return [name for name in self.row["metadata"].get("annotations", {}).get(STOPPED, "").split(",") if name]
+
+    @property
+    def rolled_out(self) -> bool:
+        """Whether it has as many pods as it should, all of its newest template, and all available."""
+        status = self.row["status"]
+        counts = {status.get(each, 0) for each in ("replicas", "updatedReplicas", "availableReplicas")}
+        return status.get("observedGeneration") == self.row["metadata"]["generation"] and counts == {self.replicas}
+
+
+class Release:
+    """Reading it takes one call of `kubectl`, and raises `StackError` if that fails."""
+
+    def __init__(self, cluster: Cluster, name: str) -> None:
+        everything = cluster.get("deployments,statefulsets,jobs,pods", f"--selector={OURS}")
+        self.others = sorted({row["metadata"]["labels"][INSTANCE] for row in everything} - {name})
+        rows = [row for row in everything if row["metadata"]["labels"][INSTANCE] == name]
+        rows.sort(key=lambda row: (row["metadata"]["creationTimestamp"], row["metadata"]["name"]))
+        workloads = (Workload(row) for row in rows if row["kind"] in {"Deployment", "StatefulSet"})
+        self.workloads = {one.name: one for one in sorted(workloads, key=lambda one: one.name)}
+        self.jobs = [row for row in rows if row["kind"] == "Job"]
+        self.pods = [Pod(row) for row in rows if row["kind"] == "Pod"]
+
+    def pods_of(self, workload: str) -> list[Pod]:
+        """Oldest first, with those that are terminating, and without those that were evicted."""
+        return [pod for pod in self.pods if pod.workload == workload and pod.row["status"]["phase"] != "Failed"]
+
+    @cached_property
+    def components(self) -> dict[str, Pod | None]:
+        """`None` for what is stopped or has no pod yet. A service's instances are counted from 1, the oldest first."""
+        return {name: pod for workload in self.workloads.values() for name, pod in sorted(self._named(workload))}
+
+    def _named(self, workload: Workload) -> Iterator[tuple[str, Pod | None]]:
+        pods = self.pods_of(workload.name)
+        if workload.name in CLUSTERED:
+            by_name = {pod.name: pod for pod in pods}
+            members = [f"{workload.name}-{number}" for number in range(1, workload.replicas + 1)]
+            yield from ((name, by_name.get(name)) for name in members or workload.stopped)
+            return
+        present: list[Pod | None] = [pod for pod in pods if not pod.terminating]
+        names = (name for number in count(1) if (name := instance(workload.name, number)) not in workload.stopped)
+        yield from zip(names, present + [None] * (workload.replicas - len(present)), strict=False)
+        yield from ((name, None) for name in workload.stopped)
+
+    def workload_of(self, component: str) -> Workload:
+        """Raises `KeyError` if there is none."""
+        return self.workloads.get(component) or self.workloads[component.rpartition("-")[0]]

@@ -1,0 +1,425 @@
+"""A stack that is a Helm release. In the lab a node is a component, too: `lose("node-2")`."""
+
+import base64
+import json
+import os
+import time
+from collections.abc import Callable, Collection, Iterable, Mapping
+from contextlib import AbstractContextManager, suppress
+from functools import cached_property, partial
+from pathlib import Path
+from typing import NoReturn
+
+from quicksand import stack
+from quicksand.base import addresses, passwords
+from quicksand.base.services import SERVICES
+from quicksand.base.waiting import until
+from quicksand.runtimes.docker import container_stack, engine, production
+from quicksand.runtimes.kubernetes import forwarder, lab, readiness, rotation, secret, target
+from quicksand.runtimes.kubernetes.cluster import Cluster
+from quicksand.runtimes.kubernetes.components import Components
+from quicksand.runtimes.kubernetes.lab.layout import CONTROL
+from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
+from quicksand.stack import Component, Settings, StackError
+from quicksand.stack import rotation as files
+from quicksand.stack.probes import waiting_in
+
+SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
+REASON = """
+import http.client
+connection = http.client.HTTPConnection("127.0.0.1", 8081, timeout=5)
+connection.request("GET", "/readyz")
+print(connection.getresponse().read().decode())
+"""
+MIN_REPLICAS = 2
+
+
+class KubernetesStack(stack.Stack):
+    runtime = "kubernetes"
+
+    @cached_property
+    def target(self) -> target.Target:
+        return target.find(self.name)
+
+    @cached_property
+    def cluster(self) -> Cluster:
+        return Cluster(self.target.context, self.target.namespace)
+
+    def release(self) -> Release:
+        """As it is now."""
+        return Release(self.cluster, self.name)
+
+    @cached_property
+    def _components(self) -> Components:
+        return Components(self.cluster, self.release)
+
+    # -- up and down
+
+    def fitness(self) -> str:
+        return f"{engine.refuse_unfit()} answer"
+
+    def prepare(self) -> None:
+        """Nothing has to be installed."""
+
+    def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
+        from quicksand.runtimes.kubernetes.install import install  # noqa: PLC0415  needs PyYAML, as nobody else here
+
+        started = time.monotonic()
+        self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
+        changed = install(
+            self.name,
+            self.target,
+            base_port=self._base_port,
+            replicas=replicas,
+            settings=settings or {},
+            report=self._report,
+        )
+        del self.target
+        self.__dict__.pop("_services", None)
+        stopped = [name for workload in self.release().workloads.values() for name in workload.stopped]
+        for component in stopped:
+            self._components.launch(component)
+        readiness.wait(self.cluster, self.release, self.lacking, self.waiting, self._report)
+        if changed or stopped:
+            self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
+        return changed or bool(stopped)
+
+    def lacking(self, release: Release | None = None) -> str:
+        """What is not as it should be, in a few words. Empty if all is."""
+        try:
+            release = release or self.release()
+            if unfinished := readiness.unfinished(release):
+                return unfinished
+            if "postgres" in release.workloads:
+                _ = self.nodes
+        except StackError as error:
+            return str(error)
+        return "" if readiness.routes(self.published["edge-metrics"]) else "the edge does not route yet"
+
+    def down(self, *, volumes: bool = False) -> None:
+        from quicksand.runtimes.kubernetes.install import uninstall  # noqa: PLC0415  likewise
+
+        uninstall(self.name, self.target, volumes=volumes, confirmed=os.environ.get("CONFIRM", ""))
+
+    @property
+    def running(self) -> bool:
+        """Raises `StackError` if the cluster cannot be asked, or the namespace has another release."""
+        release = self.release()
+        if release.others and not release.workloads:
+            other = release.others[0]
+            raise StackError(f"the namespace {self.cluster.namespace} has the release '{other}': add --stack {other}")
+        return bool(release.workloads)
+
+    @property
+    def exists(self) -> bool:
+        return bool(self.cluster.get("deployments,persistentvolumeclaims", f"--selector={INSTANCE}={self.name}"))
+
+    # -- one component, or a node of the lab
+
+    def _is_node(self, component: str) -> bool:
+        return self.cluster.is_lab and component in lab.NODES
+
+    def actions(self, component: str) -> frozenset[str]:
+        missing = set() if self.cluster.is_lab else {"freeze"}
+        return stack.ACTIONS - missing - ({"stop", "lose"} if component.startswith("rabbitmq-") else set())
+
+    def kill(self, component: str) -> None:
+        if self._is_node(component):
+            lab.kill(component)
+            lab.start(component)
+        else:
+            self._components.kill(component)
+
+    def lose(self, component: str) -> None:
+        if self._is_node(component):
+            lab.kill(component)
+        else:
+            self._components.stop(component, gracefully=False)
+
+    def freeze(self, component: str) -> None:
+        """A node is partitioned from the others, and keeps running. Of `control-plane`, the API server is frozen."""
+        if self._is_node(component):
+            lab.partition(component)
+        elif self.cluster.is_lab and component == CONTROL:
+            lab.freeze_api_server()
+        else:
+            self._components.freeze(component)
+
+    def resume(self, component: str) -> None:
+        if self._is_node(component):
+            lab.heal(component)
+        elif self.cluster.is_lab and component == CONTROL:
+            lab.resume_api_server()
+        else:
+            self._components.resume(component)
+
+    def stop(self, component: str) -> None:
+        """A node is drained."""
+        if self._is_node(component):
+            self._components.drain(component)
+        else:
+            self._components.stop(component)
+
+    def launch(self, component: str) -> None:
+        if self._is_node(component):
+            lab.start(component)
+            self.cluster.run("uncordon", component)
+        else:
+            self._components.launch(component)
+
+    def start(self, component: str) -> None:
+        self.launch(component)
+        self.wait_ready(component)
+
+    def restart(self, component: str) -> None:
+        if self._is_node(component):
+            super().restart(component)
+        else:
+            self._components.restart(component)
+            self.wait_ready(component)
+
+    def check(self, component: str) -> Callable[[], bool]:
+        """An instance that starts is the youngest, whatever its name was. So all of its service's must be ready."""
+        if self._is_node(component):
+            return lambda: self._node_states()[component] == "ready"
+        self._components.pods(component)
+
+        def is_ready() -> bool:
+            release = self.release()
+            workload, own = release.workload_of(component), release.components.get(component)
+            if component in workload.stopped:
+                return False
+            if workload.kind == "StatefulSet" and own:
+                return own.ready
+            return sum(pod.ready for pod in release.pods_of(workload.name)) >= workload.replicas
+
+        return is_ready
+
+    def wait_ready(self, component: str) -> None:
+        if not until(self.check(component), stack.READY_SECONDS, poll_seconds=1):  # each look starts `kubectl`
+            advice = self.waiting(component) or f"quicksand logs {component}"
+            raise StackError(f"{component} is not ready after {stack.READY_SECONDS:.0f} s: {advice}")
+
+    def waiting(self, component: str) -> str:
+        if component.partition("-")[0] in SERVICES:
+            with suppress(StackError):
+                return waiting_in(self._execute(component, "python", "-c", REASON)).reason
+        return ""
+
+    def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
+        self._components.refuse_outside_lab("cut a pod off")
+        return self._components.cut(instance, servers)
+
+    def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
+        return self._execute(instance, "python", "-c", container_stack.POST, stdin=json.dumps([path, token, body]))
+
+    def _refuse_settings(self, *_: object, **__: object) -> NoReturn:
+        raise StackError("a Deployment has no instance with settings of its own: use RUNTIME=compose or RUNTIME=native")
+
+    start_extra = configured = _refuse_settings
+
+    # -- what is known of it
+
+    def components(self) -> list[Component]:
+        release = self.release()
+        stopped = {name for workload in release.workloads.values() for name in workload.stopped}
+        nodes = [Component(name, state, 0, 0.0, ()) for name, state in self._node_states().items()]
+        return nodes + [self._shown(name, pod, is_stopped=name in stopped) for name, pod in release.components.items()]
+
+    def _shown(self, name: str, pod: Pod | None, *, is_stopped: bool) -> Component:
+        if is_stopped or pod is None:
+            return Component(name, "stopped" if is_stopped else "missing", 0, 0.0, ())
+        state = pod.state
+        if self.cluster.is_lab and pod.container_id:
+            state = "frozen" if lab.is_paused(pod.node, pod.container_id) else state if lab.is_up(pod.node) else "lost"
+        ports = [port for key, port in self.published.items() if forwarder.SERVICES[key][0] in {name, pod.workload}]
+        return Component(name, state, 0, pod.started, tuple(ports), node=pod.node)
+
+    def _node_states(self) -> dict[str, str]:
+        """Of the lab's nodes; none of another cluster."""
+        found = {}
+        for row in self.cluster.get("nodes") if self.cluster.is_lab else ():
+            name = row["metadata"]["name"]
+            is_ready = any(each["type"] == "Ready" and each["status"] == "True" for each in row["status"]["conditions"])
+            states = {
+                "down": not lab.is_up(name),
+                "partitioned": lab.is_partitioned(name),
+                "drained": row["spec"].get("unschedulable"),
+            }
+            found[name] = next(
+                (state for state, holds in states.items() if holds), "ready" if is_ready else "not ready"
+            )
+        return found
+
+    def names(self) -> list[str]:
+        release = self.release()
+        together = {"rabbitmq"} & release.workloads.keys() - release.components.keys()
+        return [*(lab.NODES if self.cluster.is_lab else ()), *release.components, *together]
+
+    def instances(self, service: str) -> list[str]:
+        release = self.release()
+        return [name for name in release.components if release.workload_of(name).name == service]
+
+    @cached_property
+    def _services(self) -> set[str]:
+        return {row["metadata"]["name"] for row in self.cluster.get("services", f"--selector={INSTANCE}={self.name}")}
+
+    @property
+    def published(self) -> Mapping[str, int]:
+        """Starts the forwarder if it does not run."""
+        opened = forwarder.ports(self.cluster) if self._services else {}
+        return {name: port for name, port in opened.items() if forwarder.SERVICES[name][0] in self._services}
+
+    @property
+    def addresses(self) -> dict[str, str]:
+        if "postgres-1" in self.places:
+            return super().addresses
+        return {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)} | addresses.variables(self.places)
+
+    def variables(self, component: str) -> NoReturn:
+        command = " ".join(self.cluster.kubectl("exec", self._components.running(component)[0].name, "--", "env"))
+        raise StackError(f"a container has its variables: {command}")
+
+    def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
+        options = [f"--tail={lines}", *(["--follow"] if follow else [])]
+        pods = self._components.pods(component) if component else []
+        if len(pods) == 1:
+            self.cluster.show("logs", pods[0].name, f"--container={pods[0].container['name']}", *options)
+        else:
+            only = f",app.kubernetes.io/name={component}" if component else ""
+            several = ("--prefix", "--all-containers", "--ignore-errors", "--max-log-requests=100")
+            self.cluster.show("logs", f"--selector={INSTANCE}={self.name}{only}", *several, *options)
+
+    def cpu_seconds(self) -> dict[str, float]:
+        """Only in the lab."""
+        found = {}
+        for name, pod in self.release().components.items() if self.cluster.is_lab else ():
+            if pod and pod.container_id:
+                with suppress(StackError):
+                    found[name] = lab.container_cpu_seconds(pod.node, pod.container_id)
+        return found
+
+    def control(self, server: str, *words: str, stdin: str = "") -> str:
+        if server.startswith("postgres-"):
+            return self._execute(server, *SUPERUSER, *container_stack.PSQL, *words, stdin=stdin)
+        if server not in container_stack.CLIENTS:
+            known = ", ".join([*container_stack.CLIENTS, *self.postgres_nodes])
+            raise StackError(f"{server} has no client of its own: choose one of {known}")
+        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
+        return self._execute(server, *container_stack.CLIENTS[server], *quiet, *words, stdin=stdin)
+
+    def _execute(self, component: str, *command: str, stdin: str = "") -> str:
+        pod = max(self._components.running(component), key=lambda pod: pod.ready)
+        return self._components.execute(pod, *command, stdin=stdin, timeout_seconds=container_stack.CLIENT_SECONDS)
+
+    # -- secrets
+
+    @property
+    def secrets(self) -> Path:
+        return self.target.directory
+
+    @cached_property
+    def _values(self) -> dict[str, str]:
+        found: dict[str, str] = json.loads(self.cluster.helm("get", "values", self.name, "--all", "--output=json"))
+        return found
+
+    @property
+    def own_secrets(self) -> Path:
+        production.refuse_committed(self.secrets)
+        if lacking := self.lacking():
+            raise StackError(f"secrets are rotated only in a stack that is whole, and {lacking}: see quicksand status")
+        if not {"postgres", "rabbitmq", "redis"} <= self.release().workloads.keys():
+            raise StackError("the passwords of external servers are changed there: see docs/how-to/external-servers.md")
+        name, place = self._values["existingSecret"], passwords.FILES["replicator"]
+        stored = self.cluster.get("secret", name)[0]["data"][secret.key(place)] if name else ""
+        if not {*base64.b64decode(stored).decode().split()} & {*files.read(self.secrets / place)}:
+            raise StackError(f"'{self.name}' runs with other secrets than those in SECRETS={self.secrets}")
+        return self.secrets
+
+    def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
+        production.rotate_key(self.secrets, tell_services or self.tell_services)
+        self.tell_services()  # the tools sign with the new key
+
+    def tell_services(self) -> None:
+        """Only what a rotation changes: the shell may lack the variables that name the other files."""
+        name, places = self._values["existingSecret"], (*passwords.FILES.values(), *secret.KEYS)
+        data = {
+            secret.key(place): (self.secrets / place).read_bytes()
+            for place in places
+            if (self.secrets / place).exists()
+        }
+        rotation.publish(self.cluster, self.release, name, data)
+
+    def tell_servers(self, kinds: Collection[str]) -> None:
+        if {"postgres", "patroni"} & {*kinds}:
+            for node in self.postgres_nodes:
+                self._execute(node, "sh", "-c", "sh /etc/quicksand/passwords.sh && kill -HUP 1")
+
+    def tell_exporters(self, kinds: Collection[str]) -> None:
+        rotation.restart_exporters(self.cluster, self.release(), kinds)
+
+    # -- Postgres
+
+    def _roles(self) -> tuple[str, str]:
+        """The primary and its synchronous standby as Patroni has recorded them; the second may be empty."""
+        rows = self.cluster.get("configmaps", "quicksand-leader", "quicksand-sync")
+        found = {row["metadata"]["name"]: row["metadata"].get("annotations", {}) for row in rows}
+        if not (primary := found.get("quicksand-leader", {}).get("leader")):
+            raise StackError("no Postgres node is the primary: see quicksand status, and quicksand logs postgres-1")
+        sync = found.get("quicksand-sync", {})
+        return primary, sync.get("sync_standby", "").partition(",")[0] if sync.get("leader") == primary else ""
+
+    @property
+    def nodes(self) -> tuple[str, str]:
+        """The primary and its synchronous standby. Raises `StackError` while there is none."""
+        primary, standby = self._roles()
+        if not standby:
+            raise StackError(f"{primary} has no synchronous standby now")
+        return primary, standby
+
+    @property
+    def postgres_nodes(self) -> tuple[str, ...]:
+        if found := self.instances("postgres"):
+            return tuple(found)
+        raise StackError(f"'{self.name}' uses an external Postgres: use that server's own tools")
+
+    def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
+        return self._execute(self._roles()[0], *SUPERUSER, program, *arguments, stdin=stdin)
+
+    def failover(self) -> None:
+        ready = [pod.name for pod in self.release().pods_of("postgres") if pod.ready]
+        nodes = [f"--node=http://{node}:8008" for node in ready]
+        for line in self._execute(
+            self._roles()[0], "/opt/patroni/bin/python", "-m", "quicksand.failover", *nodes
+        ).splitlines():
+            self._report(line)
+
+    # -- backups
+
+    def archive(self, node: str, command: str) -> list[str]:
+        (pod,) = self._components.running(node)
+        return self.cluster.kubectl(
+            "exec", "--stdin", pod.name, "--container=postgres", "--", *container_stack.ARCHIVE, command
+        )
+
+    def reopening(self) -> Callable[[], None]:
+        workloads = self.release().workloads
+        # Nothing tells how many there were before a restore that has not ended.
+        return partial(self.scale, {service: workloads[service].replicas or MIN_REPLICAS for service in SERVICES})
+
+    def close(self) -> Callable[[], None]:
+        reopen = self.reopening()
+        self.scale(dict.fromkeys(SERVICES, 0))
+        return reopen
+
+    def scale(self, wanted: Mapping[str, int]) -> None:
+        """Return when each of these services has so many pods, all ready. Raises `StackError`."""
+        for service, replicas in wanted.items():
+            self.cluster.patch("deployment", service, {"spec": {"replicas": replicas}})
+
+        def is_scaled() -> bool:
+            release = self.release()
+            return all([pod.ready for pod in release.pods_of(name)] == [True] * count for name, count in wanted.items())
+
+        if not until(is_scaled, stack.READY_SECONDS, poll_seconds=1):
+            raise StackError(f"Kubernetes has not scaled {', '.join(wanted)}: see quicksand status")

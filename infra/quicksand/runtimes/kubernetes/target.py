@@ -1,0 +1,77 @@
+"""Which cluster and namespace a stack is in. Both are always named: `kubectl`'s current context is never used.
+
+They come from the shell, or from the last `quicksand up` of this clone, which keeps its options in a file.
+"""
+
+import json
+import os
+from contextlib import suppress
+from dataclasses import asdict, dataclass, field, replace
+from pathlib import Path
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+
+STATE = CHECKOUT / ".kubernetes"  # not in git
+CONTEXT, NAMESPACE = "QUICKSAND_CONTEXT", "QUICKSAND_NAMESPACE"
+REGISTRY, VALUES = "QUICKSAND_REGISTRY", "QUICKSAND_VALUES"
+
+
+@dataclass(frozen=True)
+class Target:
+    context: str
+    namespace: str
+    registry: str = ""
+    values: list[str] = field(default_factory=list)  # files for Helm
+    secrets: str = ""  # the directory
+    environment: str = ""  # of the release; empty if this clone has not installed it
+
+    @property
+    def directory(self) -> Path:
+        """Of its secrets. It stays the one that was used, unless the shell names another."""
+        from quicksand.runtimes.docker import preflight  # noqa: PLC0415  every command imports this module
+
+        kept = self.secrets and not os.environ.get("SECRETS")
+        return Path(self.secrets) if kept else preflight.secrets_directory().resolve()
+
+
+def in_shell() -> bool:
+    return bool(os.environ.get(CONTEXT) and os.environ.get(NAMESPACE))
+
+
+def find(stack: str) -> Target:
+    """Raises `StackError` unless a context and a namespace were named."""
+    known = _read(stack)
+    context, namespace = os.environ.get(CONTEXT) or known.context, os.environ.get(NAMESPACE) or known.namespace
+    if not (context and namespace):
+        raise StackError(
+            f"name the cluster: quicksand up --context NAME --namespace NAME, or set {CONTEXT} and {NAMESPACE}"
+        )
+    if (context, namespace) != (known.context, known.namespace):  # one cluster's options are not another's
+        known = Target(context, namespace)
+    values = [str(Path(each).resolve()) for each in os.environ.get(VALUES, "").split(os.pathsep) if each]
+    return replace(
+        known,
+        registry=os.environ.get(REGISTRY, known.registry).rstrip("/"),
+        values=values if VALUES in os.environ else known.values,
+    )
+
+
+def remember(stack: str, target: Target) -> None:
+    STATE.mkdir(exist_ok=True)
+    _file(stack).write_text(json.dumps(asdict(target), indent=2) + "\n")
+
+
+def forget(stack: str, target: Target) -> None:
+    if (known := _read(stack)).context == target.context and known.namespace == target.namespace:
+        _file(stack).unlink()
+
+
+def _read(stack: str) -> Target:
+    with suppress(OSError, ValueError, TypeError):
+        return Target(**json.loads(_file(stack).read_text()))
+    return Target("", "")
+
+
+def _file(stack: str) -> Path:
+    return STATE / f"{stack}.json"
