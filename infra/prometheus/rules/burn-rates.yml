@@ -7,7 +7,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
+      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: AvailabilityBurning
@@ -15,7 +15,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
+      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: OrdersLatencyBurning
@@ -23,7 +23,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: OrdersLatencyBurning
@@ -31,7 +31,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: SagasInTimeBurning
@@ -39,7 +39,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: SagasInTimeBurning
@@ -47,6 +47,6 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'

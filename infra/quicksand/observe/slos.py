@@ -254,7 +254,7 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
     if slo.histogram == REQUESTS and labels["severity"] == "page":
         expr = f"({expr}) unless {CROWDED}"
     allowed = f"{100 * (1 - slo.target):.4g}%"
-    summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} miss that, and only {allowed} may"
+    summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} miss the SLO, which allows {allowed}"
     return {
         "alert": slo.alert,
         "expr": expr,

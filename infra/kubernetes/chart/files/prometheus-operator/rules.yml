@@ -5,13 +5,13 @@ groups:
   - alert: InvariantViolated
     expr: max by (invariant) (verify_invariant_violations{namespace="${NAMESPACE}"}) > 0
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'verify found {{ $value }} that break invariant {{ $labels.invariant }}', runbook_url: '{{ $externalURL
+    annotations: {summary: 'verify found {{ $value }} violations of invariant {{ $labels.invariant }}', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#InvariantViolated', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: LoadShed
     expr: sum by (service, reason) (rate(http_requests_refused_total{namespace="${NAMESPACE}",reason!="rate"}[1m])) > 1
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})', runbook_url: '{{
+    annotations: {summary: '{{ $labels.service }} sheds {{ $value | humanize }} requests/s ({{ $labels.reason }})', runbook_url: '{{
         $externalURL }}/user/runbooks.html#LoadShed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: TargetDown
     expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"})
@@ -20,8 +20,8 @@ groups:
       > 0
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.instance }} ({{ $labels.job }}) {{ with $labels.dependency }}waits to start, for the
-        {{ . }}{{ else }}does not answer Prometheus{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#TargetDown',
+    annotations: {summary: '{{ $labels.instance }} ({{ $labels.job }}) {{ with $labels.dependency }}cannot start: it waits
+        for the {{ . }}{{ else }}is down: Prometheus cannot scrape it{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#TargetDown',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: InstanceGone
     expr: max_over_time(min_over_time(service:up:count{namespace="${NAMESPACE}"}[30s])[10m:15s]) - (service:up:count{namespace="${NAMESPACE}"}
@@ -40,8 +40,8 @@ groups:
       unless on (service) label_replace(workload_updating{namespace="${NAMESPACE}"} > 0, "service", "$1", "workload", "(.+)")
     for: 2m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the instances of {{ $labels.service }} differ in {{ $labels.setting }}', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
+    annotations: {summary: 'the instances of {{ $labels.service }} have different values of {{ $labels.setting }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: BackendWithoutServer
     expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0
     for: 10s
@@ -59,46 +59,48 @@ groups:
       > 0.25
     for: 1m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.instance }} comes back to its work {{ $value | humanizeDuration }} too late', runbook_url: '{{
+    annotations: {summary: 'the p90 event loop lag of {{ $labels.instance }} is {{ $value | humanizeDuration }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#EventLoopLagHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: OutboxStalled
     expr: max by (service) (outbox_oldest_age_seconds{namespace="${NAMESPACE}"}) > 15
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'an event of {{ $labels.service }} has waited in the outbox for {{ $value | humanizeDuration }}',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxStalled', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: 'the oldest unpublished event in the outbox of {{ $labels.service }} is {{ $value | humanizeDuration
+        }} old', runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxStalled', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
   - alert: BrokerConnectionDown
     expr: min by (service, instance, vhost, purpose) (broker_connected{namespace="${NAMESPACE}"}) == 0
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.instance }} has had no connection to {{ $labels.purpose }} in {{ $labels.vhost }} for
-        30 s', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: '{{ $labels.instance }} has had no {{ $labels.purpose }} connection to vhost {{ $labels.vhost }}
+        for 30 s', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: RelayHung
     expr: max by (service, instance) (relay_pass_age_seconds{namespace="${NAMESPACE}"}) > 60
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the relay of {{ $labels.instance }} has not ended a pass for {{ $value | humanizeDuration }}',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#RelayHung', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: 'the outbox relay of {{ $labels.instance }} has not completed an iteration for {{ $value | humanizeDuration
+        }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#RelayHung', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
   - alert: EffectsStalled
     expr: max by (service, kind) (effects_oldest_age_seconds{namespace="${NAMESPACE}"}) > 30
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'a {{ $labels.kind }} of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsStalled', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value
+        | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsStalled', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/resilience'}
   - alert: TimersOverdue
     expr: max by (service) (timers_overdue_seconds{namespace="${NAMESPACE}"}) > 30
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'a timer of {{ $labels.service }} has been due for {{ $value | humanizeDuration }}', runbook_url: '{{
+    annotations: {summary: 'a timer of {{ $labels.service }} is overdue by {{ $value | humanizeDuration }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#TimersOverdue', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: MessageAgeHigh
     expr: histogram_quantile(0.9, sum by (service, vhost, le) (rate(message_age_seconds_bucket{namespace="${NAMESPACE}"}[1m])))
       > 5
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} handles events of {{ $labels.vhost }} {{ $value | humanizeDuration }} late',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#MessageAgeHigh', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'the p90 consumer lag of {{ $labels.service }} in {{ $labels.vhost }} is {{ $value | humanizeDuration
+        }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#MessageAgeHigh', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: PartitionSkew
     expr: max by (vhost, consumer) (queue:messages_ready:partition{namespace="${NAMESPACE}"}) > 2.5 * avg by (vhost, consumer)
@@ -106,8 +108,8 @@ groups:
       > 100
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others
-        few', runbook_url: '{{ $externalURL }}/user/runbooks.html#PartitionSkew', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: '{{ $labels.consumer }} ({{ $labels.vhost }}) has a hot partition with a queue depth of {{ $value
+        }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#PartitionSkew', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: EventsFailing
     expr: max by (service) (retrying_subjects{namespace="${NAMESPACE}"}) > 0
@@ -118,20 +120,21 @@ groups:
   - alert: ParkedMessages
     expr: max by (service) (parked_messages{namespace="${NAMESPACE}"}) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $value }} events or effects of {{ $labels.service }} wait for a person', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#ParkedMessages', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: '{{ $labels.service }} has {{ $value }} parked (dead-lettered) events or external calls', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#ParkedMessages', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
   - alert: DeadLetters
     expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{namespace="${NAMESPACE}",queue=~".+[.]dead"}) > 0
     for: 1m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $value }} dead letters in {{ $labels.queue }} of {{ $labels.vhost }}, and nobody parks them',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#DeadLetters', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: '{{ $value }} messages remain in the dead-letter queue {{ $labels.queue }} of {{ $labels.vhost
+        }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#DeadLetters', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
   - alert: QueueWithoutConsumer
     expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{namespace="${NAMESPACE}",queue!~".+[.]marker"}) == 0
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'nobody consumes {{ $labels.queue }} in {{ $labels.vhost }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#QueueWithoutConsumer',
-      dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: 'queue {{ $labels.queue }} in {{ $labels.vhost }} has no consumer', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#QueueWithoutConsumer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
   - alert: PartitionWithoutHolder
     expr: max by (service, partition) (partition_held{namespace="${NAMESPACE}"}) == 0
     for: 30s
@@ -141,41 +144,42 @@ groups:
   - alert: UnroutableMessages
     expr: sum by (service, type) (increase(messages_published_total{namespace="${NAMESPACE}",result="returned"}[5m])) > 0
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#UnroutableMessages', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: '{{ $labels.type }} of {{ $labels.service }} is unroutable and stays in the outbox: a subscriber
+        has no binding', runbook_url: '{{ $externalURL }}/user/runbooks.html#UnroutableMessages', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: BrokerDataLost
     expr: sum by (service) (increase(outbox_republished_total{namespace="${NAMESPACE}"}[5m])) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the broker has lost its data, and {{ $labels.service }} republishes its outbox', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#BrokerDataLost', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: 'RabbitMQ has lost data, and {{ $labels.service }} republishes its outbox', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#BrokerDataLost', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
   - alert: BrokerDrift
     expr: max(broker_differences{namespace="${NAMESPACE}"}) > 0 and time() - max(broker_compared_timestamp_seconds{namespace="${NAMESPACE}"})
       < 120
     for: 20s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the broker differs from its declaration in {{ $value }} places, which quicksand doctor names',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerDrift', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
+    annotations: {summary: 'RabbitMQ''s topology has drifted from its definition in {{ $value }} places: quicksand doctor
+        lists them', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerDrift', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
   - alert: BrokerAlarm
     expr: max(rabbitmq_alarms_memory_used_watermark{namespace="${NAMESPACE}"}) > 0 or max(rabbitmq_alarms_free_disk_space_watermark{namespace="${NAMESPACE}"})
       > 0
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'RabbitMQ blocks everybody who publishes: memory or disk is short', runbook_url: '{{ $externalURL
+    annotations: {summary: 'RabbitMQ has a memory or disk alarm, and blocks all publishers', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#BrokerAlarm', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
   - alert: BrokerMemoryHigh
     expr: max(rabbitmq_process_resident_memory_bytes{namespace="${NAMESPACE}"} / rabbitmq_resident_memory_limit_bytes{namespace="${NAMESPACE}"})
       > 0.8
     for: 1m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'RabbitMQ has used {{ $value | humanizePercentage }} of what it may before it blocks publishers',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'RabbitMQ''s memory is at {{ $value | humanizePercentage }} of the high watermark, at which it
+        blocks publishers', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: SystemicFault
     expr: max by (service, cause) (max_over_time(systemic_fault{namespace="${NAMESPACE}"}[30s])) > 0
     for: 35s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} has paused, because its environment is broken ({{ $labels.cause }})', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#SystemicFault', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+    annotations: {summary: '{{ $labels.service }} has paused because of a failure of its environment ({{ $labels.cause }})',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SystemicFault', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
   - alert: TokenIssuerDown
     expr: sum by (service) (rate(token_key_fetches_total{namespace="${NAMESPACE}",outcome="failed"}[1m])) > 0
     for: 2m
@@ -187,118 +191,123 @@ groups:
       dependency) (rate(guarded_calls_total{namespace="${NAMESPACE}"}[1m])) > 0
     for: 5s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} leaves {{ $labels.dependency }} alone: it fails or is too slow', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#CircuitBreakerOpen', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+    annotations: {summary: 'the circuit breaker of {{ $labels.service }} for {{ $labels.dependency }} is open: calls fail
+        or are slow', runbook_url: '{{ $externalURL }}/user/runbooks.html#CircuitBreakerOpen', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/resilience'}
   - alert: RetryAmplification
     expr: sum by (service, kind) (rate(effect_calls_total{namespace="${NAMESPACE}",result=~"done|retry"}[1m])) / sum by (service,
       kind) (rate(effect_calls_total{namespace="${NAMESPACE}",result="done"}[1m])) > 2
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} makes {{ $value }} calls for each {{ $labels.kind }} that succeeds', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+    annotations: {summary: '{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/resilience'}
   - alert: BulkheadSaturated
     expr: max by (service, dependency) (bulkhead_in_use{namespace="${NAMESPACE}"} / bulkhead_limit{namespace="${NAMESPACE}"})
       >= 1
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'all of {{ $labels.service }}''s calls to {{ $labels.dependency }} are taken', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#BulkheadSaturated', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
+    annotations: {summary: 'the bulkhead of {{ $labels.service }} for {{ $labels.dependency }} is at its concurrency limit',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#BulkheadSaturated', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/resilience'}
   - alert: NoPrimary
     expr: sum(patroni_primary{namespace="${NAMESPACE}"}) == 0 unless (max(workload_updating{namespace="${NAMESPACE}",workload="postgres"})
       > 0 and max(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[30s])) > 0)
     for: 5s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'no Postgres node leads: nothing can be written', runbook_url: '{{ $externalURL }}/user/runbooks.html#NoPrimary',
+    annotations: {summary: 'Postgres has no primary: all writes fail', runbook_url: '{{ $externalURL }}/user/runbooks.html#NoPrimary',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: EtcdAway
     expr: min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"}) - patroni_dcs_last_seen{namespace="${NAMESPACE}"})
       > 10
     for: 5s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'no Postgres node reaches etcd: start it, and restart neither node', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#EtcdAway', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'no Postgres node reaches Patroni''s DCS (etcd, or the Kubernetes API): restore it, and restart
+        no node', runbook_url: '{{ $externalURL }}/user/runbooks.html#EtcdAway', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
   - alert: NoSynchronousStandby
     expr: sum(patroni_sync_standby{namespace="${NAMESPACE}"}) == 0 unless min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"})
       - patroni_dcs_last_seen{namespace="${NAMESPACE}"}) > 5 unless max(max_over_time(workload_updating{namespace="${NAMESPACE}",workload="postgres"}[30s]))
       > 0
     for: 10s
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'no standby is synchronous: if the primary is lost now, nobody can write until it is back', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#NoSynchronousStandby', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'Postgres has no synchronous standby: if the primary fails now, there is no automatic failover',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
   - alert: BackupBehind
     expr: max(backup_age_seconds{namespace="${NAMESPACE}"}) > 26 * 3600 or max(backup_log_waiting_seconds{namespace="${NAMESPACE}"})
       > 120
     for: 2m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the backups are {{ $value | humanizeDuration }} behind: what is newer may not be restorable',
+    annotations: {summary: 'backups or WAL archiving are {{ $value | humanizeDuration }} behind: newer data may not be recoverable',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#BackupBehind', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaNotStreaming
     expr: sum(patroni_postgres_streaming{namespace="${NAMESPACE}"}) == 0
     for: 10s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'no replica gets the log: reads are the primary''s, and grow old elsewhere', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#ReplicaNotStreaming', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'no standby is streaming WAL: reads go to the primary, and the standbys become stale', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#ReplicaNotStreaming', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaLagHigh
     expr: max(replica_lag_seconds{namespace="${NAMESPACE}"}) > 3
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the replica is {{ $value | humanizeDuration }} behind', runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh',
+    annotations: {summary: 'the replication lag is {{ $value | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaUnusable
     expr: min by (service) (replica_usable{namespace="${NAMESPACE}"}) == 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} reads from the primary, because the replica is away, failing or behind',
+    annotations: {summary: '{{ $labels.service }} reads from the primary, because the replica is down, failing or lagging',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaUnusable', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
   - alert: RowLocked
     expr: sum by (service, table) (increase(database_row_locked_total{namespace="${NAMESPACE}"}[30s])) > 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} rejects requests, because a row of {{ $labels.table }} stays locked', runbook_url: '{{
+    annotations: {summary: '{{ $labels.service }} rejects requests after lock timeouts on a row of {{ $labels.table }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#RowLocked', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: PoolExhausted
     expr: max by (service, instance, pool) ( database_pool_in_use_connections{namespace="${NAMESPACE}"} / database_pool_limit_connections{namespace="${NAMESPACE}"})
       >= 1 or max by (service, instance, pool) (increase(database_pool_timeouts_total{namespace="${NAMESPACE}"}[1m])) > 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.instance }} has no connection left in its pool {{ $labels.pool }}', runbook_url: '{{
+    annotations: {summary: 'the connection pool {{ $labels.pool }} of {{ $labels.instance }} is exhausted', runbook_url: '{{
         $externalURL }}/user/runbooks.html#PoolExhausted', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ConnectionLimitLow
     expr: min by (service) (database_connection_limit{namespace="${NAMESPACE}"}) < sum by (service) (database_pool_limit_connections{namespace="${NAMESPACE}"})
       + count by (service) (database_connection_limit{namespace="${NAMESPACE}"})
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need',
+    annotations: {summary: 'the database connection limit of {{ $labels.service }} is {{ $value }}, less than its pools need',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
   - alert: IndexMissing
     expr: max by (service, index) (database_index_missing{namespace="${NAMESPACE}"}) > 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the database of {{ $labels.service }} lacks the index {{ $labels.index }}', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#IndexMissing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'the index {{ $labels.index }} is missing in the database of {{ $labels.service }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#IndexMissing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: CacheHitRatioLow
     expr: sum by (cache) (rate(cache_requests_total{namespace="${NAMESPACE}",result=~"hit|negative|absent"}[2m])) / sum by
       (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m])) < 0.5 and sum by (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m]))
       > 1
     for: 1m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the cache answers only {{ $value | humanizePercentage }} of the reads of {{ $labels.cache }}',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow', dashboard_url: '{{ $externalLabels.grafana_url
-        }}/d/data'}
+    annotations: {summary: 'the hit ratio of the cache {{ $labels.cache }} is only {{ $value | humanizePercentage }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#CacheHitRatioLow', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: RedisEvictions
     expr: increase(redis_evicted_keys_total{namespace="${NAMESPACE}"}[5m]) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'Redis threw {{ $value }} keys out within five minutes: it is too small for what is read', runbook_url: '{{
-        $externalURL }}/user/runbooks.html#RedisEvictions', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'Redis evicted {{ $value | humanize }} keys in five minutes: its memory limit is too low for the
+        working set', runbook_url: '{{ $externalURL }}/user/runbooks.html#RedisEvictions', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
   - alert: RedisAway
     expr: sum by (service) (rate(redis_away_total{namespace="${NAMESPACE}"}[1m])) > 0.1 or min(redis_up{namespace="${NAMESPACE}"})
       == 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'Redis does not answer: reads are slower, and right', runbook_url: '{{ $externalURL }}/user/runbooks.html#RedisAway',
-      dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+    annotations: {summary: 'Redis is unreachable: reads bypass the cache, and are slower but correct', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#RedisAway', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
 - name: burn-rates
   rules:
   - alert: AvailabilityBurning
@@ -309,7 +318,7 @@ groups:
       / 360 > 3.5 * 0.001)
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
-        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
   - alert: AvailabilityBurning
     expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-availability"})
@@ -319,7 +328,7 @@ groups:
       / 4320 > 0.98 * 0.001)
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
-        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
   - alert: OrdersLatencyBurning
     expr: ((max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
@@ -329,8 +338,8 @@ groups:
       / 360 > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{namespace="${NAMESPACE}",resource="cpu"}[5m]))
       > 0.5 and sum(rate(process_cpu_seconds_total{namespace="${NAMESPACE}",job="services"}[5m])) < 0.5)
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
-        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
+        allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
@@ -339,8 +348,8 @@ groups:
       and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[3d:1m]))
       / 4320 > 0.98 * 0.01)
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
-        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
+        allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
@@ -349,8 +358,8 @@ groups:
       max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[6h:1m]))
       / 360 > 3.5 * 0.01)
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
-        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
+        which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
@@ -359,8 +368,8 @@ groups:
       and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[3d:1m]))
       / 4320 > 0.98 * 0.01)
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
-        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
+        which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
 - name: instances
   rules:
@@ -374,21 +383,21 @@ groups:
       > 13.44 * 0.001)
     labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
-        }} miss that, and only 0.1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
       > 13.44 * 0.01)
     labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only
-        1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
+        allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
       > 13.44 * 0.01)
     labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and
-        only 1% may', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
+        which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
 - name: queues
   rules:

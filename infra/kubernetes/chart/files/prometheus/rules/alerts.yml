@@ -1,5 +1,5 @@
 # The alerts that every project has. Each has a runbook of its name, which Prometheus serves in runbooks.html beside this file.
-# The severity `page` wakes somebody; the other one can wait for the morning. The SLOs' alerts are in burn-rates.yml, and
+# The severity `page` pages the on-call engineer; `ticket` can wait for the morning. The SLOs' alerts are in burn-rates.yml, and
 # the services' own in services.yml.
 groups:
   - name: alerts
@@ -8,20 +8,20 @@ groups:
         expr: max by (invariant) (verify_invariant_violations) > 0
         labels: {severity: page}
         annotations:
-          summary: verify found {{ $value }} that break invariant {{ $labels.invariant }}
+          summary: verify found {{ $value }} violations of invariant {{ $labels.invariant }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#InvariantViolated"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/overview"
-      # Does everything answer?
+      # Availability of the instances.
       - alert: LoadShed
         expr: sum by (service, reason) (rate(http_requests_refused_total{reason!="rate"}[1m])) > 1
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} refuses {{ $value }} requests a second ({{ $labels.reason }})"
+          summary: "{{ $labels.service }} sheds {{ $value | humanize }} requests/s ({{ $labels.reason }})"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#LoadShed"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
-      # An instance that `autoscale` starts or stops is asked for a while, too. The others must all answer.
-      # An instance that waits to start answers, and is as useless as one that is down.
+      # An instance that `autoscale` starts or stops is scraped for a while, too. All others must respond.
+      # An instance that waits to start responds to scrapes, but serves nothing.
       # On Kubernetes a pod may start and terminate. The window covers the slowest job's last failed scrape.
       - alert: TargetDown
         expr: >-
@@ -35,13 +35,12 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }} ({{ $labels.job }})
-            {{ with $labels.dependency }}waits to start, for the {{ . }}{{ else }}does not answer Prometheus{{ end }}
+            {{ with $labels.dependency }}cannot start: it waits for the {{ . }}{{ else }}is down: Prometheus cannot scrape it{{ end }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#TargetDown"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
-      # A target that Docker's DNS no longer names has no `up` that could be 0: there are fewer than there were. "Were" is
-      # for half a minute: one that comes back with another address counts twice until Prometheus lets go of the old one.
-      # "No longer" is for half a minute, too: that long an instance may take to be replaced.
-      # What `autoscale` has taken away is not missed. Its word counts until the higher number has left the window.
+      # A target that has left Docker's DNS has no `up` that could be 0, so the count is compared with its recent maximum.
+      # That maximum must have lasted 30 s: an instance that returns with a new address counts twice for a moment.
+      # Replacing an instance may take 30 s, too. A scale-in by `autoscale` is exempt until the maximum has left the window.
       # On Kubernetes the ready pods of every workload are compared with the desired number instead, except during a rollout.
       # A scale-out has three minutes. The first rule still applies to a service that was scaled to zero.
       - alert: InstanceGone
@@ -68,7 +67,7 @@ groups:
         for: 2m
         labels: {severity: ticket}
         annotations:
-          summary: "the instances of {{ $labels.service }} differ in {{ $labels.setting }}"
+          summary: the instances of {{ $labels.service }} have different values of {{ $labels.setting }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#SettingsDiffer"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: BackendWithoutServer
@@ -97,16 +96,16 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} comes back to its work {{ $value | humanizeDuration }} too late"
+          summary: the p90 event loop lag of {{ $labels.instance }} is {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EventLoopLagHigh"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
-      # Do events arrive, in time, everywhere?
+      # Delivery and latency of events.
       - alert: OutboxStalled
         expr: max by (service) (outbox_oldest_age_seconds) > 15
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: an event of {{ $labels.service }} has waited in the outbox for {{ $value | humanizeDuration }}
+          summary: the oldest unpublished event in the outbox of {{ $labels.service }} is {{ $value | humanizeDuration }} old
           runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxStalled"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerConnectionDown
@@ -114,14 +113,14 @@ groups:
         for: 30s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has had no connection to {{ $labels.purpose }} in {{ $labels.vhost }} for 30 s"
+          summary: "{{ $labels.instance }} has had no {{ $labels.purpose }} connection to vhost {{ $labels.vhost }} for 30 s"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerConnectionDown"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: RelayHung
         expr: max by (service, instance) (relay_pass_age_seconds) > 60
         labels: {severity: page}
         annotations:
-          summary: the relay of {{ $labels.instance }} has not ended a pass for {{ $value | humanizeDuration }}
+          summary: the outbox relay of {{ $labels.instance }} has not completed an iteration for {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RelayHung"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: EffectsStalled
@@ -129,7 +128,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: a {{ $labels.kind }} of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}
+          summary: an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsStalled"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: TimersOverdue
@@ -137,7 +136,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: a timer of {{ $labels.service }} has been due for {{ $value | humanizeDuration }}
+          summary: a timer of {{ $labels.service }} is overdue by {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#TimersOverdue"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: MessageAgeHigh
@@ -145,7 +144,7 @@ groups:
         for: 30s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} handles events of {{ $labels.vhost }} {{ $value | humanizeDuration }} late"
+          summary: the p90 consumer lag of {{ $labels.service }} in {{ $labels.vhost }} is {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#MessageAgeHigh"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: PartitionSkew
@@ -156,7 +155,7 @@ groups:
         for: 30s
         labels: {severity: ticket}
         annotations:
-          summary: one partition of {{ $labels.consumer }} ({{ $labels.vhost }}) has {{ $value }} messages, others few
+          summary: "{{ $labels.consumer }} ({{ $labels.vhost }}) has a hot partition with a queue depth of {{ $value }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#PartitionSkew"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: EventsFailing
@@ -173,7 +172,7 @@ groups:
         expr: max by (service) (parked_messages) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} events or effects of {{ $labels.service }} wait for a person"
+          summary: "{{ $labels.service }} has {{ $value }} parked (dead-lettered) events or external calls"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ParkedMessages"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: DeadLetters
@@ -181,7 +180,7 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} dead letters in {{ $labels.queue }} of {{ $labels.vhost }}, and nobody parks them"
+          summary: "{{ $value }} messages remain in the dead-letter queue {{ $labels.queue }} of {{ $labels.vhost }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#DeadLetters"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: QueueWithoutConsumer
@@ -189,7 +188,7 @@ groups:
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: nobody consumes {{ $labels.queue }} in {{ $labels.vhost }}
+          summary: queue {{ $labels.queue }} in {{ $labels.vhost }} has no consumer
           runbook_url: "{{ $externalURL }}/user/runbooks.html#QueueWithoutConsumer"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: PartitionWithoutHolder
@@ -204,30 +203,30 @@ groups:
         expr: sum by (service, type) (increase(messages_published_total{result="returned"}[5m])) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.type }} of {{ $labels.service }} has a subscriber without a binding: it is held back"
+          summary: "{{ $labels.type }} of {{ $labels.service }} is unroutable and stays in the outbox: a subscriber has no binding"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#UnroutableMessages"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerDataLost
         expr: sum by (service) (increase(outbox_republished_total[5m])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: the broker has lost its data, and {{ $labels.service }} republishes its outbox
+          summary: RabbitMQ has lost data, and {{ $labels.service }} republishes its outbox
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDataLost"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
-      # The Pushgateway keeps the last count for ever, also when nobody compares any more.
+      # The Pushgateway keeps the last count for ever, even after the comparison has stopped.
       - alert: BrokerDrift
         expr: max(broker_differences) > 0 and time() - max(broker_compared_timestamp_seconds) < 120
         for: 20s
         labels: {severity: ticket}
         annotations:
-          summary: the broker differs from its declaration in {{ $value }} places, which quicksand doctor names
+          summary: "RabbitMQ's topology has drifted from its definition in {{ $value }} places: quicksand doctor lists them"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDrift"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerAlarm
         expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0
         labels: {severity: page}
         annotations:
-          summary: "RabbitMQ blocks everybody who publishes: memory or disk is short"
+          summary: RabbitMQ has a memory or disk alarm, and blocks all publishers
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerAlarm"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerMemoryHigh
@@ -235,17 +234,17 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: RabbitMQ has used {{ $value | humanizePercentage }} of what it may before it blocks publishers
+          summary: RabbitMQ's memory is at {{ $value | humanizePercentage }} of the high watermark, at which it blocks publishers
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
-      # Is a dependency failing, and do the guards hold?
+      # Failing dependencies, circuit breakers and bulkheads.
       # Requests report the fault only while they come, so the last half minute counts.
       - alert: SystemicFault
         expr: max by (service, cause) (max_over_time(systemic_fault[30s])) > 0
         for: 35s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.service }} has paused, because its environment is broken ({{ $labels.cause }})"
+          summary: "{{ $labels.service }} has paused because of a failure of its environment ({{ $labels.cause }})"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#SystemicFault"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: TokenIssuerDown
@@ -263,7 +262,7 @@ groups:
         for: 5s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} leaves {{ $labels.dependency }} alone: it fails or is too slow"
+          summary: "the circuit breaker of {{ $labels.service }} for {{ $labels.dependency }} is open: calls fail or are slow"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#CircuitBreakerOpen"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: RetryAmplification
@@ -273,7 +272,7 @@ groups:
         for: 30s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} makes {{ $value }} calls for each {{ $labels.kind }} that succeeds"
+          summary: "{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RetryAmplification"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: BulkheadSaturated
@@ -281,10 +280,10 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: all of {{ $labels.service }}'s calls to {{ $labels.dependency }} are taken
+          summary: the bulkhead of {{ $labels.service }} for {{ $labels.dependency }} is at its concurrency limit
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BulkheadSaturated"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
-      # Are the databases, their replica and the cache well?
+      # Postgres, replication and Redis.
       # A rollout of Postgres on Kubernetes includes a switchover, which may take half a minute.
       - alert: NoPrimary
         expr: >-
@@ -293,7 +292,7 @@ groups:
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "no Postgres node leads: nothing can be written"
+          summary: "Postgres has no primary: all writes fail"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoPrimary"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       # Counted until the scrape, not until now: a late scrape is no fault of etcd.
@@ -302,7 +301,7 @@ groups:
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "no Postgres node reaches etcd: start it, and restart neither node"
+          summary: "no Postgres node reaches Patroni's DCS (etcd, or the Kubernetes API): restore it, and restart no node"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdAway"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       # Without etcd no node knows that it is synchronous. That is EtcdAway, whose runbook says the opposite.
@@ -314,16 +313,16 @@ groups:
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "no standby is synchronous: if the primary is lost now, nobody can write until it is back"
+          summary: "Postgres has no synchronous standby: if the primary fails now, there is no automatic failover"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
-      # A base backup is due each day, and the log is archived within a second.
+      # A base backup is due each day, and the WAL is archived within a second.
       - alert: BackupBehind
         expr: max(backup_age_seconds) > 26 * 3600 or max(backup_log_waiting_seconds) > 120
         for: 2m
         labels: {severity: ticket}
         annotations:
-          summary: "the backups are {{ $value | humanizeDuration }} behind: what is newer may not be restorable"
+          summary: "backups or WAL archiving are {{ $value | humanizeDuration }} behind: newer data may not be recoverable"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BackupBehind"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: ReplicaNotStreaming
@@ -331,7 +330,7 @@ groups:
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "no replica gets the log: reads are the primary's, and grow old elsewhere"
+          summary: "no standby is streaming WAL: reads go to the primary, and the standbys become stale"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaNotStreaming"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: ReplicaLagHigh
@@ -339,7 +338,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: the replica is {{ $value | humanizeDuration }} behind
+          summary: the replication lag is {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: ReplicaUnusable
@@ -347,7 +346,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} reads from the primary, because the replica is away, failing or behind"
+          summary: "{{ $labels.service }} reads from the primary, because the replica is down, failing or lagging"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaUnusable"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: RowLocked
@@ -355,7 +354,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} rejects requests, because a row of {{ $labels.table }} stays locked"
+          summary: "{{ $labels.service }} rejects requests after lock timeouts on a row of {{ $labels.table }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RowLocked"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: PoolExhausted
@@ -366,7 +365,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no connection left in its pool {{ $labels.pool }}"
+          summary: the connection pool {{ $labels.pool }} of {{ $labels.instance }} is exhausted
           runbook_url: "{{ $externalURL }}/user/runbooks.html#PoolExhausted"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       # Without a replica all three pools are on the primary. Each instance has one more connection, to watch the node.
@@ -377,7 +376,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} may open {{ $value }} database connections, fewer than its pools need"
+          summary: the database connection limit of {{ $labels.service }} is {{ $value }}, less than its pools need
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ConnectionLimitLow"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: IndexMissing
@@ -385,7 +384,7 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "the database of {{ $labels.service }} lacks the index {{ $labels.index }}"
+          summary: the index {{ $labels.index }} is missing in the database of {{ $labels.service }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#IndexMissing"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: CacheHitRatioLow
@@ -396,14 +395,14 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: the cache answers only {{ $value | humanizePercentage }} of the reads of {{ $labels.cache }}
+          summary: the hit ratio of the cache {{ $labels.cache }} is only {{ $value | humanizePercentage }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: RedisEvictions
         expr: increase(redis_evicted_keys_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Redis threw {{ $value }} keys out within five minutes: it is too small for what is read"
+          summary: "Redis evicted {{ $value | humanize }} keys in five minutes: its memory limit is too low for the working set"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisEvictions"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: RedisAway
@@ -411,6 +410,6 @@ groups:
         for: 15s
         labels: {severity: ticket}
         annotations:
-          summary: "Redis does not answer: reads are slower, and right"
+          summary: "Redis is unreachable: reads bypass the cache, and are slower but correct"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisAway"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"

@@ -1,6 +1,6 @@
 groups:
   - name: instances
     rules:
-      # The instances that Prometheus asks, whether they answer or not.
+      # The instances that Prometheus scrapes, whether they respond or not.
       - record: service:up:count
         expr: count by (service) (up{job="services"})

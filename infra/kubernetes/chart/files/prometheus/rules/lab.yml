@@ -8,7 +8,7 @@ groups:
       severity: ticket
       set: lab
     annotations:
-      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss that, and only 0.1% may'
+      summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: OrdersLatencyBurning
@@ -17,7 +17,7 @@ groups:
       severity: ticket
       set: lab
     annotations:
-      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
   - alert: SagasInTimeBurning
@@ -26,6 +26,6 @@ groups:
       severity: ticket
       set: lab
     annotations:
-      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss that, and only 1% may'
+      summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/slo'
