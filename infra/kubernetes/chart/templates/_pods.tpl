@@ -98,9 +98,9 @@ env:
 {{- end }}
 
 {{/* The volume `secrets`, with only the keys that this pod needs. It is never mounted by subPath, because a rotated password
-     would not arrive. root; secrets and optionalSecrets, each a dict from a file's name to its key; volume, if it has another name */}}
+     would not arrive. root; secrets and optionalSecrets, each a dict from a file's name to its key; volumeName, if it has another */}}
 {{- define "quicksand.secretsVolume" -}}
-name: {{ .volume | default "secrets" }}
+name: {{ .volumeName | default "secrets" }}
 projected:
   defaultMode: 0440
   sources:

@@ -63,7 +63,7 @@ spec:
       volumes:
         - {name: config, configMap: {name: postgres}}
         - {{- include "quicksand.secretsVolume" (merge (dict "root" .) $postgres) | nindent 10 }}
-        - {{- include "quicksand.secretsVolume" (merge (dict "root" . "volume" "exporter-secrets") $exporter) | nindent 10 }}
+        - {{- include "quicksand.secretsVolume" (merge (dict "root" . "volumeName" "exporter-secrets") $exporter) | nindent 10 }}
         - {name: sockets, emptyDir: {medium: Memory}}
         - {name: shm, emptyDir: {medium: Memory, sizeLimit: 128Mi}}
         - {name: tmp, emptyDir: {medium: Memory}}

@@ -40,7 +40,7 @@ spec:
       volumes:
         - {name: config, configMap: {name: redis}}
         - {{- include "quicksand.secretsVolume" (merge (dict "root" .) $components.redis) | nindent 10 }}
-        - {{- include "quicksand.secretsVolume" (merge (dict "root" . "volume" "exporter-secrets") $exporter) | nindent 10 }}
+        - {{- include "quicksand.secretsVolume" (merge (dict "root" . "volumeName" "exporter-secrets") $exporter) | nindent 10 }}
         - {name: tmp, emptyDir: {medium: Memory}}
 {{- include "quicksand.serviceObject" (merge (dict "ports" (dict "redis" 6379)) $it) }}
 {{- end }}
