@@ -20,7 +20,9 @@ spec:
         - {{- include "quicksand.container" (merge (dict "image" (include "quicksand.image" $it) "resources" .Values.controlRoom.resources "env" $env) $it) | nindent 10 }}
           args: {{ toJson $room.args }}
           ports: [{name: http, containerPort: 8080}]
-          readinessProbe: {httpGet: {path: /room/healthz, port: http}, periodSeconds: 5, timeoutSeconds: 5}
+          readinessProbe:  # it serves only loopback host names
+            httpGet: {path: /room/healthz, port: http, httpHeaders: [{name: Host, value: localhost}]}
+            timeoutSeconds: 5
           volumeMounts:
             - {name: secrets, mountPath: /run/secrets, readOnly: true}
             - {name: scratch, mountPath: /var/tmp}
