@@ -26,7 +26,7 @@ endif
 .DEFAULT_GOAL := help
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: screenshots drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev axe grafana-components
-.PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed test-login test-gateways test-lab
+.PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed test-login test-gateways test-kubernetes test-lab
 .PHONY: test-slow test-long test-all test-scaffold test-first-use test-project test-project-all test-bare test-bare-all test-conda test-conda-all coverage docs test-docs
 
 help:  ## list the targets for contributors; everything else is in `.venv/bin/quicksand help`
@@ -84,8 +84,10 @@ test-swarm: dev  # three machines on this one, of which one is lost while orders
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
 test-swarm-all: dev  # each is lost; they are cut off, drained, updated and replaced
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
+test-kubernetes: dev  # the chart as Helm renders it, and a release of it in the Kubernetes lab (as root)
+	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes/test_release.py
 test-lab: dev  # the Kubernetes lab: nodes are killed and partitioned, and nothing is left behind (as root)
-	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest tests/kubernetes
+	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
 failover:  # switch over to the Postgres standby, while orders flow
 	@$(Q) failover
 test: dev  ## run the core tests, on real servers

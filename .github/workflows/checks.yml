@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint types compatibility test-grafana test-conda, test, test-slow, test-first-use, test-compose]
+        part: [lint types compatibility test-grafana test-conda, test, test-slow, test-first-use, test-compose, test-kubernetes]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -9,10 +9,10 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: mamba-org/setup-micromamba@v2  # for Compose, Mailpit and actionlint (infra/offline/conda)
+    - uses: mamba-org/setup-micromamba@v2  # for Compose, Kubernetes, Mailpit and actionlint (infra/offline/conda)
       with: {init-shell: none}
     - name: Debian's keys, and the mirror that its own image uses
-      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest') || contains(inputs.parts, 'lab')
+      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest') || contains(inputs.parts, 'lab') || contains(inputs.parts, 'kubernetes')
       shell: bash
       run: |
         docker run --rm debian:trixie cat /usr/share/keyrings/debian-archive-keyring.gpg > "$RUNNER_TEMP/keyring"

@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -31,8 +30,8 @@ def run(*command: str | Path) -> str:
 
 def render(*values: str) -> Objects:
     chart = INFRA / "kubernetes" / "chart"
-    helm = lab.program("helm") or shutil.which("helm")
-    assert helm, "these tests need Helm: put `helm` on the PATH"
+    helm = lab.program("helm")
+    assert helm
     text = run(helm, "template", "mine", chart, "-n", "ours", *(f"--set={one}" for one in values))
     return {(one["kind"], one["metadata"]["name"]): one for one in yaml.load_all(text, yaml.CSafeLoader) if one}
 
