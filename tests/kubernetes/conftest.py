@@ -1,0 +1,64 @@
+"""A release of the tests' own in the lab. KEEP_STACK=1 leaves both running, so that the next run starts at once."""
+
+import os
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import aiohttp
+import pytest
+
+from containers.live.conftest import have_images, say
+from outside.recording import RecordingShop
+from outside.rotated import use_copy_of_secrets
+from quicksand.base.ports import free_base
+from quicksand.clients.tokens import Tokens
+from quicksand.runtimes.kubernetes import lab, target
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
+from quicksand.stack import remembered
+
+NAME = os.environ.get("TEST_STACK", "quicksand-kubernetes")
+VALUES = Path(__file__).with_name("values.yaml")
+
+
+@pytest.fixture(scope="session")
+def stack(request: pytest.FixtureRequest) -> Iterator[KubernetesStack]:
+    """Three nodes and everything on them, ready."""
+    have_images()
+    was_running, keep = lab.running(), "KEEP_STACK" in os.environ
+    lab.up(lambda line: say(request, line))
+    with pytest.MonkeyPatch.context() as patch:
+        for variable, value in {target.CONTEXT: lab.CONTEXT, target.NAMESPACE: NAME, target.VALUES: VALUES}.items():
+            patch.setenv(variable, str(value))
+        if not keep:
+            KubernetesStack(NAME).down(volumes=True)  # what an interrupted run has left
+        is_new = not KubernetesStack(NAME).exists
+        use_copy_of_secrets(request, NAME, anew=is_new)
+        found = KubernetesStack(NAME, base_port=free_base() if is_new else None, report=lambda line: say(request, line))
+        try:
+            remembered.started(NAME, found.runtime, None)  # for the commands that the tests start
+            found.up()
+            yield found
+        finally:
+            if not keep:
+                lab.up()  # a failed test may have left a node down
+                found.down(volumes=True)
+                remembered.deleted(NAME, named=True)
+                if not was_running:
+                    lab.down()
+
+
+@pytest.fixture(scope="session")
+def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The client history."""
+    file = tmp_path_factory.mktemp("clients") / "told.jsonl"
+    file.touch()
+    return file
+
+
+@pytest.fixture
+async def shop(stack: KubernetesStack, told: Path) -> AsyncIterator[RecordingShop]:
+    connector, timeout = aiohttp.TCPConnector(limit=500), aiohttp.ClientTimeout(30)
+    async with aiohttp.ClientSession(connector=connector, timeout=timeout) as session:
+        found = RecordingShop(session, stack.url("edge"), Tokens.load(stack.name))
+        found.told = told
+        yield found

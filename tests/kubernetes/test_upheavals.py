@@ -1,0 +1,99 @@
+"""What an operator does to a release, and what happens to it, each under load. RATE is the orders per second."""
+
+import asyncio
+import os
+
+import aiohttp
+import pytest
+
+from kubernetes.watched import RECOVERY_SECONDS, under_load
+from outside.rotated import passwords, rotate_by_hand
+from outside.waiting import eventually
+from quicksand.runtimes.kubernetes import lab
+from restore.story import Scene, deleted_and_restored
+
+pytestmark = pytest.mark.long
+
+PER_SECOND = float(os.environ.get("RATE", "20"))
+FROZEN_SECONDS = 35  # longer than the primary's lease
+
+
+@pytest.fixture
+def loaded(stack, shop, told, request):
+    return under_load(stack, shop, told, request, PER_SECOND)
+
+
+@pytest.mark.parametrize("node", lab.NODES)
+@pytest.mark.parametrize(
+    ("what", "begin", "end"),
+    [("killed", "lose", "start"), ("drained", "stop", "start"), ("partitioned", "freeze", "resume")],
+    ids=["killed", "drained", "partitioned"],
+)
+async def test_a_node_fails(stack, loaded, node, what, begin, end):
+    async with loaded as watched:
+        role = "the primary" if watched.node_of(stack.nodes[0]) == node else "a standby"
+        async with watched.fault(f"{node} {what}, with {role}"):
+            await asyncio.to_thread(getattr(stack, begin), node)
+            await watched.without(node)
+            await asyncio.to_thread(getattr(stack, end), node)
+
+
+async def test_the_primary_is_deleted(stack, loaded):
+    async with loaded as watched:
+        primary = stack.nodes[0]
+        async with watched.fault("the primary deleted"):
+            await asyncio.to_thread(stack.restart, primary)
+        assert stack.nodes[0] != primary
+
+
+async def test_the_api_server_is_frozen(stack, loaded):
+    async with loaded as watched:
+        primary = stack.nodes[0]
+        async with watched.fault("the API server frozen", unnoticed=True):
+            stack.freeze("control-plane")
+            try:
+                await asyncio.sleep(FROZEN_SECONDS)
+                await watched.ordered()
+            finally:
+                stack.resume("control-plane")
+        assert stack.nodes[0] == primary
+
+
+async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
+    def pods():
+        return stack.release().pods_of("order")
+
+    async with loaded as watched:
+        serving = {pod.name for pod in pods()}
+        async with watched.fault("a bad version, and helm rollback", unnoticed=True):
+            await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=missing")
+            await eventually(
+                lambda: asyncio.to_thread(pods),
+                lambda found: any(pod.started and pod.name not in serving for pod in found),
+                seconds=RECOVERY_SECONDS,
+                poll_seconds=2,
+            )
+            await watched.ordered()
+            await watched.helm("rollback", stack.name, "--force-conflicts")
+        assert {pod.name for pod in pods() if pod.ready} == serving
+
+
+async def test_a_service_is_scaled_from_one_to_three_and_back(stack, loaded):
+    async with loaded as watched, watched.fault("scaling 1, 3, 1", unnoticed=True):
+        for replicas in (1, 3, 1, 2):
+            await asyncio.to_thread(stack.scale, {"order": replicas})
+            await watched.ordered()
+
+
+async def test_all_secrets_are_rotated(stack, loaded):
+    before = passwords(stack)
+    async with loaded as watched, watched.fault("all secrets rotated", unnoticed=True):
+        done = await asyncio.to_thread(rotate_by_hand, stack, "all")
+        assert done.returncode == 0, done.stderr
+    assert not {*before.values()} & {*passwords(stack).values()}
+
+
+async def test_deleted_orders_are_restored(stack, tmp_path):
+    """Last, because it loses orders."""
+    async with aiohttp.ClientSession() as session:
+        await deleted_and_restored(Scene(stack, session, tmp_path))

@@ -1,0 +1,121 @@
+"""A release under load, and what its clients notice of a fault."""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+
+from containers.live.conftest import say
+from faults.load import Load
+from faults.verdict import verify
+from outside.recording import RecordingShop
+from outside.rotated import BUSY, reasons
+from outside.waiting import eventually
+from quicksand.clients.history import record_fault, unknown
+from quicksand.runtimes.kubernetes.install import CHART
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
+from quicksand.stack import StackError
+from shop.history.client_record import read
+
+SKUS = tuple(f"ticket-{number}" for number in range(8))
+MANY = 1_000_000
+SIMULATORS_NODE = "node-3"  # values.yaml
+ENOUGH = 10  # orders that show that the shop accepts them again
+PAUSE_SECONDS = 15.0  # clients that retried sooner would need more CPU than the stack
+RECOVERY_SECONDS = 600.0
+LONG_SECONDS = 5.0
+
+
+@dataclass
+class Watched:
+    stack: KubernetesStack
+    load: Load
+    shop: RecordingShop
+    told: Path
+    request: pytest.FixtureRequest
+
+    @asynccontextmanager
+    async def fault(self, title: str, *, unnoticed: bool = False) -> AsyncIterator[None]:
+        """Inside, something is broken and repaired. Returns when the release is whole, and accepts orders.
+
+        No request may get 500. If `unnoticed`, none may fail, and only overload may be the reason for a 503.
+        """
+        began, rejections = time.time(), reasons(self.shop)
+        yield
+        await eventually(
+            lambda: asyncio.to_thread(self.stack.lacking),
+            lambda lacking: not lacking,
+            seconds=RECOVERY_SECONDS,
+            poll_seconds=3,
+        )
+        await self.ordered()
+        placed = [line for line in read(self.told).placed if line.at >= began]
+        times = sorted(line.at - began for line in placed if line.accepted)
+        gaps = sorted((after - before, before) for before, after in pairwise([0.0, *times]))
+        longest = [each for each in gaps if each[0] > LONG_SECONDS] or gaps[-1:]
+        rejected = sum(line.status == 503 for line in placed)
+        failed = [line.status for line in placed if unknown(line.status) and line.status != 503]
+        shown = ", ".join(f"{gap:.1f} s from {start:.0f}" for gap, start in longest)
+        counts = f"of {len(placed)} requests {rejected} rejected, {len(failed)} failed"
+        say(
+            self.request, f"{title}: gap {shown}; {counts}; whole after {time.time() - began:.0f} s; {dict(rejections)}"
+        )
+        assert 500 not in failed
+        if unnoticed:
+            assert not failed
+            assert rejections.keys() <= BUSY
+
+    async def ordered(self) -> None:
+        """Wait until some more orders have been accepted."""
+        wanted = len(self.load.accepted) + ENOUGH
+
+        async def accepted() -> int:
+            return len(self.load.accepted)
+
+        await eventually(accepted, lambda now: now >= wanted, seconds=RECOVERY_SECONDS)
+
+    async def helm(self, *words: str) -> str:
+        return await asyncio.to_thread(self.stack.cluster.helm, *words, timeout_seconds=RECOVERY_SECONDS)
+
+    async def upgrade(self, *options: str) -> None:
+        await self.helm("upgrade", self.stack.name, str(CHART), "--reuse-values", "--force-conflicts", *options)
+
+    def node_of(self, component: str) -> str:
+        return self.stack.release().components[component].node
+
+    async def without(self, node: str) -> None:
+        """Wait until the primary is on another node, and the shop accepts orders if it can take payments."""
+
+        def primary_node() -> str:
+            with suppress(StackError):
+                return self.node_of(self.stack.nodes[0])
+            return node
+
+        await eventually(lambda: asyncio.to_thread(primary_node), node.__ne__, seconds=RECOVERY_SECONDS, poll_seconds=3)
+        if node != SIMULATORS_NODE:
+            await self.ordered()
+
+
+@asynccontextmanager
+async def under_load(
+    stack: KubernetesStack, shop: RecordingShop, told: Path, request: pytest.FixtureRequest, per_second: float
+) -> AsyncIterator[Watched]:
+    """Inside, clients send orders at this rate. Afterwards `verify` must pass with their history."""
+    for sku in SKUS:
+        await shop.stock_up(MANY, sku=sku)
+    record_fault(told, "pods replaced, and nodes lost")
+    load = Load(shop, told, SKUS, "kubernetes", longest_pause_seconds=PAUSE_SECONDS)
+    watched = Watched(stack, load, shop, told, request)
+    async with asyncio.TaskGroup() as group:
+        group.create_task(load.run(MANY, per_second))
+        await watched.ordered()
+        yield watched
+        load.stop()
+    verdict = await verify(stack.name, told, wait_seconds=RECOVERY_SECONDS)
+    say(request, f"{len(load.accepted)} orders: {verdict}")
+    assert verdict.ok, f"verify failed\n{verdict}"
