@@ -2,6 +2,7 @@
 
 from quicksand.base.errors import StackError
 from quicksand.stack.stack import (
+    ACTIONS,
     DEFAULT_STACK,
     READY_SECONDS,
     WAITING_SECONDS,
@@ -13,6 +14,7 @@ from quicksand.stack.stack import (
 )
 
 __all__ = [
+    "ACTIONS",
     "DEFAULT_STACK",
     "READY_SECONDS",
     "WAITING_SECONDS",
