@@ -22,6 +22,7 @@ from quicksand.runtimes.native import free_base
 from quicksand.stack import probes
 
 MANIFEST = (KIT / "services" / "order" / "service.toml").read_text()
+RATE_LIMIT = 20_000  # requests of one address in ten seconds
 PLAIN = Service(name="plain", vhost="plain", paths=["/plain"])
 SILENT = Service(name="silent", vhost="silent")
 GUARDED = [
@@ -29,21 +30,29 @@ GUARDED = [
 ]
 
 
-def haproxy(directory, declared, port=9000, **variables):
+def haproxy(directory, declared, port=9000, discovery="compose.cfg", **variables):
     """The command and the environment of an edge for these services. It listens on this port and the next one."""
     shutil.copytree(KIT / "infra" / "edge", directory / "infra" / "edge")
     command = [shutil.which("haproxy", path="/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin")]
     assert command[0], "HAProxy is not installed: run infra/native/bootstrap"
     for path, regions in edge.regions(declared, ()).items():
         (directory / path).write_text(fill((KIT / path).read_text(), regions))
-        command += ["-f", directory / path]
+    for name in ("haproxy.cfg", "front.cfg", discovery):
+        command += ["-f", directory / "infra" / "edge" / name]
     addresses = {"EDGE_BIND": f"127.0.0.1:{port}", "EDGE_METRICS_BIND": f"127.0.0.1:{port + 1}"}
     return command, {"ENVIRONMENT": "development", "EDGE_VISITOR_TOKEN": "visitor", **addresses, **variables}
 
 
 @pytest.mark.parametrize("declared", [[], [SILENT], [SILENT, PLAIN, *GUARDED]], ids=["none", "no paths", "several"])
-def test_haproxy_accepts_the_configuration_of_any_services(tmp_path, declared):
-    command, environment = haproxy(tmp_path, declared, EDGE_ROOM="127.0.0.1:9002")
+@pytest.mark.parametrize(
+    ("discovery", "variables"),
+    [
+        ("compose.cfg", {}),
+        ("kubernetes.cfg", {"EDGE_DOMAIN": "mine.svc.cluster.local", "EDGE_TRUSTED_PROXIES": "10.0.0.0/8 fd00::/8"}),
+    ],
+)
+def test_haproxy_accepts_the_configuration_of_any_services(tmp_path, declared, discovery, variables):
+    command, environment = haproxy(tmp_path, declared, discovery=discovery, EDGE_ROOM="127.0.0.1:9002", **variables)
     checked = subprocess.run([*command, "-c"], env=environment, capture_output=True, text=True, check=False)
     assert (checked.returncode, "WARNING" in checked.stderr) == (0, False), checked.stderr
 
@@ -67,10 +76,12 @@ class Upstream(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def running(directory, **variables):
+def running(directory, rate_limit=RATE_LIMIT, **variables):
     """The edge's port, and how often each path has reached a service."""
     declared, port = [PLAIN, *GUARDED], free_base()
     command, environment = haproxy(directory, declared, port, **variables)
+    main = directory / "infra" / "edge" / "haproxy.cfg"
+    main.write_text(main.read_text().replace(f"gt {RATE_LIMIT} ", f"gt {rate_limit} "))
     with ThreadingHTTPServer(("127.0.0.1", 0), Upstream) as upstream:
         upstream.seen = Counter()
         Thread(target=upstream.serve_forever, args=(0.01,), daemon=True).start()
@@ -113,12 +124,26 @@ def test_only_a_shielded_service_that_sheds_is_throttled(tmp_path):
     assert seen == {"/a/calm": 60, "/plain/busy": 60}
 
 
-@pytest.mark.parametrize(("variables", "closes"), [({}, True), ({"EDGE_BEHIND_PROXY": "1"}, False)])
+@pytest.mark.parametrize(
+    ("variables", "closes"),
+    [({}, True), ({"EDGE_BEHIND_PROXY": "1"}, False), ({"EDGE_TRUSTED_PROXIES": "127.0.0.1"}, False)],
+)
 def test_an_address_is_not_limited_behind_a_proxy(tmp_path, variables, closes):
     with running(tmp_path, **variables) as (port, _), ExitStack() as crowd:
         for _ in range(610):
             crowd.enter_context(socket.create_connection(("127.0.0.1", port)))
         assert get(port, "/plain").will_close == closes
+
+
+@pytest.mark.parametrize(("proxies", "status_of_another"), [("10.0.0.0/8 127.0.0.0/8", 200), ("10.0.0.0/8", 429)])
+def test_only_a_trusted_proxy_names_the_address_that_is_limited(tmp_path, proxies, status_of_another):
+    def status(forwarded_for, times=1):
+        return get(port, "/plain", times, **{"X-Forwarded-For": forwarded_for}).status
+
+    with running(tmp_path, rate_limit=3, EDGE_TRUSTED_PROXIES=proxies) as (port, _):
+        assert status("192.0.2.1", 20) == 429
+        assert status("192.0.2.2, 192.0.2.1") == 429  # the client wrote the first address, and the proxy the last
+        assert status("192.0.2.2") == status_of_another
 
 
 def test_a_service_rule_exempts_a_path_from_the_body_limit(tmp_path, monkeypatch):

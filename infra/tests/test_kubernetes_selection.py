@@ -1,0 +1,43 @@
+"""A cluster is used only if both its context and its namespace were named."""
+
+import pytest
+
+from quicksand.base.errors import StackError
+from quicksand.runtimes import select
+from quicksand.runtimes.kubernetes import target
+from quicksand.stack import remembered
+
+NAME = "selection"
+
+
+@pytest.fixture(autouse=True)
+def _new_clone(tmp_path, monkeypatch):
+    monkeypatch.setattr(remembered, "FILE", tmp_path / "stacks.json")
+    monkeypatch.setattr(target, "STATE", tmp_path / "kubernetes")
+    for variable in ("RUNTIME", target.CONTEXT, target.NAMESPACE, target.REGISTRY, target.VALUES):
+        monkeypatch.delenv(variable, raising=False)
+
+
+@pytest.mark.parametrize("variable", [target.CONTEXT, target.NAMESPACE])
+def test_a_context_or_a_namespace_alone_selects_no_cluster(monkeypatch, variable):
+    monkeypatch.setenv(variable, "mine")
+    assert "kubernetes" not in select._allowed(NAME)
+    with pytest.raises(StackError, match="name the cluster"):
+        target.find(NAME)
+
+
+def test_both_select_the_cluster_unless_another_runtime_is_named(monkeypatch):
+    monkeypatch.setenv(target.CONTEXT, "mine")
+    monkeypatch.setenv(target.NAMESPACE, "ours")
+    assert select.for_up(NAME) == ("kubernetes", "its cluster is named")
+    monkeypatch.setenv("RUNTIME", "compose")
+    assert select.for_up(NAME) == ("compose", "RUNTIME says so")
+
+
+def test_the_options_of_one_cluster_are_not_used_for_another(monkeypatch):
+    known = target.Target("mine", "ours", registry="registry.example/ours", values=["/production.yaml"])
+    target.remember(NAME, known)
+    assert target.find(NAME) == known
+    monkeypatch.setenv(target.CONTEXT, "other")
+    monkeypatch.setenv(target.NAMESPACE, "ours")
+    assert target.find(NAME) == target.Target("other", "ours")
