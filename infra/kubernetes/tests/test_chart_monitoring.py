@@ -2,7 +2,6 @@
 
 import json
 import re
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -10,30 +9,14 @@ import pytest
 import yaml
 
 from outside import rules
+from outside.chart import Objects, render, run
 from outside.promql import names
 from quicksand.base.checkout import CHECKOUT, INFRA
-from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.chart_monitoring import TARGETS
 from quicksand.runtimes.kubernetes.promql import restricted
 
-Objects = dict[tuple[str, str], dict[str, Any]]
-
 GRAFANA = "https://grafana.example/team"
 OPERATOR = ("prometheusOperator.podMonitor=true", "prometheusOperator.prometheusRule=true")
-
-
-def run(*command: str | Path) -> str:
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
-
-
-def render(*values: str) -> Objects:
-    chart = INFRA / "kubernetes" / "chart"
-    helm = lab.program("helm")
-    assert helm
-    text = run(helm, "template", "mine", chart, "-n", "ours", *(f"--set={one}" for one in values))
-    return {(one["kind"], one["metadata"]["name"]): one for one in yaml.load_all(text, yaml.CSafeLoader) if one}
 
 
 @pytest.fixture(scope="module")
