@@ -55,8 +55,10 @@ jobs:
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
       - run: make dev
       - run: .venv/bin/python -m quicksand.dev.release bundle "ghcr.io/${GITHUB_REPOSITORY,,}" amd64 arm64
+      - run: .venv/bin/python -m quicksand.dev.release chart "ghcr.io/${GITHUB_REPOSITORY,,}"  # the runner has Helm
       - name: The release, with its part of the changelog
         run: |
           files="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"
           sed "1,/^## ${GITHUB_REF_NAME#v}/d; /^## /,\$d; s#](\([^:)]*\))#]($files/\1)#g" CHANGELOG.md > notes.md
-          gh release create "$GITHUB_REF_NAME" quicksand-*.tar.gz --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md
+          gh release create "$GITHUB_REF_NAME" quicksand-*.tar.gz quicksand-*.tgz quicksand-*-kubernetes.yaml \
+            --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md

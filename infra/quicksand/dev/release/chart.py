@@ -1,0 +1,56 @@
+"""A release's Helm chart, whose default images are the release's, and the manifests that it renders."""
+
+import json
+import re
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+from quicksand.dev.release.images import version
+from quicksand.runtimes.kubernetes import chart_files, lab
+
+NAMESPACE = "quicksand"  # of the manifests, and their release's name
+HEAD = f"""\
+# Quicksand {{}} with the chart's default values, and so with the development passwords, which everybody knows.
+#   kubectl create namespace {NAMESPACE}
+#   kubectl apply --server-side -f THIS_FILE
+"""
+
+
+def write(registry: str) -> list[Path]:
+    """Write `quicksand-<version>.tgz` and `quicksand-<version>-kubernetes.yaml` into the working directory.
+
+    Needs Helm, and no cluster. Raises `StackError`.
+    """
+    package, manifests = Path(f"quicksand-{version()}.tgz"), Path(f"quicksand-{version()}-kubernetes.yaml")
+    with tempfile.TemporaryDirectory() as made:
+        chart = shutil.copytree(CHECKOUT / chart_files.CHART, Path(made, "chart"))
+        values = chart / "values.yaml"
+        values.write_text(_with_images(values.read_text(), prefix=f"{registry.rstrip('/')}/", tag=version()))
+        _helm("package", str(chart), f"--app-version={version()}", f"--destination={made}")
+        shutil.move(next(Path(made).glob("*.tgz")), package)
+    rendered = _helm("template", NAMESPACE, str(package), f"--namespace={NAMESPACE}", "--skip-tests")
+    manifests.write_text(HEAD.format(version()) + rendered)
+    return [package, manifests]
+
+
+def _with_images(values: str, **fields: str) -> str:
+    """Edited as text, because `helm show values` shows the comments."""
+    for field, value in fields.items():
+        pattern = rf"^(image:\n(?:  .*\n)*?  {field}: )\S+"
+        values, count = re.subn(pattern, rf"\g<1>{json.dumps(value)}", values, flags=re.MULTILINE)
+        if count != 1:
+            raise StackError(f"{chart_files.CHART}/values.yaml has no image.{field}: add it")
+    return values
+
+
+def _helm(*words: str) -> str:
+    if not (helm := shutil.which("helm") or lab.program("helm")):
+        raise StackError("there is no helm command here: install it, and put it on the PATH")
+    done = subprocess.run([helm, *words], capture_output=True, text=True, check=False)  # noqa: S603  no shell
+    if done.returncode:
+        raise StackError(f"helm {words[0]} failed: {' '.join(done.stderr.split())}")
+    return done.stdout
