@@ -72,7 +72,7 @@ def test_all_services_share_the_servers_connections(orders: int, own_limit: int,
 
 
 def test_plain_processes_are_refused() -> None:
-    with pytest.raises(StackError, match="autoscale needs Compose or Swarm"):
+    with pytest.raises(StackError, match="autoscale needs Compose, Swarm or Kubernetes"):
         engines.of(native.Stack("plain"), print)
 
 
