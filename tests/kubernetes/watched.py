@@ -51,7 +51,7 @@ class Watched:
             lambda: asyncio.to_thread(self.stack.lacking),
             lambda lacking: not lacking,
             seconds=RECOVERY_SECONDS,
-            poll_seconds=3,
+            poll_seconds=5,
         )
         await self.ordered()
         placed = [line for line in read(self.told).placed if line.at >= began]

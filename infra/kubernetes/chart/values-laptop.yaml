@@ -1,5 +1,5 @@
 # For kind, minikube or Docker Desktop: one node with 3 GB. As many of everything as under Compose, so no node may be lost.
 service: {minReplicas: 1}
 edge: {replicas: 1}
-postgres: {members: 2, storage: 2Gi, backupStorage: 2Gi}
+postgres: {members: 2, storage: 2Gi, backupStorage: 2Gi, resources: {requests: {cpu: 250m}}}
 rabbitmq: {members: 1, storage: 2Gi}

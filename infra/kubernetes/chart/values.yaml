@@ -92,7 +92,7 @@ postgres:
   storage: 10Gi
   backupStorage: 10Gi      # of each member; unused if the Secret's key backup.conf names an object store
   resources:
-    requests: {cpu: 200m, memory: 384Mi}
+    requests: {cpu: 500m, memory: 384Mi}  # with less, pods that start beside the primary make its connections time out
     limits: {memory: 1536Mi}  # 128 MB are shared, and each connection takes 7 MB under load
   pod: {}
 
