@@ -21,6 +21,7 @@ from quicksand.dev.project import pin
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
 OURS = (str(PYTHON), "-m", "quicksand")
 TEMPO = "infra/tempo/tempo.yml"
+CHART = "infra/kubernetes/chart/Chart.yaml"  # has the version
 PIN_USERS = ("infra/postgres/Dockerfile", "loadtest/Dockerfile", "services/Dockerfile")
 
 
@@ -81,7 +82,7 @@ def test_an_upgrade_regenerates_and_touches_nothing_of_the_users(project, tmp_pa
     assert "has Quicksand 9" in quicksand(project, "upgrade", wheel)
 
     others = [name for name in changed(project) if not name.startswith("wheels/")]
-    assert others == sorted([TEMPO, "infra/tempo/new.yml", "infra/generated.txt", "quicksand.lock", *PIN_USERS])
+    assert others == sorted([TEMPO, "infra/tempo/new.yml", "infra/generated.txt", "quicksand.lock", CHART, *PIN_USERS])
     assert not (project / TEMPO).exists()
     assert len([*project.glob("wheels/*")]) == 1
 
