@@ -36,7 +36,7 @@ spec:
   selector:
     matchLabels: {{- include "quicksand.selector" $it | nindent 6 }}
   template:
-    {{- include "quicksand.pod" (dict "root" . "name" "edge" "user" 99 "networks" $project.components.edge.networks "values" .Values.edge.pod "config" (join "" $checksums)) | nindent 4 }}
+    {{- include "quicksand.pod" (dict "root" . "name" "edge" "user" 99 "networks" $project.components.edge.networks "values" .Values.edge.pod "graceSeconds" 90 "config" (join "" $checksums)) | nindent 4 }}
       containers:
         - {{- include "quicksand.container" (dict "root" . "name" "edge" "image" (include "quicksand.thirdPartyImage" (dict "root" . "name" "haproxy")) "resources" .Values.edge.resources "env" $env) | nindent 10 }}
           args: [haproxy, -db, -f, /etc/edge/haproxy.cfg, -f, /etc/edge/front.cfg, -f, /etc/edge/kubernetes.cfg]
