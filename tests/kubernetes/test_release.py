@@ -51,9 +51,10 @@ async def test_an_upgrade_fails_no_request_and_a_killed_node_loses_no_order(stac
             await watched.upgrade(f"--set=service.{version}", f"--set=edge.{version}")
         assert not before & pods()
 
-        primary, standby = map(watched.node_of, stack.nodes)
-        node = standby if primary == SIMULATORS_NODE else primary
-        async with watched.fault(f"{node} killed, with the {'primary' if node == primary else 'synchronous standby'}"):
+        if watched.node_of(stack.nodes[0]) == SIMULATORS_NODE:
+            await asyncio.to_thread(stack.failover)
+        node = watched.node_of(stack.nodes[0])
+        async with watched.fault(f"{node} killed, with the primary"):
             await asyncio.to_thread(stack.lose, node)
             await watched.without(node)
             await asyncio.to_thread(stack.start, node)

@@ -89,14 +89,16 @@ class Watched:
         return self.stack.release().components[component].node
 
     async def without(self, node: str) -> None:
-        """Wait until the primary is on another node, and the shop accepts orders if it can take payments."""
+        """Wait until Kubernetes and Patroni do without the node, and the shop accepts orders if it can take payments."""
 
         def primary_node() -> str:
             with suppress(StackError):
+                if any(pod.ready for pod in self.stack.release().pods if pod.node == node):
+                    return node
                 return self.node_of(self.stack.nodes[0])
             return node
 
-        await eventually(lambda: asyncio.to_thread(primary_node), node.__ne__, seconds=RECOVERY_SECONDS, poll_seconds=3)
+        await eventually(lambda: asyncio.to_thread(primary_node), node.__ne__, seconds=RECOVERY_SECONDS, poll_seconds=5)
         if node != SIMULATORS_NODE:
             await self.ordered()
 
