@@ -59,7 +59,7 @@ def _files(pod: Pod, name: str, data: Mapping[str, bytes]) -> dict[str, bytes]:
     return {
         f"{mounts[volume['name']]}/{item['path']}": data[item["key"]]
         for volume in pod.row["spec"].get("volumes", [])
-        for source in volume.get("projected", {}).get("sources", [volume])
+        for source in volume.get("projected", {}).get("sources") or [volume]
         if volume["name"] in mounts and name in map(source.get("secret", {}).get, ("name", "secretName"))
         for item in source["secret"].get("items", [])
         if item["key"] in data

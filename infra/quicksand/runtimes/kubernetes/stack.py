@@ -326,8 +326,9 @@ class KubernetesStack(stack.Stack):
     @property
     def own_secrets(self) -> Path:
         production.refuse_committed(self.secrets)
-        if lacking := self.lacking():
-            raise StackError(f"secrets are rotated only in a stack that is whole, and {lacking}: see quicksand status")
+        # Not whether they are ready: a standby that has restarted during an interrupted rotation needs the next one.
+        if down := [name for name, pod in self.release().components.items() if not (pod and pod.container_id)]:
+            raise StackError(f"secrets are rotated only while everything runs: start {down[0]} first")
         if not {"postgres", "rabbitmq", "redis"} <= self.release().workloads.keys():
             raise StackError("the passwords of external servers are changed there: see docs/how-to/external-servers.md")
         name, place = self._values["existingSecret"], passwords.FILES["replicator"]
