@@ -84,9 +84,9 @@ test-swarm: dev  # three machines on this one, of which one is lost while orders
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
 test-swarm-all: dev  # each is lost; they are cut off, drained, updated and replaced
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
-test-kubernetes: dev  # the chart as Helm renders it, and a release of it in the Kubernetes lab (as root)
-	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes/test_release.py
-test-lab: dev  # the Kubernetes lab: nodes are killed and partitioned, and nothing is left behind (as root)
+test-kubernetes: dev  # the chart as Helm renders it
+	@$(PY) -m pytest -m "not long" infra/kubernetes/tests
+test-lab: dev  # the Kubernetes lab, and a release in it: upgrades, lost nodes, rotation, restore (as root)
 	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
 failover:  # switch over to the Postgres standby, while orders flow
 	@$(Q) failover

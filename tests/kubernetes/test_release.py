@@ -9,6 +9,8 @@ from quicksand.base.services import SERVICES
 from quicksand.runtimes.kubernetes.install import CHART
 from quicksand.stack import StackError
 
+pytestmark = pytest.mark.long
+
 PER_SECOND = 2.0  # three of everything share two cores
 
 
