@@ -89,7 +89,7 @@ class Watched:
         return self.stack.release().components[component].node
 
     async def without(self, node: str) -> None:
-        """Wait until Kubernetes and Patroni do without the node, and the shop accepts orders if it can take payments."""
+        """Wait until Kubernetes and Patroni do without the node, and the shop accepts orders if payments work."""
 
         def primary_node() -> str:
             with suppress(StackError):
