@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 from quicksand.base.errors import StackError
@@ -84,7 +85,7 @@ class Cluster:
             done = subprocess.run(  # noqa: S603  no shell
                 command,
                 input=stdin,
-                env=os.environ | direct,
+                env={"HOME": str(Path.home()), **os.environ, **direct},  # without HOME, kubectl caches in the cwd
                 capture_output=True,
                 text=True,
                 errors="replace",
