@@ -77,6 +77,13 @@ async def test_a_handler_hangs_until_its_bug_expires():
     assert (process.handled, process.shown("hang")) == ([event.subject], None)
 
 
+async def test_an_expired_bug_is_not_shown_although_its_timer_has_not_run():
+    process, event = Process(kind="hang", seconds=0.001), envelope(uuid7())
+    time.sleep(0.002)  # noqa: ASYNC251  the event loop must not run
+    await process.consumer.call(event, None)
+    assert (process.handled, process.shown("hang")) == ([event.subject], None)
+
+
 async def test_a_busy_handler_holds_the_event_loop_and_then_succeeds(monkeypatch):
     monkeypatch.setattr(bugs, "BURN_SECONDS", 0.05)
     process, began = Process(kind="cpu"), time.monotonic()

@@ -84,8 +84,10 @@ class Bugs:
         self._bug = None
 
     def _hits(self, envelope: Envelope) -> Bug | None:
+        if time.monotonic() > self._deadline:
+            self.remove()
         bug = self._bug
-        if bug is None or time.monotonic() > self._deadline or not bug.matches(envelope):
+        if bug is None or not bug.matches(envelope):
             return None
         return None if bug.first and self.victims and envelope.subject not in self.victims else bug
 
