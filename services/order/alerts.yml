@@ -4,7 +4,7 @@
   for: 1m
   labels: {severity: page}
   annotations:
-    summary: "{{ $value }} orders are past their expiry and still without an outcome"
+    summary: "{{ $value }} orders are still pending after their expiry"
 - alert: CompensationRatioHigh
   expr: >-
     sum(rate(sagas_completed_total{outcome!="confirmed"}[2m]))

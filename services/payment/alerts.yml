@@ -3,13 +3,13 @@
   expr: max(settlement_differences) > 0
   labels: {severity: ticket}
   annotations:
-    summary: the provider's ledger and our books differ in {{ $value }} payments of the last settled day
+    summary: "{{ $value }} payments of the last settled day do not match the provider's ledger"
 - alert: SettlementMissed
   expr: max(settlement_due_seconds) > 3600
   for: 1m
   labels: {severity: ticket}
   annotations:
-    summary: a day's payments should have been compared with the provider's ledger {{ $value | humanizeDuration }} ago
+    summary: the daily reconciliation with the provider's ledger is overdue by {{ $value | humanizeDuration }}
 - alert: WebhooksMissing
   expr: >-
     sum(increase(payment_updates_total{trigger="poll"}[2m])) > 5
@@ -17,4 +17,4 @@
   for: 30s
   labels: {severity: ticket}
   annotations:
-    summary: most confirmations and refunds are noticed by polling, because the provider's webhooks are lost or late
+    summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late

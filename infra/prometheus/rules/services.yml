@@ -8,7 +8,7 @@ groups:
     labels:
       severity: page
     annotations:
-      summary: '{{ $value }} orders are past their expiry and still without an outcome'
+      summary: '{{ $value }} orders are still pending after their expiry'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagaStuck'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: CompensationRatioHigh
@@ -27,7 +27,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: the provider's ledger and our books differ in {{ $value }} payments of the last settled day
+      summary: '{{ $value }} payments of the last settled day do not match the provider''s ledger'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementDiffers'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: SettlementMissed
@@ -36,7 +36,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: a day's payments should have been compared with the provider's ledger {{ $value | humanizeDuration }} ago
+      summary: the daily reconciliation with the provider's ledger is overdue by {{ $value | humanizeDuration }}
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: WebhooksMissing
@@ -45,6 +45,6 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: most confirmations and refunds are noticed by polling, because the provider's webhooks are lost or late
+      summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late
       runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'

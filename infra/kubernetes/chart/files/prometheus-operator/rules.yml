@@ -411,8 +411,8 @@ groups:
     expr: max(sagas_in_flight{namespace="${NAMESPACE}",state="overdue"}) > 0
     for: 1m
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $value }} orders are past their expiry and still without an outcome', runbook_url: '{{ $externalURL
-        }}/user/runbooks.html#SagaStuck', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
+    annotations: {summary: '{{ $value }} orders are still pending after their expiry', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagaStuck',
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: CompensationRatioHigh
     expr: sum(rate(sagas_completed_total{namespace="${NAMESPACE}",outcome!="confirmed"}[2m])) / sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m]))
       > 0.3 and sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m])) > 0.2
@@ -425,22 +425,21 @@ groups:
   - alert: SettlementDiffers
     expr: max(settlement_differences{namespace="${NAMESPACE}"}) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'the provider''s ledger and our books differ in {{ $value }} payments of the last settled day',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementDiffers', dashboard_url: '{{ $externalLabels.grafana_url
-        }}/d/overview'}
+    annotations: {summary: '{{ $value }} payments of the last settled day do not match the provider''s ledger', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#SettlementDiffers', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: SettlementMissed
     expr: max(settlement_due_seconds{namespace="${NAMESPACE}"}) > 3600
     for: 1m
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'a day''s payments should have been compared with the provider''s ledger {{ $value | humanizeDuration
-        }} ago', runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: 'the daily reconciliation with the provider''s ledger is overdue by {{ $value | humanizeDuration
+        }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
   - alert: WebhooksMissing
     expr: sum(increase(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m])) > 5 and sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m]))
       > sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="webhook"}[2m]))
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'most confirmations and refunds are noticed by polling, because the provider''s webhooks are lost
+    annotations: {summary: 'most confirmations and refunds are detected by polling, because the provider''s webhooks are lost
         or late', runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
 - name: slo-availability
