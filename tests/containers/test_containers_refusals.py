@@ -253,7 +253,7 @@ def test_a_native_stack_stays_one_when_docker_is_installed(docker: Path) -> None
     ("last", "other"),
     [
         ("native", "containers have data of 'shop', too (RUNTIME=compose)"),
-        ("compose", "plain processes have data of 'shop', too (RUNTIME=native)"),
+        ("compose", "native processes have data of 'shop', too (RUNTIME=native)"),
     ],
 )
 def test_where_both_have_data_the_last_one_starts_and_the_other_is_named(docker: Path, last: str, other: str) -> None:
@@ -269,7 +269,7 @@ def test_data_in_containers_is_not_left_for_an_empty_shop_when_the_engine_is_dow
     remembered.started("shop", "compose", None)
     for name in ("info", "volume", "ps"):
         (docker / name).unlink()
-    with pytest.raises(StackError, match=r"'shop' ran in containers last, .*Cannot connect.*: start the engine, or"):
+    with pytest.raises(StackError, match=r"'shop' last ran in containers, .*Cannot connect.*: start the engine, or"):
         for_up("shop")
     remembered.deleted("shop", named=False)
     assert for_up("shop")[0] == "native"

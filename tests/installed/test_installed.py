@@ -76,7 +76,7 @@ def test_with_docker_and_python_alone(user: User, wheel: Path, tmp_path: Path, d
     shutil.copy(as_on_windows.__file__, libraries)
     (libraries / "windows.pth").write_text(PRETEND)
     with up(user) as said:
-        assert "compose: plain processes need Linux" in said
+        assert "compose: the native runtime needs Linux" in said
         assert "every invariant holds" in user.types("demo")
         if drill:
             assert "passed; report:" in user.types("drill", drill, "--rate", "5")

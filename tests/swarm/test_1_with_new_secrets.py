@@ -74,7 +74,7 @@ async def test_a_stack_that_was_removed_goes_on_with_other_secrets(swarm: Stack,
     old, sku, customer = passwords(swarm), await shop.stock_up(), fresh("customer")
     shutil.rmtree(swarm.secrets)
     make_secrets(swarm.secrets)
-    with pytest.raises(StackError, match="runs with another postgres/"):
+    with pytest.raises(StackError, match="runs with a different postgres/"):
         refuse_other_passwords(swarm.name, lab.manager().docker, swarm.secrets)
 
     def given() -> bool:

@@ -99,7 +99,7 @@ async def updated(watched: Watched) -> None:
     async with watched.fault("order is updated", unnoticed=True):
         await asyncio.to_thread(stack.update, "order", derived(image, "LABEL version=next"))
     async with watched.fault("order gets an image that does not start", unnoticed=True):
-        with pytest.raises(StackError, match="Swarm went back"):
+        with pytest.raises(StackError, match="Swarm rolled back"):
             await asyncio.to_thread(stack.update, "order", derived(image, 'CMD ["false"]'))
 
 

@@ -53,7 +53,7 @@ FOLLOWS: Answers = {"GET /sync": (200, "")}
 
 def test_without_a_leader_nothing_is_asked_for(node: Callable[[str, Answers], Node]) -> None:
     nodes = [node("a", {}), node("b", FOLLOWS)]
-    with pytest.raises(FailoverError, match="none of a, b leads now"):
+    with pytest.raises(FailoverError, match="none of a, b is the primary now"):
         switch_over(nodes, "secret", print)
 
 
@@ -70,11 +70,11 @@ def test_a_new_leader_that_is_not_promoted_yet_does_not_count_as_its_own_standby
     nodes = [node("a", first), node("b", second)]
 
     def go_on(said: str) -> None:
-        if said.startswith("a leads"):
+        if said.startswith("a is the primary"):
             first.pop("GET /primary")
             second.update(LEADS)
 
-    with pytest.raises(FailoverError, match="no other node follows b"):
+    with pytest.raises(FailoverError, match="b has no synchronous standby"):
         switch_over(nodes, "secret", go_on, timeout_seconds=0.5)
 
 
@@ -83,11 +83,11 @@ def test_of_three_nodes_any_may_follow_the_new_leader(node: Callable[[str, Answe
     nodes = [node(name, answers) for name, answers in (("a", first), ("b", second), ("c", third))]
 
     def go_on(said: str) -> None:
-        if said == "a leads, b follows synchronously; b is to lead":
+        if said == "a is the primary; switching over to its synchronous standby b":
             first.pop("GET /primary")
             second.update(LEADS)
             second.pop("GET /sync")
-        elif said.startswith("b leads"):
+        elif said.startswith("b is the primary"):
             third.update(FOLLOWS)
 
     assert switch_over(nodes, "secret", go_on, timeout_seconds=5) == nodes[1]
@@ -95,7 +95,7 @@ def test_of_three_nodes_any_may_follow_the_new_leader(node: Callable[[str, Answe
 
 def test_a_refusal_is_passed_on_in_patronis_words(node: Callable[[str, Answers], Node]) -> None:
     nodes = [node("a", {**LEADS, "POST /switchover": (412, "the candidate lags")}), node("b", FOLLOWS)]
-    with pytest.raises(FailoverError, match=r"Patroni refused: the candidate lags \(HTTP 412\)"):
+    with pytest.raises(FailoverError, match=r"Patroni rejected the switchover: the candidate lags \(HTTP 412\)"):
         switch_over(nodes, "secret", print)
 
 
@@ -153,4 +153,4 @@ def test_the_command_line_says_in_one_sentence_what_is_wrong(tmp_path: Path) -> 
     silent = subprocess.run(command, capture_output=True, text=True, check=False)
     assert (missing.returncode, silent.returncode) == (1, 1)
     assert missing.stderr == f"cannot read {password}: No such file or directory\n"
-    assert silent.stderr == "no Patroni answers at http://127.0.0.1:1: is the stack up?\n"
+    assert silent.stderr == "no Patroni responds at http://127.0.0.1:1: is the stack up?\n"

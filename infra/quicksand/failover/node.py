@@ -39,7 +39,7 @@ class Node:
             _, body = self._call("GET", "/patroni")
             return str(json.loads(body)["patroni"]["name"])
         except (OSError, http.client.HTTPException, ValueError, KeyError):
-            raise FailoverError(f"no Patroni answers at {self.url}: is the stack up?") from None
+            raise FailoverError(f"no Patroni responds at {self.url}: is the stack up?") from None
 
     def synchronous_standby(self) -> "Node | None":
         """The member that commits wait for, by the cluster's record. `None` without one, or if this node is down."""
@@ -56,7 +56,7 @@ class Node:
         try:
             status, body = self._call("POST", "/switchover", wish, password, timeout_seconds)
         except (OSError, http.client.HTTPException) as error:
-            return f"{leader} did not answer ({error})"
+            return f"{leader} did not respond ({error})"
         return "" if status == 200 else f"{body} (HTTP {status})"
 
     def _ok(self, path: str) -> bool:

@@ -21,14 +21,14 @@ def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_se
     """
     leader, standby = _pair(nodes)
     old, new = leader.name(), standby.name()
-    report(f"{old} leads, {new} follows synchronously; {new} is to lead")
+    report(f"{old} is the primary; switching over to its synchronous standby {new}")
     started = time.monotonic()
     with ThreadPoolExecutor(1) as thread:
         asked = thread.submit(_ask, leader, old, new, password, timeout_seconds)
-        _wait(standby.leads, asked, started + timeout_seconds, f"{new} does not lead")
-        report(f"{new} leads after {time.monotonic() - started:.1f} s")
+        _wait(standby.leads, asked, started + timeout_seconds, f"{new} is not the primary")
+        report(f"{new} is the primary after {time.monotonic() - started:.1f} s")
         others = [node for node in nodes if node is not standby]  # until it is promoted, the leader says it follows
-        _wait(lambda: bool(_standbys(others)), asked, started + timeout_seconds, f"no other node follows {new}")
+        _wait(lambda: bool(_standbys(others)), asked, started + timeout_seconds, f"{new} has no synchronous standby")
         report(f"a synchronous standby again after {time.monotonic() - started:.1f} s")
     return standby
 
@@ -47,7 +47,7 @@ def _pair(nodes: Sequence[Node]) -> tuple[Node, Node]:
     names = [node.name() for node in nodes]  # also: everybody answers
     leaders = [node for node in nodes if node.leads()]
     if not leaders:
-        raise FailoverError(f"none of {', '.join(names)} leads now: wait for one to do so, or read their logs")
+        raise FailoverError(f"none of {', '.join(names)} is the primary now: wait for a promotion, or read their logs")
     standbys = _standbys(nodes)
     if not standbys:
         raise FailoverError(
@@ -63,7 +63,7 @@ def _standbys(nodes: Sequence[Node]) -> list[Node]:
 def _wait(reached: Callable[[], bool], asked: "Future[str]", deadline: float, complaint: str) -> None:
     while not reached():
         if asked.done() and (refusal := asked.result()):
-            raise FailoverError(f"Patroni refused: {refusal}")
+            raise FailoverError(f"Patroni rejected the switchover: {refusal}")
         if time.monotonic() > deadline:
             raise FailoverError(f"{complaint} after {TIMEOUT_SECONDS:.0f} s: read the logs of both nodes")
         time.sleep(POLL_SECONDS)

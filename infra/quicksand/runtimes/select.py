@@ -22,7 +22,7 @@ LOCAL = ("compose", "swarm", "native")
 RUNTIMES = (*LOCAL, "kubernetes")  # a cluster is used only if it was named
 ELSEWHERE = ("remote", "reached")  # stacks that others have started
 PORTABLE = ("compose",)  # all others need Linux
-PLACES = {"compose": "containers", "native": "plain processes"}  # swarm: three engines start where RUNTIME says so
+PLACES = {"compose": "containers", "native": "native processes"}  # swarm: three engines start where RUNTIME says so
 
 
 class ForeignError(StackError):
@@ -57,7 +57,7 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 def for_up(name: str) -> tuple[str, str]:
     """How to bring this stack up, and why: as RUNTIME says, as it runs already, where its data is, or as can be."""
     if len(allowed := _allowed(name)) == 1:
-        why = "its cluster is named" if allowed == ("kubernetes",) else "plain processes need Linux"
+        why = "its cluster is named" if allowed == ("kubernetes",) else "the native runtime needs Linux"
         return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else why
     try:
         return running(name).runtime, "it runs that way already"
@@ -99,7 +99,7 @@ def _holders(name: str) -> list[str]:
         except StackError as error:
             if runtime == last:
                 raise StackError(
-                    f"'{name}' ran in {place} last, which have its data and cannot be asked ({error}): start the"
+                    f"'{name}' last ran in {place}, which have its data and cannot be queried ({error}): start the"
                     " engine, or begin without that data: RUNTIME=native"
                 ) from None
     return sorted(found, key=lambda runtime: runtime != last)

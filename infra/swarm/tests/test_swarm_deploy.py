@@ -52,7 +52,7 @@ def test_the_same_passwords_give_the_same_secrets(tmp_path: Path) -> None:
 
 def test_machines_of_ones_own_run_in_production_only(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("ENVIRONMENT", raising=False)  # as in a shell that was opened to deploy once more
-    with pytest.raises(StackError, match=r"ENVIRONMENT=development is for a machine that only you reach: export "):
+    with pytest.raises(StackError, match=r"ENVIRONMENT=development is for a host that only you can reach: export "):
         refuse_development()
     monkeypatch.setenv("ENVIRONMENT", "production")
     refuse_development()
@@ -73,7 +73,7 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
 
 @pytest.mark.parametrize(("labels", "missing"), [("", 1), ("1\n\n3", 2), ("2\n1\n<no value>", 3)])
 def test_a_swarm_in_which_a_machine_has_no_number_is_refused(labels: str, missing: int) -> None:
-    with pytest.raises(StackError, match=f"no machine of the swarm is number {missing}"):
+    with pytest.raises(StackError, match=f"no Swarm node has the number {missing}"):
         refuse_unlabelled(lambda *words: labels if "inspect" in words else "a b c")
 
 
@@ -86,7 +86,9 @@ def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path
     make_secrets(tmp_path)
     refuse_other_passwords("shop", ask, SECRETS)
     refuse_other_passwords("new", ask, tmp_path)
-    with pytest.raises(StackError, match=r"'shop' runs with another postgres/order_app than .* docs/how-to/secrets.md"):
+    with pytest.raises(
+        StackError, match=r"'shop' runs with a different postgres/order_app than .* docs/how-to/secrets.md"
+    ):
         refuse_other_passwords("shop", ask, tmp_path)
     assert (edge_port("shop", ask), edge_port("new", ask)) == ("443", "")
 
@@ -105,7 +107,7 @@ def test_without_a_manager_nothing_is_built() -> None:
     def refuse(*_: str) -> str:
         raise StackError("this node is not a swarm manager")
 
-    with pytest.raises(StackError, match=r"no manager of a swarm answers .*: see docker swarm init"):
+    with pytest.raises(StackError, match=r"no Swarm manager responds .*: see docker swarm init"):
         refuse_unlabelled(refuse)
 
 

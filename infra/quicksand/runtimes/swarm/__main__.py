@@ -52,7 +52,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     variables["EDGE_PORT"] = port or variables["EDGE_PORT"]
     print("the images are built", flush=True)
     pushed = {key: images.push(image, registry) for key, image in images.named(images_of(), variables).items()}
-    print(f"{registry} has them", flush=True)
+    print(f"the images are pushed to {registry}", flush=True)
     deploy(
         name,
         secrets=secrets,
@@ -63,15 +63,15 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
         certificate=certificate,
         encrypted=encrypted,
     )
-    place = f"{'https' if certificate else 'http'}://MACHINE:{variables['EDGE_PORT']}"
-    print(f"'{name}' starts; each machine's edge answers at {place}: see docker stack ps {name}")
+    place = f"{'https' if certificate else 'http'}://NODE:{variables['EDGE_PORT']}"
+    print(f"'{name}' starts; each node's edge responds at {place}: see docker stack ps {name}")
 
 
 def refuse_development() -> None:
     """Raises `StackError` unless the stack is to run in production: its edges answer whoever reaches these machines."""
     if (environment := preflight.environment()) != preflight.PRODUCTION:
         raise StackError(
-            f"ENVIRONMENT={environment} is for a machine that only you reach: export ENVIRONMENT=production and"
+            f"ENVIRONMENT={environment} is for a host that only you can reach: export ENVIRONMENT=production and"
             " SECRETS=~/quicksand-secrets (quicksand secrets ~/quicksand-secrets makes them), then deploy again"
         )
 
@@ -81,11 +81,11 @@ def refuse_unlabelled(ask: Callable[..., str]) -> None:
     try:
         nodes = ask("node", "ls", "--quiet").split()
     except StackError as error:
-        raise StackError(f"no manager of a swarm answers ({error}): see docker swarm init, or use --manager") from None
+        raise StackError(f"no Swarm manager responds ({error}): see docker swarm init, or use --manager") from None
     labels = ask("node", "inspect", "--format", LABEL, *nodes).split()
     if missing := next((member for member in MEMBERS if str(member) not in labels), None):
         raise StackError(
-            f"no machine of the swarm is number {missing}: docker node update --label-add quicksand={missing} NAME"
+            f"no Swarm node has the number {missing}: docker node update --label-add quicksand={missing} NAME"
         )
 
 
@@ -97,7 +97,7 @@ def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) ->
         wanted = name_of(name, key, (secrets / FILES[role]).read_bytes())
         if wanted not in used and any(each.endswith(f"_{key}") for each in used):
             raise StackError(
-                f"'{name}' runs with another {FILES[role]} than {secrets} has: let SECRETS name the directory that it"
+                f"'{name}' runs with a different {FILES[role]} than {secrets} has: set SECRETS to the directory that it"
                 " runs with, or repeat a rotation that was interrupted, or see docs/how-to/secrets.md"
             )
 

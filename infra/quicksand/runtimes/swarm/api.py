@@ -31,7 +31,9 @@ def ask(engine: Sequence[str], path: str, body: object = None) -> Any:
             document = json.load(answer)
         except (OSError, HTTPException, ValueError) as error:
             carrier.kill()
-            raise StackError(f"the engine does not answer ({error}): see {' '.join(command[:-2])} info") from None
+            raise StackError(
+                f"the Docker engine does not respond ({error}): see {' '.join(command[:-2])} info"
+            ) from None
     if answer.status >= 400:
-        raise StackError(f"the engine refuses: {document['message']}")
+        raise StackError(f"the Docker engine rejected the request: {document['message']}")
     return document

@@ -92,7 +92,7 @@ class DeployedStack(container_stack.ContainerStack):
     def _refuse_rotation(self) -> None:
         states = docker.run(*self.manager, "node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
         if states.count("Ready Active") < len(MEMBERS):
-            raise StackError("secrets are replaced machine by machine, and one is away or drained: see docker node ls")
+            raise StackError("secrets are rotated node by node, and one is down or drained: see docker node ls")
         used = passwords.first(self.find(self.primary).execute("cat", "/run/secrets/replicator"))
         if used not in rotation.read(self.secrets / passwords.FILES["replicator"]):
             raise StackError(f"'{self.name}' runs with other secrets than those in SECRETS={self.secrets}")
@@ -129,7 +129,7 @@ class DeployedStack(container_stack.ContainerStack):
         for service in services:
             if not service.startswith(JOBS) and not _insist(partial(handover.succeeded, service)):
                 raise StackError(
-                    f"{service} did not become healthy with its new secrets, and Swarm went back: see docker service"
+                    f"{service} did not become healthy with its new secrets, and Swarm rolled back: see docker service"
                     f" logs {self.name}_{service}, then repeat the command"
                 )
 
@@ -151,7 +151,7 @@ class DeployedStack(container_stack.ContainerStack):
 
     def _refuse_behind(self, node: str) -> None:
         if node != self.primary and node not in self._followers():
-            raise StackError(f"{node} does not follow the leading node: see docker service logs {self.name}_{node}")
+            raise StackError(f"{node} does not replicate from the primary: see docker service logs {self.name}_{node}")
 
     def _replace_brokers(self, handover: "Handover") -> None:
         """First a member that is away. Each comes back with a new cookie, so the others are told to expect that."""
@@ -175,7 +175,7 @@ class DeployedStack(container_stack.ContainerStack):
         others = self._brokers()
         if leaving := others.pop(member, None):
             if missing := {*BROKERS} - {member, *others}:
-                raise StackError(f"{missing.pop()} is away: see docker stack ps {self.name}")
+                raise StackError(f"{missing.pop()} is down: see docker stack ps {self.name}")
             leaving.execute("rabbitmq-queues", "check_if_node_is_quorum_critical", timeout_seconds=CLIENT_SECONDS)
         expecting = f"erlang:set_cookie('rabbit@{member}', '{cookie}').\n"
         for other in others.values():
@@ -183,7 +183,7 @@ class DeployedStack(container_stack.ContainerStack):
 
     def _refuse_away(self, member: str) -> None:
         if member not in self._brokers():
-            raise StackError(f"{member} has not joined the others: see docker service logs {self.name}_{member}")
+            raise StackError(f"{member} has not joined the cluster: see docker service logs {self.name}_{member}")
 
 
 def _insist(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:

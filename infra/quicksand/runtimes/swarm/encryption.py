@@ -25,8 +25,8 @@ def certificate(secrets: Path) -> Path | None:
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(file, password="")
     except OSError as error:
         raise StackError(
-            f"{file} cannot be used ({error}): it needs the certificate, those that it depends on, and the private key"
-            " without a password, in PEM"
+            f"{file} cannot be used ({error}): it needs the certificate, its intermediate certificates, and the"
+            " private key without a password, in PEM"
         ) from None
     return file
 

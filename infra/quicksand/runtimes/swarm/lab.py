@@ -28,7 +28,7 @@ PATH = f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin"
 def refuse_unfit() -> None:
     """Raises `StackError` naming what this machine lacks."""
     if os.geteuid() != 0:
-        raise StackError("three engines on one machine need root")
+        raise StackError("three Docker engines on one host need root")
     if missing := [program for program in NEEDED if shutil.which(program, path=PATH) is None]:
         raise StackError(f"there is no {', '.join(missing)} here: infra/offline/engine start installs an engine")
 
@@ -94,7 +94,7 @@ def manager() -> Machine:
         if leader := next(filter(_leads, there), None):
             return leader
         time.sleep(POLL_SECONDS)
-    raise StackError("no machine of the lab answers for the swarm: start it with: quicksand swarm up")
+    raise StackError("no Swarm manager of the lab responds: start it with: quicksand swarm up")
 
 
 def _leads(machine: Machine) -> bool:

@@ -116,7 +116,7 @@ class Machine:
         if first := self._first():
             os.kill(first, signal.SIGKILL)
             if not until(lambda: not self.runs, STOP_SECONDS):
-                raise StackError(f"process {first} of {self.name} does not end")
+                raise StackError(f"process {first} of {self.name} does not exit")
 
     def forget(self) -> None:
         """Remove its images and volumes."""

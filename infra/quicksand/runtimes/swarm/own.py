@@ -20,7 +20,9 @@ class OwnSwarmStack(deployed.DeployedStack):
         self._engines = [("--host", host) for host in hosts]
 
     def _refuse(self, *_: Any, **__: Any) -> Any:
-        raise StackError(f"'{self.name}' runs on machines of your own: use quicksand swarm deploy, and docker service")
+        raise StackError(
+            f"'{self.name}' runs on an external Swarm cluster: use quicksand swarm deploy, and docker service"
+        )
 
     fitness = up = down = kill = lose = stop = start = cut = start_extra = configured = variables = show_log = _refuse
     exists = published = property(_refuse)
@@ -46,7 +48,7 @@ def find(name: str | None, hosts: Sequence[str], report: Report = lambda _: None
     for line in ask("node", "ls", "--format", "{{.ID}} {{.Hostname}} {{.Status}}").splitlines():
         node, machine, state = line.split()
         if state == "Ready" and node not in named:
-            raise StackError(f"{machine} belongs to the swarm, too: name each of its machines with a --manager")
+            raise StackError(f"{machine} belongs to the swarm, too: name each of its nodes with a --manager")
     if name not in ask("stack", "ls", "--format", "{{.Name}}").split():
         raise StackError(f"'{name}' does not run on this swarm: see docker stack ls, and name it with --stack")
     return OwnSwarmStack(name, hosts, report)

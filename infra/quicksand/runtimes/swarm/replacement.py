@@ -29,7 +29,7 @@ def main() -> None:
         expect(arguments.stack, arguments.number, docker.at(arguments.manager))
     except StackError as error:
         sys.exit(str(error))
-    print(f"join an empty machine, and label it: docker node update --label-add quicksand={arguments.number} NAME")
+    print(f"join an empty node, and label it: docker node update --label-add quicksand={arguments.number} NAME")
 
 
 def expect(stack: str, number: int, ask: Callable[..., str]) -> None:
@@ -56,7 +56,7 @@ def _inside(stack: str, cluster: str, ask: Callable[..., str], *words: str) -> s
     for member in MEMBERS:
         if found := ask("ps", "--quiet", "--filter", f"{SERVICE}={stack}_{cluster}-{member}").split():
             return ask("exec", found[0], *words, timeout_seconds=SECONDS)
-    raise StackError(f"no member of {cluster} runs on this machine: name another with --manager")
+    raise StackError(f"no member of {cluster} runs on this node: name another with --manager")
 
 
 if __name__ == "__main__":

@@ -82,9 +82,7 @@ def refuse_unless_alone(stack: str, component: str) -> None:
     """Raises `StackError` where Swarm would put another instance in its place."""
     if counts(stack).get(component) not in {(0, 1), (1, 1)}:
         service, _ = split_instance(component)
-        raise StackError(
-            f"Swarm replaces an instance of {service} at once: kill it, or lose a whole machine (C=node-2)"
-        )
+        raise StackError(f"Swarm replaces an instance of {service} at once: kill it, or lose a whole node (C=node-2)")
 
 
 def remove(stack: str, names: Iterable[str]) -> None:

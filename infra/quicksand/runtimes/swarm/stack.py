@@ -57,9 +57,9 @@ class SwarmStack(deployed.DeployedStack):
         found = images.named(images_of(), variables)
         lab.up()
         OWNER.write_text(self.name)
-        self._report(f"three machines are one swarm after {time.monotonic() - started:.1f} s")
+        self._report(f"three nodes form a Swarm cluster after {time.monotonic() - started:.1f} s")
         images.copy(found.values(), lab.MACHINES)
-        self._report(f"each has its images after {time.monotonic() - started:.1f} s")
+        self._report(f"each node has its images after {time.monotonic() - started:.1f} s")
         # First without the services: they would ask in vain for brokers and databases that still start.
         for without in (tuple(SERVICES), ()):
             wanted = deploy(
@@ -101,7 +101,7 @@ class SwarmStack(deployed.DeployedStack):
         there = services.images(self.name)
         if back := [name for name, image in wanted.items() if there[name] != image]:
             raise StackError(
-                f"the new {', '.join(back)} did not become healthy, and Swarm went back to the one before: "
+                f"the new {', '.join(back)} did not become healthy, and Swarm rolled back to the previous version: "
                 f"see docker service ps {self.name}_{back[0]}"
             )
 
@@ -149,7 +149,7 @@ class SwarmStack(deployed.DeployedStack):
             return str(error)
         if not standby or len(self.edges) < len(lab.MACHINES):
             return "an edge is missing"
-        return f"nothing to buy at {', '.join(closed)}" if closed else ""
+        return f"no route to the services at {', '.join(closed)}" if closed else ""
 
     @property
     def _management(self) -> Management:
@@ -250,10 +250,10 @@ class SwarmStack(deployed.DeployedStack):
         return lambda: component in [name for name, one in self.containers.items() if one.ready]
 
     def cut(self, instance: str, servers: Iterable[str]) -> NoReturn:
-        raise StackError("here whole machines are cut off: quicksand freeze node-2")
+        raise StackError("on Swarm a network partition isolates a whole node: quicksand freeze node-2")
 
     def _refuse_settings(self, *_: object, **__: object) -> NoReturn:
-        raise StackError("Swarm starts no instance with settings of its own: use RUNTIME=compose or RUNTIME=native")
+        raise StackError("Swarm cannot start an instance with custom settings: use RUNTIME=compose or RUNTIME=native")
 
     start_extra = configured = _refuse_settings
 
