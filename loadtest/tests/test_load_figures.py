@@ -191,11 +191,11 @@ def test_a_generator_that_could_not_keep_up_makes_the_run_invalid(tmp_path: Path
 def test_a_broken_invariant_fails_even_an_invalid_run_and_is_named(tmp_path: Path) -> None:
     found = run(tmp_path / "broken", STEADY)
     found["generator"]["dropped"] = 1
-    finding = {"words": "told 202, but there is no such order", "names": ["0193"]}
+    finding = {"words": "acknowledged (202), but there is no such order", "names": ["0193"]}
     broken = {"ok": False, "invariants": [{"number": 1, "name": "told", "findings": [finding]}]}
     verdict = judge(Gates(), found, broken)
     assert verdict.outcome == "failed"
-    assert "invariant 1 (told): told 202, but there is no such order: 0193" in "\n".join(verdict.lines)
+    assert "invariant 1 (told): acknowledged (202), but there is no such order: 0193" in "\n".join(verdict.lines)
 
 
 def test_without_verify_nothing_is_proved(tmp_path: Path) -> None:

@@ -105,7 +105,7 @@ def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lo
         (1, "there is no such order", lost.order_id),
         (3, "an order without a payment", unpaid.order_id),
         (4, "sold is not what the confirmed orders hold", elsewhere),
-        (5, "more copies than its attempts explain", confirmation(copied.order_id)),
+        (5, "more duplicates than its attempts explain", confirmation(copied.order_id)),
     ):
         broken = [line for line in said.splitlines() if line.startswith(f"RED   invariant {number} ")]
         assert any(words in line and str(name) in line for line in broken), said

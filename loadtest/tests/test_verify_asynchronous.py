@@ -114,7 +114,7 @@ async def test_a_poll_in_flight_is_no_leftover_until_it_is_late(scene: Scene, wa
         ("payments", "timers", "kind = 'other'", {3}, "no poll is scheduled"),
         ("payments", "payments", "provider_id = 'ch_other'", {3}, "the stored id is not the provider's"),
         ("orders", "orders", "expires_at = expires_at + interval '1 s'", {14, 16}, "the published time to confirm"),
-        ("orders", "orders", """action = '{"url": "x"}'""", {16}, "another action than was published"),
+        ("orders", "orders", """action = '{"url": "x"}'""", {16}, "action differs from the published one"),
     ],
 )
 async def test_a_damaged_row_is_named(scene: Scene, waiting: UUID, name, table, change, breaks, words) -> None:
@@ -132,7 +132,7 @@ async def test_a_confirmation_may_be_unknown_until_a_check_has_found_it(scene: S
     assert (await scene.counts(3))["waiting for the customer"] == 1
     with scene.check(waiting, "now() + interval '2 s', now(), 'done'"):
         report = await scene.report()
-    assert list(report.of(3).findings) == ["it still waits, although a check has found the provider's result"]
+    assert list(report.of(3).findings) == ["the payment still waits, although a check has found the provider's result"]
 
 
 async def test_a_pending_refund_is_counted_and_is_not_overdue(scene: Scene) -> None:

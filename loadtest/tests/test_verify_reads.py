@@ -38,11 +38,11 @@ def of(world: World, order: str) -> Placed:
 @pytest.mark.parametrize(
     ("order", "shown", "words"),
     [
-        ("paid", {"status": 404}, "an own order was not found"),
-        ("paid", {"total_cents": 1}, "shown with another total than was told"),
-        ("paid", {"customer": "somebody"}, "shown to somebody whose order it is not"),
-        ("declined", {"shown": "confirmed"}, "shown further than it ever came"),
-        ("paid", {"shown": "sent"}, "shown further than it ever came"),
+        ("paid", {"status": 404}, "own order was not found"),
+        ("paid", {"total_cents": 1}, "shown with a total that differs from the acknowledged one"),
+        ("paid", {"customer": "somebody"}, "shown to another customer"),
+        ("declined", {"shown": "confirmed"}, "shown with a status that the order never had"),
+        ("paid", {"shown": "sent"}, "shown with a status that the order never had"),
     ],
 )
 async def test_an_order_that_is_shown_otherwise_is_named(
@@ -65,7 +65,7 @@ async def test_a_cancelled_order_that_is_shown_as_not_cancelled_is_named(world: 
     cancel = next(line for line in client_record.read(world.record).cancelled if line.order_id == placed.order_id)
     late = look(placed, cancel.at - placed.at + 0.1, shown="confirmed")
     report = await check(world, late)
-    assert "although its token was carried" in "\n".join(report.of(14).lines)
+    assert "although the read sent its consistency token" in "\n".join(report.of(14).lines)
 
 
 @pytest.mark.parametrize(
@@ -106,8 +106,8 @@ async def test_a_price_must_have_been_put_and_cover_the_readers_token(world: Wor
         (seen(CENTS), ""),
         (seen(1), "shown at an older price than the reader's token covers"),
         (seen(1, token=False), ""),
-        (seen(2), "shown at a price that nobody had put"),
-        (seen(2, token=False), "shown at a price that nobody had put"),
+        (seen(2), "shown at a price that was never set"),
+        (seen(2, token=False), "shown at a price that was never set"),
     ):
         report = await check(world, raised, look_)
         said = "\n".join(report.lines)
@@ -125,9 +125,9 @@ async def test_a_stock_that_does_not_add_up_is_named(world: World) -> None:
 @pytest.mark.parametrize(
     ("status", "shown", "words", "broken"),
     [
-        (200, "cancelled", "a cancel was answered 200, but the order is not cancelled", {12}),
-        (200, "confirmed", "a cancel was answered 200 with an order that is not cancelled", {12}),
-        (404, None, "a cancel was answered 404, but its customer had been told of the order", {12}),
+        (200, "cancelled", "a cancel request got 200, but the order is not cancelled", {12}),
+        (200, "confirmed", "a cancel request got 200 with an order that is not cancelled", {12}),
+        (404, None, "a cancel request got 404, but the order had been acknowledged", {12}),
         ("timeout", None, "", set()),
     ],
 )

@@ -107,7 +107,7 @@ def test_differences_between_primary_and_replica_are_named_by_table() -> None:
         "orders.fewer: 3 rows on the primary, 2 on the replica",
         "orders.gone is only on the primary",
         "orders.new is only on the replica",
-        "orders.other: 3 rows each, but with other contents",
+        "orders.other: 3 rows each, but with different contents",
     ]
 
 

@@ -63,16 +63,16 @@ async def test_a_repetition_that_is_answered_with_another_total_is_named(world: 
     ours = line_of(world, world.paid)
     again = replace(ours, total_cents=1, replayed=True)
     said = found(await check(world, ours, again), 1)
-    assert f"answered with something else:\n           key {ours.key} of customer demo: " in said
+    assert f"a retry got a different response:\n           key {ours.key} of customer demo: " in said
 
 
 @pytest.mark.parametrize(
     ("change", "words", "others"),
     [
-        ({"email": "other@mail.example"}, "its mails go to another address than its customer gave", (5,)),
-        ({"total_cents": 1}, "told another total than the order has", (5, 13, 14, 15)),
-        ({"currency": "CHF"}, "told another total than the order has", (5, 13, 14, 15)),
-        ({"total_cents": None}, "answered 202 without a total, a currency or a time of expiry", (13, 14, 15)),
+        ({"email": "other@mail.example"}, "the order's email address differs from the one in the request", (5,)),
+        ({"total_cents": 1}, "the acknowledged total differs from the order's", (5, 13, 14, 15)),
+        ({"currency": "CHF"}, "the acknowledged total differs from the order's", (5, 13, 14, 15)),
+        ({"total_cents": None}, "acknowledged (202) without a total, a currency or an expiry time", (13, 14, 15)),
     ],
 )
 async def test_whatever_else_was_told_or_asked_for_must_be_so(
@@ -87,7 +87,7 @@ async def test_another_time_of_expiry_than_was_told_is_named(world: World) -> No
     ours = line_of(world, world.paid)
     assert ours.expires_at
     report = await check(world, replace(ours, expires_at=ours.expires_at + timedelta(seconds=1)))
-    assert f"told another time of expiry than the order has:\n           {world.paid}" in found(report, 1)
+    assert f"the acknowledged expiry time differs from the order's:\n           {world.paid}" in found(report, 1)
 
 
 @pytest.mark.parametrize("status", ["timeout", 504])

@@ -53,7 +53,7 @@ async def test_a_second_copy_is_not_explained_by_the_attempts_alone(world: World
         report = await world.check()
     said = "\n".join(report.lines)
     assert red(report) == {5}, said
-    assert "a second copy, and nothing explains it" in said
+    assert "an unexplained duplicate" in said
     assert confirmation(world.paid) in said
 
 
@@ -96,7 +96,7 @@ async def test_a_provider_that_never_failed_was_not_unavailable(world: World, mo
         named, explained = await world.check(), await world.check(record=broken)
     said = "\n".join(named.lines)
     assert red(named) == {5, 12, 14, 16}, said  # its email, its reads and its event still have the other reason
-    assert f"called unavailable, but the provider had not failed:\n           {world.declined}" in said
+    assert f"cancelled as provider_unavailable, but the provider had not failed:\n           {world.declined}" in said
     assert red(explained) == {5, 14, 16}, "\n".join(explained.lines)
 
 
@@ -107,6 +107,6 @@ async def test_an_answer_of_the_provider_that_nobody_heeded_is_named_unless_some
     change = f"UPDATE orders SET reason = 'expired' WHERE {where}"
     with harmed(world.stack, "orders", "orders", where, change):
         named, explained = await world.check(), await world.check(record=broken)
-    words = f"expired, although the provider had answered the charge in time:\n           {world.declined}"
+    words = f"expired, although the provider had responded to the charge in time:\n           {world.declined}"
     assert words in "\n".join(named.lines)
     assert words not in "\n".join(explained.lines)

@@ -142,7 +142,7 @@ async def test_verify_names_an_email_to_another_address(session, mailpit, name, 
     order = confirmed(f"{name}@shop.example")
     await send(mailpit, order, to=f"{other}@shop.example")
     (finding,) = await verified(session, mailpit, order)
-    assert "arrived for somebody else" in finding
+    assert "delivered to the wrong recipient" in finding
 
 
 async def test_verify_names_a_missing_email_and_a_duplicate(session, mailpit):
@@ -151,7 +151,7 @@ async def test_verify_names_a_missing_email_and_a_duplicate(session, mailpit):
     await send(mailpit, doubled)
     findings = " ".join(await verified(session, mailpit, missing, doubled))
     assert "never arrived" in findings
-    assert "more copies than its attempts explain" in findings
+    assert "more duplicates than its attempts explain" in findings
 
 
 async def test_every_page_is_read(session, mailpit, monkeypatch):
@@ -198,7 +198,7 @@ async def test_verify_reads_both_parts_to_their_end(session, mailpit, tmp_path, 
     await send(mailpit, order, templates=Templates(tmp_path))
 
     (finding,) = await verified(session, mailpit, order)
-    assert finding.startswith(f"{prefix}it names a false amount")
+    assert finding.startswith(f"{prefix}it names a wrong amount")
     assert (await ask(session, "GET", f"{mailpit.url}/api/v1/messages"))["unread"] == 1
 
 

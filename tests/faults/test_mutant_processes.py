@@ -28,7 +28,7 @@ async def events_of(system: System, event_type: str) -> list[str]:
 def lost_to(verdict: Verdict, subscriber: str) -> list[str]:
     """Every event of whatever type that it never got."""
     found = verdict.findings[10].items()
-    return [name for words, names in found if words.startswith(f"{subscriber} never got") for name in names]
+    return [name for words, names in found if words.startswith(f"{subscriber} never received") for name in names]
 
 
 def names_orders(names: list[str], orders: set[UUID]) -> bool:
@@ -45,9 +45,9 @@ async def test_an_unbound_queue_is_named_with_every_event_that_did_not_reach_it(
     finally:
         await system.applied_topology()
 
-    lost = verdict.findings[10]["notification never got order.cancelled.v1"]
+    lost = verdict.findings[10]["notification never received order.cancelled.v1"]
     assert sorted(lost) == await events_of(system, "order.cancelled.v1") != []
-    assert len(verdict.findings[5]["it was never asked for"]) == len(lost)
+    assert len(verdict.findings[5]["an expected email was never requested"]) == len(lost)
 
 
 async def test_a_purged_queue_is_named_with_every_event_that_was_in_it(system: System) -> None:
@@ -58,7 +58,7 @@ async def test_a_purged_queue_is_named_with_every_event_that_was_in_it(system: S
     await system.ready(*system.replicas("payment"))
     verdict = await system.verdict()
 
-    lost = verdict.findings[10]["payment never got order.placed.v1"]
+    lost = verdict.findings[10]["payment never received order.placed.v1"]
     assert sorted(lost) == await events_of(system, "order.placed.v1") != []
 
 
@@ -116,6 +116,6 @@ async def test_a_skipped_void_leaves_money_at_the_provider(system: System) -> No
 async def test_an_inbox_that_is_off_cannot_show_that_anything_arrived(system: System) -> None:
     verdict, orders = await mutated(system, "inbox_off", "notification")
 
-    lost = verdict.findings[10]["notification never got order.confirmed.v1"]
+    lost = verdict.findings[10]["notification never received order.confirmed.v1"]
     assert len(lost) == len(orders)
     assert names_orders(lost, orders)

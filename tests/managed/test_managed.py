@@ -153,7 +153,7 @@ def test_verify_names_a_spoiled_row(managed: Managed) -> None:
     with changed(managed, "payment", update.format("+"), update.format("-")):
         status, said = quicksand(managed.operator, "verify")
     assert status == 1
-    assert "the payment is not over what the order costs" in said
+    assert "the payment's amount differs from the order's total" in said
     assert payment in said
 
 

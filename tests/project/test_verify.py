@@ -79,7 +79,7 @@ def test_a_consumer_that_loses_an_event_is_named(hotel, book):
             quicksand(hotel, "restart", "slot")
         booking = book()["id"]
         [(finding, [name])] = findings(verify(hotel, status=1)).items()
-        assert finding == (10, "slot never got booking.requested.v1")
+        assert finding == (10, "slot never received booking.requested.v1")
         assert name.endswith(f" of booking {booking}")
 
         sql(hotel, "bookings", f"UPDATE outbox SET created_at = now() - interval '2 min' WHERE subject = '{booking}'")
@@ -115,8 +115,8 @@ def test_the_history_is_compared_and_an_event_that_was_applied_twice_is_named(ho
 
     named = {
         (1, "acknowledged, but not committed"): lost["id"],
-        (1, "acknowledged with another response than the committed one"): other["key"],
-        (1, "rejected, and yet committed"): rejected["key"],
+        (1, "acknowledged with a response that differs from the committed one"): other["key"],
+        (1, "rejected, but committed"): rejected["key"],
         (10, "slot applied an event twice"): true["id"],
         (11, "no command was accepted for longer than 90 s"): " s",
     }

@@ -48,7 +48,7 @@ def test_a_mail_is_true_of_its_own_case_and_of_no_other(kind, reason):
 def test_an_amount_that_only_contains_the_true_one_is_false(amount):
     mail = composed("order_confirmed")
     mail = mail._replace(text=mail.text.replace("25.00 EUR", amount))
-    assert list(untold(mail, "order_confirmed", ORDER, "25.00 EUR")) == ["it names a false amount"]
+    assert list(untold(mail, "order_confirmed", ORDER, "25.00 EUR")) == ["it names a wrong amount"]
 
 
 @pytest.mark.parametrize(
@@ -71,8 +71,8 @@ def test_a_statement_is_checked_in_any_spelling(addition, true):
         ("<p>{order}</p><p>25.00&nbsp;EUR</p>", []),
         ("<td>{order}</td><td>1</td><td><b>25.00</b> EUR</td>", []),
         ("<style>/* 5.00 EUR */</style><!-- not charged -->{order}: 25.00 EUR, sent to {other}@b.example", []),
-        ("{order}: <b>1</b>25.00 EUR", ["it names a false amount"]),
-        ("{order}: 25.00 EUR" + " and so on" * 100 + " &euro;5.00", ["it names a false amount"]),
+        ("{order}: <b>1</b>25.00 EUR", ["it names a wrong amount"]),
+        ("{order}: 25.00 EUR" + " and so on" * 100 + " &euro;5.00", ["it names a wrong amount"]),
         ("{order}: <!-- 25.00 EUR -->", ["its text does not name the amount"]),
         ("<head><title>{order}</title></head>25.00 EUR", ["its text does not name the order"]),
         ("{order}: 25.00 EUR, and {other}", ["it names another order"]),

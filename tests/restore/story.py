@@ -107,7 +107,7 @@ async def deleted_and_restored(scene: Scene) -> None:
     assert {*before, *charged_later} <= kept
     assert len(lost) >= 50
     red = await verify(scene.stack.name, scene.told, wait_seconds=REST_SECONDS)
-    assert {*red.findings[1]["told 202, but there is no such order"]} == {*map(str, lost)}
+    assert {*red.findings[1]["acknowledged (202), but there is no such order"]} == {*map(str, lost)}
     for order in charged_later:
         assert (await shop.order("unlucky", order))["reason"] == "expired"
         assert await provider.kept_cents(order) > 0

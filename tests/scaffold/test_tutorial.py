@@ -138,7 +138,7 @@ async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_t
     check.follow(checkout / "services" / "shipping")
     said = run(checkout, "make", "verify", status=2, variables=reader)
     assert re.search(rf"RED +17  shipping: 1 checks\n +A confirmed order has no shipment:\n +{lost}\n", said), said
-    assert re.search(rf"shipping never got order.confirmed.v1:\n.* of order {lost}\n", said), said
+    assert re.search(rf"shipping never received order.confirmed.v1:\n.* of order {lost}\n", said), said
 
 
 async def test_the_last_step_takes_it_away_while_orders_flow(checkout: Path, reader: dict[str, str]) -> None:

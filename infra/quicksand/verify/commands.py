@@ -116,14 +116,14 @@ def _compare(attempts: Sequence[Command], stored: asyncpg.Record | None, snapsho
         else:
             response = stored["status"], _id(stored["body"])
             other = [line for line in judged if (line.status, line.id) != response]
-            result.blame("acknowledged with another response than the committed one", map(_shown, other))
+            result.blame("acknowledged with a response that differs from the committed one", map(_shown, other))
     elif any(unknown(line.status) for line in attempts):
         result.counts["without a response"] += 1
         result.counts["of those committed"] += committed
     else:
         result.counts["rejected"] += 1
         if committed and all(line.status != KEY_REUSED for line in attempts):
-            result.blame("rejected, and yet committed", [_shown(attempts[0])])
+            result.blame("rejected, but committed", [_shown(attempts[0])])
 
 
 def _id(body: bytes | None) -> str | None:

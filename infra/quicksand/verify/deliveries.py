@@ -61,11 +61,11 @@ class Deliveries:
                         continue
                     due[listener].add(event.id)
                     if event.id not in known[listener] and event.id not in self._parked[listener]:
-                        lost.append((f"{listener} never got {event.type}", str(event)))
+                        lost.append((f"{listener} never received {event.type}", str(event)))
         self.result.blame_each(lost)
         for service, found in events.received.items():
             strange = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
-            self.result.blame(f"{service} handled what nobody published for it", strange)
+            self.result.blame(f"{service} handled an event that was never published for it", strange)
         self.handled += sum(map(len, events.received.values()))
         self.result.counts["events"] += sum(map(len, events.published.values()))
         self.result.counts["deliveries due"] += sum(map(len, due.values()))

@@ -13,8 +13,8 @@ LEFTOVERS = """
     SELECT 'never published', type || ' ' || id || ' of ' || $1 || ' ' || subject FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT 'never performed', kind || ' of ' || $1 || ' ' || subject || coalesce(': ' || outcome, '')
         FROM effects WHERE open AND (kind <> ALL($2::text[]) OR created_at < now() - interval '5 seconds')
-    UNION ALL SELECT 'refused by the broker', $1 || ' ' || subject || ': ' || reason FROM outbox_blocked
-    UNION ALL SELECT 'quarantined behind nothing', $1 || ' ' || subject FROM quarantine
+    UNION ALL SELECT 'rejected by the broker', $1 || ' ' || subject || ': ' || reason FROM outbox_blocked
+    UNION ALL SELECT 'quarantined without a parked event', $1 || ' ' || subject FROM quarantine
         WHERE NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """
 # One that has just become due is no finding.
@@ -52,7 +52,7 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
         for service, row in parked
         if not snapshot.is_explained(row)
     ]
-    result.blame("parked: a person must look (python -m chassis parked list ..)", unexplained)
+    result.blame("parked: needs an operator (python -m chassis parked list ..)", unexplained)
     dead = {queue: count for queue, count in snapshot.ready.items() if queue.endswith(DEAD)}
     result.blame("dead letters", [f"{count} in {queue}" for queue, count in dead.items()])
     result.counts = {

@@ -14,7 +14,7 @@ TIMEOUT = aiohttp.ClientTimeout(total=10.0)
 async def conclude(report: Report, addresses: Addresses) -> Report:
     """The report, with the first service that no request reaches. A request without a token changes nothing."""
     if not addresses.edge:
-        sentence = "whether the services respond was not tried, because EDGE_URL is not set"
+        sentence = "the availability of the services was not checked, because EDGE_URL is not set"
         return replace(report, unseen=(*report.unseen, sentence))
     for path in (service.paths[0] for service in SERVICES.values() if service.paths):
         if closed := await reason(addresses.edge, "GET", path, f"GET {path}"):

@@ -123,7 +123,7 @@ def _result(sample: Sample, seconds: float, *, reached: bool) -> Result:
     counts = {"events": sample.published, "deliveries": sample.deliveries}
     result = Result(0, "rest", counts, remark=f"after {seconds:.1f} s")
     if not reached:
-        result.blame(f"not reached in {seconds:.0f} s, still on the way", [sample.waiting_for])
+        result.blame(f"not reached in {seconds:.0f} s, still in flight", [sample.waiting_for])
     return result
 
 

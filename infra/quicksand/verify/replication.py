@@ -52,7 +52,7 @@ def differences(database: str, ours: Sums, theirs: Sums) -> list[str]:
         elif left[0] != right[0]:
             found.append(f"{database}.{name}: {left[0]} rows on the primary, {right[0]} on the replica")
         elif left != right:
-            found.append(f"{database}.{name}: {left[0]} rows each, but with other contents")
+            found.append(f"{database}.{name}: {left[0]} rows each, but with different contents")
     return found
 
 

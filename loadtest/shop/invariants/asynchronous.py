@@ -65,16 +65,16 @@ def _waiting_faults(facts: Facts, payment: Payment) -> Iterator[str]:
     if payment.status == "requires_action" and order and order.status == "cancelled":
         yield "cancelled, but its payment was not voided and can still be confirmed"
     if payment.status == "refund_pending" and order and order.status != "cancelled":
-        yield "it is being refunded, but its order is not cancelled"
+        yield "a refund is pending, but the order is not cancelled"
     if not payment.polled:
-        yield "it waits for the provider, and no poll is scheduled"
+        yield "the payment waits for the provider, but no poll is scheduled"
     if charge is None:
         if facts.whole.charges_listed:
-            yield "it waits for a charge that the provider does not have"
+            yield "the payment waits for a charge that the provider does not have"
     elif charge.status not in POSSIBLE[payment.status]:
-        yield "it waits for something that the provider has not begun"
+        yield "the payment waits for an operation that the provider has not started"
     elif charge.status != payment.status and charge.changed_before(payment.checked_at):
-        yield "it still waits, although a check has found the provider's result"
+        yield "the payment still waits, although a check has found the provider's result"
 
 
 def _payment(facts: Facts, payment: Payment) -> str:
@@ -94,7 +94,7 @@ def check_actions(facts: Facts) -> Result:
 def _action_faults(facts: Facts, order: Order) -> Iterator[str]:
     challenge, charge, asked = facts.challenges.get(order.id), facts.charge(order.id), order.action_required_at
     if (order.action is not None) != (asked is not None and order.status == "pending"):
-        yield "it has an action and does not wait for its customer, or the reverse"
+        yield "the order has an action but does not wait for its customer, or the reverse"
     if challenge is None:
         if asked and order.id >= facts.whole.since:
             yield "its customer was asked to confirm, and payment.action_required.v1 was never published"
@@ -104,13 +104,13 @@ def _action_faults(facts: Facts, order: Order) -> Iterator[str]:
         if not any(row.outcome == "requires_action" for row in facts.requests(order.id)):
             yield "its customer was asked to confirm, but the bank never asked"
         elif charge and (page.scheme not in ("http", "https") or page.path != f"/bank/{charge.id}" or challenge.secret):
-            yield "payment.action_required.v1 has another action than the provider gave"
+            yield "payment.action_required.v1 has an action that differs from the provider's"
     if order.action is not None and json.loads(order.action)["url"] != challenge.url:
-        yield "it has another action than was published"
+        yield "the order's action differs from the published one"
     if asked and (first := facts.first_expiry(order)):
         due = max(first, asked + timedelta(seconds=challenge.ttl_seconds))
         if abs(order.expires_at - due) > ROUNDING:
-            yield "its expiry does not give the customer the published time to confirm"
+            yield "the order's expiry does not give the customer the published time to confirm"
 
 
 def _order(order: Order) -> str:

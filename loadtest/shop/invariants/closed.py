@@ -13,7 +13,7 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
     if not addresses.simulators["mailsink"]:
         unseen.append("the emails were not checked, because MAILSINK_URL is not set")
     if not addresses.edge:
-        unseen.append("whether the shop takes orders was not tried, because EDGE_URL is not set")
+        unseen.append("whether the shop accepts orders was not checked, because EDGE_URL is not set")
     closed = await reason(addresses.edge) if addresses.edge else ""
     return replace(report, closed=closed, outage="the shop is down", unseen=tuple(unseen))
 

@@ -35,5 +35,5 @@ def check_versions(facts: Facts) -> Result:
         ]
         result.blame(f"{service}'s outbox does not hold what was emitted", wrong)
         nobody = [f"order {id_}" for id_ in kept if id_ not in versions]
-        result.blame(f"{service} published about an order it does not know", nobody)
+        result.blame(f"{service} published an event for an unknown order", nobody)
     return result

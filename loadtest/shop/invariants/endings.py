@@ -25,7 +25,7 @@ def check_terminal(facts: Facts) -> Result:
     open_ = {order.id for order in facts.orders.values() if order.status not in ("confirmed", "cancelled")}
     if waiting := {id_ for id_ in open_ if _is_at_the_bank(facts, facts.orders[id_])}:
         counts["at the bank"] = len(waiting)
-    result.blame("it is neither confirmed nor cancelled", open_ - waiting)
+    result.blame("the order is neither confirmed nor cancelled", open_ - waiting)
     return result
 
 
@@ -56,11 +56,11 @@ def _order_faults(facts: Facts, wished: set[UUID], order: Order) -> Iterator[str
         told = max(told, order.expires_at)
     expired = ended is None or ended >= told - CLOCKS
     if order.reason not in REASONS:
-        yield "cancelled for a reason that there is not"
+        yield "cancelled with an unknown reason"
     if order.reason == "customer_request" and placed and order.id not in wished:
-        yield "cancelled for its customer, who never asked"
+        yield "cancelled as customer_request, but the customer never requested it"
     if order.reason == "expired" and not expired:
-        yield "expired before the time that its customer was told"
+        yield "expired before the acknowledged expiry time"
     explained = facts.excused(order.id) or facts.record.disturbed(told.timestamp())
     if order.reason == "expired" and placed and not explained:
         yield from _unheeded(facts, order, told)
@@ -69,11 +69,11 @@ def _order_faults(facts: Facts, wished: set[UUID], order: Order) -> Iterator[str
     )
     declined |= facts.whole.at_stripe and not facts.entries(order.id)  # Stripe keeps no intent for a wrong token
     if order.reason == "payment_declined" and not (declined or (expired and ended)):
-        yield "called declined, but the provider did not decline"
+        yield "cancelled as payment_declined, but the provider did not decline"
     if order.reason == "provider_unavailable" and placed and ended:
         seen = facts.whole.failures.between(order.created_at - FAILED_BEFORE, ended)
         if not seen and not facts.whole.at_stripe and not facts.record.disturbed(ended.timestamp()):
-            yield "called unavailable, but the provider had not failed"
+            yield "cancelled as provider_unavailable, but the provider had not failed"
 
 
 def _unheeded(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:
@@ -84,27 +84,27 @@ def _unheeded(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:
     elif any(
         row.command == "charge" and not row.failed and row.at < expiry - IN_TIME for row in facts.requests(order.id)
     ):
-        yield "expired, although the provider had answered the charge in time"
+        yield "expired, although the provider had responded to the charge in time"
 
 
 def _cancel_faults(facts: Facts, line: Cancelled) -> Iterator[str]:
     placed, order = facts.record.accepted.get(line.order_id), facts.orders.get(line.order_id)
     if line.status == 404 and placed and placed.at <= line.sent and placed.customer == line.customer:
-        yield "a cancel was answered 404, but its customer had been told of the order"
+        yield "a cancel request got 404, but the order had been acknowledged"
     if line.status != OK:
         return
     if line.shown != "cancelled":
-        yield "a cancel was answered 200 with an order that is not cancelled"
+        yield "a cancel request got 200 with an order that is not cancelled"
     if order and order.status != "cancelled":
-        yield "a cancel was answered 200, but the order is not cancelled"
+        yield "a cancel request got 200, but the order is not cancelled"
     if facts.kept(line.order_id):
-        yield "a cancel was answered 200, but the provider has kept the money"
+        yield "a cancel request got 200, but the provider has kept the money"
 
 
 def _shown(facts: Facts, id_: UUID) -> str:
     order, ended = facts.orders.get(id_), facts.ended(id_).cancelled_at
     asked = ", ".join(f"{row.command}: {row.outcome} ({row.status})" for row in facts.requests(id_)) or "nothing"
     if order is None:
-        return f"{id_}: no such order; asked of the provider: {asked}"
+        return f"{id_}: no such order; provider requests: {asked}"
     when = f" at {ended.astimezone(UTC):%H:%M:%S}, expiry {order.expires_at.astimezone(UTC):%H:%M:%S}" if ended else ""
-    return f"{id_}: {order.status} ({order.reason}){when}; asked of the provider: {asked}"
+    return f"{id_}: {order.status} ({order.reason}){when}; provider requests: {asked}"

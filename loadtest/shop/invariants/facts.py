@@ -88,14 +88,14 @@ STOCK = """
 # else looks fine. A payment that began as a tombstone must not have handled order.placed before; an order that heard of
 # its payment in time must not have expired (with room for a handler that waited for the order's lock).
 FORGOTTEN_PAYMENTS = """
-    SELECT 'payment has handled order.placed, and yet has no payment for it', 'order ' || placed.subject
+    SELECT 'payment has handled order.placed, but has no payment for it', 'order ' || placed.subject
     FROM payments JOIN inbox AS placed ON placed.subject = payments.id AND placed.type = 'order.placed.v1'
     JOIN inbox AS cancelled ON cancelled.subject = payments.id AND cancelled.type = 'order.cancelled.v1'
     WHERE payments.currency = 'XXX' AND placed.handled_at < cancelled.handled_at
       AND NOT EXISTS (SELECT FROM parked WHERE parked.id = placed.id)
 """
 FORGOTTEN_ORDERS = """
-    SELECT 'order has handled ' || told.type || ' while it was pending, and yet it expired',
+    SELECT 'order has handled ' || told.type || ' while it was pending, but it expired',
            'order ' || told.subject
     FROM orders JOIN inbox AS told ON told.subject = orders.id
       AND told.type IN ('payment.captured.v1', 'payment.declined.v1')
@@ -104,7 +104,7 @@ FORGOTTEN_ORDERS = """
       AND NOT EXISTS (SELECT FROM parked WHERE parked.id = told.id)
 """
 FORGOTTEN_ACTIONS = """
-    SELECT 'order has handled ' || told.type || ' while it was pending, and yet has not asked its customer',
+    SELECT 'order has handled ' || told.type || ' while it was pending, but has not asked its customer',
            'order ' || told.subject
     FROM orders JOIN inbox AS told ON told.subject = orders.id AND told.type = 'payment.action_required.v1'
     WHERE orders.action_required_at IS NULL AND orders.id >= $1

@@ -68,7 +68,7 @@ class Liveness:
             counts["expired on purpose in the demo"] = self._staged
         result = Result(11, "liveness", counts, loud=bool(unasked))
         if bounds.max_unasked is not None and unasked > bounds.max_unasked:
-            result.blame(f"ended badly although nobody asked, and more than {bounds.max_unasked}", self._names)
+            result.blame(f"unexpected cancellations exceed the limit of {bounds.max_unasked}", self._names)
         for what in PAUSE_SECONDS if self._recorded else ():
             seconds = self.gap(what)
             counts[f"s longest without an order {what}"] = round(seconds)

@@ -68,18 +68,20 @@ def check_mails(facts: Facts) -> Result:
         for id_, (order, kind) in expected.items()
         if id_ not in notifications and not facts.excused(order.id)
     ]
-    result.blame("it was never asked for", absent)
-    result.blame("nobody should get it", [_name(row) for id_, row in notifications.items() if id_ not in expected])
+    result.blame("an expected email was never requested", absent)
+    result.blame(
+        "an unexpected email was requested", [_name(row) for id_, row in notifications.items() if id_ not in expected]
+    )
     judged = (row for row in notifications.values() if not facts.excused(row.order_id))
     result.judge(judged, partial(_faults, facts, expected, _unwitnessed(facts)), partial(_shown, facts))
     known = {message_id(id_) for id_ in notifications}
     strangers = [
-        id_ or "(a mail without Message-ID)"
+        id_ or "(an email without Message-ID)"
         for id_, copies in mails.items()
         if id_ not in known and any(mail.recipients != {ON_CALL} for mail in copies)
     ]
-    result.blame("at the mail server, but no notification's", strangers)
-    result.blame("published as sent, but not so many mails of it arrived", _published_unsent(facts))
+    result.blame("an email at the mail server belongs to no notification", strangers)
+    result.blame("fewer emails arrived than were published as sent", _published_unsent(facts))
     states = Counter(row.status for row in notifications.values())
     result.counts = {
         "expected": len(expected),
@@ -151,21 +153,21 @@ def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notif
     if row.status == "failed" and not SMTP_REFUSAL.match(row.reason or ""):
         yield "failed without the mail server's reason"
     elif row.id in unwitnessed:
-        yield "refused, but the mail server never refused it"
+        yield "recorded as rejected, but the mail server never rejected it"
     if row.status not in ("sent", "failed"):
-        yield "neither sent nor refused"
+        yield "neither sent nor rejected"
     due = 0 if row.status == "failed" else 1
     extra = len(copies) - due
     disturbed = any(facts.record.disturbed(mail.arrived.timestamp()) for mail in copies[due:])
     explained = disturbed or not facts.whole.mail_log or extra <= facts.unheard[message_id(row.id)] + _late(copies)
     if row.attempts is not None and extra > row.attempts - 1:
-        yield "more copies than its attempts explain"
+        yield "more duplicates than its attempts explain"
     elif placed and not explained:  # what others ordered may have been broken before the record began
-        yield "a second copy, and nothing explains it"
+        yield "an unexplained duplicate"
     if address(row.email) != recipient:
-        yield "asked for somebody else than who ordered"
+        yield "requested for an address other than the customer's"
     if any({shows(shown, recipient) for shown in mail.recipients} != {True} for mail in copies):
-        yield "arrived for somebody else"
+        yield "delivered to the wrong recipient"
     if order:
         told = placed if placed and placed.total_cents is not None else order
         amounts = _amounts(told.total_cents or 0, told.currency, exact=row.exact)
@@ -215,7 +217,7 @@ def _untold(
     if not any(amount in text for amount in amounts):
         yield "its text does not name the amount"
     if _has_false_amount(said.replace(name, "it"), amounts):
-        yield "it names a false amount"
+        yield "it names a wrong amount"
     word = WORDS.get(kind, kind)
     if word not in said:
         yield f'neither its subject nor its text says "{word}"'

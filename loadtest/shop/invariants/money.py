@@ -45,17 +45,17 @@ def check_money(facts: Facts) -> Result:
 def _payment_faults(facts: Facts, payment: Payment) -> Iterator[str]:
     status, amount = payment.status, (payment.amount_cents, payment.currency)
     if status not in ENDED and status not in WAITING:
-        yield "its payment has not come to an end"
+        yield "its payment is not in a terminal state"
     if order := facts.orders.get(payment.id):
         if order.status == "confirmed" and status != "captured":
             yield "confirmed, but its payment is not captured"
         if order.status == "cancelled" and status == "captured":
             yield "cancelled, but its payment is captured"
         if payment.currency != TOMBSTONE_CURRENCY and amount != (order.total_cents, order.currency):
-            yield "the payment is not over what the order costs"
+            yield "the payment's amount differs from the order's total"
     entries = facts.entries(payment.id)
     if any((entry.amount_cents, entry.currency) != amount for entry in entries if entry.moves):
-        yield "the provider has moved another amount"
+        yield "the provider has moved a different amount"
     # A void that is retried finds the refund that its first attempt has started. That leaves no void in the ledger.
     kinds = Counter(entry.kind for entry in entries)
     if kinds["refund"] and any(
@@ -87,8 +87,8 @@ def _ledger_faults(payment: Payment, kinds: Counter[str], *, at_stripe: bool) ->
 def _payment(facts: Facts, payment: Payment) -> str:
     said = ", ".join(f"{entry.kind} {entry.amount}" for entry in facts.entries(payment.id)) or "nothing"
     order = facts.orders.get(payment.id)
-    ordered = f"order {order.status} over {order.total}" if order else "no order"
-    return f"{payment.id}: {ordered}, payment {payment.status} over {payment.amount}, ledger: {said}"
+    ordered = f"order {order.status} for {order.total}" if order else "no order"
+    return f"{payment.id}: {ordered}, payment {payment.status} for {payment.amount}, ledger: {said}"
 
 
 def check_charges(facts: Facts) -> Result:
@@ -96,7 +96,7 @@ def check_charges(facts: Facts) -> Result:
     requests = list(chain.from_iterable(facts.asked.values()))
     result = Result(15, "charges", {"requests": len(requests), "failed there": sum(row.failed for row in requests)})
     unknown = set(facts.asked) - set(map(str, facts.orders))
-    result.blame("asked of the provider for an order that does not exist", unknown)
+    result.blame("a request to the provider for an order that does not exist", unknown)
     result.judge(facts.orders.values(), partial(_charge_faults, facts), partial(_requests, facts))
     return result
 
@@ -107,12 +107,12 @@ def _charge_faults(facts: Facts, order: Order) -> Iterator[str]:
     for row in facts.requests(order.id):
         if row.command != "charge":
             if order.status == "confirmed":
-                yield "the provider was asked to give back the money of a confirmed order"
+                yield "a void or refund was requested for a confirmed order"
             continue
         if (row.amount_cents, row.currency) != (told.total_cents, told.currency):
-            yield "the provider was asked for another amount than the customer was told"
+            yield "the amount sent to the provider differs from the acknowledged total"
         if placed and row.payment_token != placed.payment_token:
-            yield "the provider was asked with another payment token than the customer gave"
+            yield "the payment token sent to the provider differs from the customer's"
     if placed and placed.payment_token in NEVER_PAY and order.status == "confirmed":
         yield "confirmed with a card that does not pay"
 
@@ -121,4 +121,4 @@ def _requests(facts: Facts, order: Order) -> str:
     said = ", ".join(
         f"{row.command} {row.amount} with {row.payment_token}: {row.status}" for row in facts.requests(order.id)
     )
-    return f"{order.id}: {order.status} over {order.total}; asked: {said or 'nothing'}"
+    return f"{order.id}: {order.status} for {order.total}; provider requests: {said or 'nothing'}"

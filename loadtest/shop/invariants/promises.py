@@ -14,7 +14,7 @@ from shop.invariants.rows import Facts, Key, Order
 
 KEY_RETENTION = timedelta(days=7)  # the services forget keys after this
 NO_RECORD = "no client history: give one with --told FILE"
-OTHER_ADDRESS = "its mails go to another address than its customer gave"
+OTHER_ADDRESS = "the order's email address differs from the one in the request"
 
 
 def check_told(facts: Facts) -> Result:
@@ -31,7 +31,7 @@ def check_told(facts: Facts) -> Result:
     result.blame_each(found for told in accepted for found in _differences(told, facts))
     refused = {told.identity for told in placed} - {t.identity for t in placed if t.accepted or t.indeterminate}
     ghosts = [_name(facts.keys[identity]) for identity in refused if identity in facts.keys]
-    result.blame("refused, and yet there is an order", ghosts)
+    result.blame("rejected, but the order exists", ghosts)
     return result
 
 
@@ -53,8 +53,10 @@ def check_indeterminate(facts: Facts) -> Result:
         "made none": len(unknown) - len(found),
     }
     lost = {told.key for told, id_ in found if id_ not in facts.orders}
-    result.blame("its key is taken, but there is no order", lost)
-    result.blame("it made another order than was asked for", {o.id for told, o in made if not _agrees(told, o)})
+    result.blame("the idempotency key is used, but there is no order", lost)
+    result.blame(
+        "the request created an order with different contents", {o.id for told, o in made if not _agrees(told, o)}
+    )
     result.blame(OTHER_ADDRESS, {order.id for told, order in made if address(order.email) != address(told.email)})
     return result
 
@@ -63,12 +65,16 @@ def _check_keys(facts: Facts, result: Result) -> None:
     """What the database alone can tell."""
     orders, keys = facts.orders, facts.keys.values()
     lost = {key.order_id for key in keys if key.order_id not in orders}
-    result.blame("its key is stored, but there is no such order", lost)
-    result.blame("its key is stored with an answer about something else", {_name(key) for key in keys if _strays(key)})
+    result.blame("the idempotency key is stored, but there is no such order", lost)
+    result.blame(
+        "the idempotency key's stored response does not name its order", {_name(key) for key in keys if _strays(key)}
+    )
     used = Counter(key.order_id for key in keys)
-    result.blame("it has more than one key", {id_ for id_, count in used.items() if count > 1})
+    result.blame("the order has more than one idempotency key", {id_ for id_, count in used.items() if count > 1})
     kept = facts.whole.now - KEY_RETENTION
-    result.blame("it has no key", {o.id for o in orders.values() if o.created_at > kept and o.id not in used})
+    result.blame(
+        "the order has no idempotency key", {o.id for o in orders.values() if o.created_at > kept and o.id not in used}
+    )
 
 
 def _strays(key: Key) -> bool:
@@ -90,10 +96,13 @@ def _contradictions(accepted: Iterable[Placed]) -> Iterator[tuple[str, str]]:
     for (customer, key), (first, *others) in answers.items():
         name = f"key {key} of customer {customer}"
         if ids := {told.order_id for told in others} - {first.order_id}:
-            yield "one key was told different orders", f"{name}: {', '.join(sorted(map(str, {*ids, first.order_id})))}"
+            yield (
+                "one idempotency key was acknowledged with different orders",
+                f"{name}: {', '.join(sorted(map(str, {*ids, first.order_id})))}",
+            )
         for told in others:
             if _said(told) != _said(first):
-                words = "a repeated request was answered with something else"
+                words = "a retry got a different response"
                 yield words, f"{name}: first {_said(first)}, then {_said(told)}"
 
 
@@ -104,20 +113,20 @@ def _said(told: Placed) -> tuple[object, ...]:
 def _differences(told: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
     """How the answer and what is stored contradict each other, and the order's name."""
     if None in _said(told):
-        yield "answered 202 without a total, a currency or a time of expiry", str(told.order_id)
+        yield "acknowledged (202) without a total, a currency or an expiry time", str(told.order_id)
     order = facts.orders.get(told.order_id) if told.order_id else None
     if order is None:
-        yield "told 202, but there is no such order", str(told.order_id)
+        yield "acknowledged (202), but there is no such order", str(told.order_id)
         return
     if not _agrees(told, order):
-        yield "told 202, but it is not what was ordered", str(order.id)
+        yield "acknowledged (202), but the order differs from the request", str(order.id)
     if address(order.email) != address(told.email):
         yield OTHER_ADDRESS, f"{order.id}: {order.email}, not {told.email}"
     if (told.total_cents, told.currency) != (order.total_cents, order.currency):
-        amounts = f"told {written(told.total_cents or 0, told.currency)}, stored {order.total}"
-        yield "told another total than the order has", f"{order.id}: {amounts}"
+        amounts = f"acknowledged {written(told.total_cents or 0, told.currency)}, stored {order.total}"
+        yield "the acknowledged total differs from the order's", f"{order.id}: {amounts}"
     if told.expires_at and (first := facts.first_expiry(order)) and told.expires_at != first:
-        yield "told another time of expiry than the order has", f"{order.id}: {told.expires_at}, not {first}"
+        yield "the acknowledged expiry time differs from the order's", f"{order.id}: {told.expires_at}, not {first}"
 
 
 def _agrees(told: Placed, order: Order) -> bool:

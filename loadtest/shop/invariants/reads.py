@@ -17,7 +17,7 @@ from shop.invariants.rows import Facts
 STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}  # an order only ever goes on
 CACHED_SECONDS = 600  # what was put before the record began may be in a cache for so long, at the most
 
-PRICE = "shown at a price that nobody had put"
+PRICE = "shown at a price that was never set"
 STALE = "shown at an older price than the reader's token covers"
 
 
@@ -51,19 +51,19 @@ def _order_faults(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderS
     for seen in reads:
         own = placed is not None and placed.customer == seen.customer
         if placed and own and seen.token and seen.status == 404 and placed.at <= seen.sent:
-            yield "an own order was not found, although the token of placing it was carried"
+            yield "a customer's own order was not found, although the read sent its consistency token"
         if seen.status != OK:
             continue
         if placed and not own:
-            yield "shown to somebody whose order it is not"
+            yield "shown to another customer"
         if placed and (seen.total_cents, seen.currency) != (placed.total_cents, placed.currency):
-            yield "shown with another total than was told"
+            yield "shown with a total that differs from the acknowledged one"
         if seen.token and seen.shown != "cancelled" and cancelled.get(id_, inf) <= seen.sent:
-            yield "shown as not cancelled after a cancel was answered 200, although its token was carried"
+            yield "shown as not cancelled after a cancel request got 200, although the read sent its consistency token"
         if order and not had_status(facts, order, seen.shown) and not facts.excused(id_):
-            yield "shown further than it ever came"
+            yield "shown with a status that the order never had"
     if _went_back(facts, [seen for seen in reads if seen.status == OK and seen.token]):
-        yield "an order went back from one read to the next"
+        yield "non-monotonic reads: an order went back to an earlier status"
 
 
 def _went_back(facts: Facts, reads: list[OrderSeen]) -> bool:

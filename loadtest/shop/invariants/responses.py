@@ -60,7 +60,7 @@ def _overview_faults(facts: Facts, id_: UUID, line: Overview) -> Found:
         yield "shown, but there is no such order", str(id_)
         return
     if order.customer != line.customer:
-        yield "shown to somebody whose order it is not", f"{id_}: to {line.customer}"
+        yield "shown to another customer", f"{id_}: to {line.customer}"
     for shown in line.orders:
         yield from _order_faults(facts, order, shown)
     for payment in line.payments:
@@ -130,4 +130,4 @@ def _differences(
 ) -> Found:
     for field in fields(shown):
         if (said := getattr(shown, field.name)) != true[field.name]:
-            yield f"{what} was shown with a false `{field.name}`", f"{id_}: {said}, not {true[field.name]}"
+            yield f"{what} was shown with a wrong `{field.name}`", f"{id_}: {said}, not {true[field.name]}"

@@ -115,7 +115,7 @@ def check_statements(whole: Whole) -> Result:
 
 def _unpublished(states: States, type_: str, condition: str) -> str:
     return f"""
-        SELECT 'came to this, and {type_} was never published', 'order ' || {states.order} || ': ' || status
+        SELECT 'reached this status, but {type_} was never published', 'order ' || {states.order} || ': ' || status
         FROM {states.table} AS state WHERE ({condition}) AND {states.order} >= $1 AND NOT EXISTS (
             SELECT FROM outbox WHERE subject = state.{states.order} AND type = '{type_}' AND {states.same})
     """  # noqa: S608  names of this module only
@@ -125,7 +125,7 @@ def _untrue(states: States, type_: str, columns: Sequence[str]) -> str:
     others = " OR ".join(map(_differs, columns))
     said = " || ', ' || ".join(f"'{column} ' || coalesce(outbox.data ->> '{column}', 'nothing')" for column in columns)
     return f"""
-        SELECT '{type_} tells something else than what is so', 'order ' || subject || ': ' || {said}
+        SELECT '{type_} contradicts the stored state', 'order ' || subject || ': ' || {said}
         FROM outbox JOIN {states.table} AS state ON state.{states.order} = subject AND {states.same}
         WHERE type = '{type_}' AND subject >= $1 AND ({others})
     """  # noqa: S608  likewise
@@ -141,7 +141,7 @@ def _differs(column: str) -> str:
 
 def _unasked(states: States, kind: str, condition: str) -> str:
     return f"""
-        SELECT 'came to this, and a {kind} was never asked for', 'order ' || {states.order} || ': ' || status
+        SELECT 'reached this status, but a {kind} was never requested', 'order ' || {states.order} || ': ' || status
         FROM {states.table} AS state WHERE ({condition}) AND {states.order} >= $1 AND NOT EXISTS (
             SELECT FROM effects WHERE aggregate_id = state.id AND subject = state.{states.order} AND kind = '{kind}')
     """  # noqa: S608  likewise
@@ -149,7 +149,7 @@ def _unasked(states: States, kind: str, condition: str) -> str:
 
 def _unmoved(states: States, kind: str, condition: str) -> str:
     return f"""
-        SELECT 'a {kind} came back, and nothing came of it', 'order ' || subject || ': ' || status
+        SELECT 'a {kind} finished, but its result was not applied', 'order ' || subject || ': ' || status
         FROM effects JOIN {states.table} AS state ON aggregate_id = state.id
         WHERE effects.kind = '{kind}' AND outcome IN ('done', 'given up') AND ({condition}) IS NOT TRUE
     """  # noqa: S608  likewise
@@ -158,7 +158,7 @@ def _unmoved(states: States, kind: str, condition: str) -> str:
 def _astray(states: States) -> str:
     """What lies in another partition than its order may overtake it."""
     return f"""
-        SELECT 'published in another partition than its order is in', 'order ' || subject || ': ' || type
+        SELECT 'published in a partition other than that of its order', 'order ' || subject || ': ' || type
         FROM outbox JOIN {states.table} AS state ON state.{states.order} = subject AND {states.same}
         WHERE shard <> state.partition AND subject >= $1
     """  # noqa: S608  likewise

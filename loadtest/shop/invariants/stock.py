@@ -12,10 +12,10 @@ from shop.invariants.amounts import written
 from shop.invariants.rows import Facts, Order, Stock, Whole
 
 FAULTS: dict[str, Callable[[Stock], bool]] = {
-    "more are confirmed than were stocked": lambda row: row.confirmed > row.stocked,
+    "more units are confirmed than were stocked": lambda row: row.confirmed > row.stocked,
     "stocked is not available + reserved + sold": lambda row: row.stocked != row.available + row.reserved + row.sold,
     "a count is negative": lambda row: min(row.available, row.reserved, row.sold) < 0,
-    "reserved is not what the pending orders hold (at rest: nothing)": lambda row: row.reserved != row.pending,
+    "reserved is not what the pending orders hold (0 when quiescent)": lambda row: row.reserved != row.pending,
     "sold is not what the confirmed orders hold": lambda row: row.sold != row.confirmed,
 }
 
@@ -48,15 +48,17 @@ def _against_record(whole: Whole, paid: Counter[str], result: Result) -> None:
     rows = {row.sku: row for row in whole.stock}
     put = {sku: whole.record.shelf.pieces(sku) for sku in whole.record.shelf.skus}
     result.counts["put by the record"] = len(put)
-    result.blame("put on the shelf, but there is no stock of it", set(put) - set(rows))
+    result.blame("stocked in the client history, but the product has no stock row", set(put) - set(rows))
     other = [_shown(rows[sku], put[sku]) for sku in put.keys() & rows.keys() if rows[sku].stocked not in put[sku]]
-    result.blame("stocked is not what was last put on the shelf", other)
-    over = [f"{sku}: {paid[sku]} paid for, {max(pieces)} put" for sku, pieces in put.items() if paid[sku] > max(pieces)]
-    result.blame("more were paid for than were put on the shelf", over)
+    result.blame("stocked differs from the last value in the client history", other)
+    over = [
+        f"{sku}: {paid[sku]} paid for, {max(pieces)} stocked" for sku, pieces in put.items() if paid[sku] > max(pieces)
+    ]
+    result.blame("more units were paid for than were stocked", over)
 
 
 def _shown(row: Stock, put: Collection[int] = ()) -> str:
-    said = f" (put: {' or '.join(map(str, sorted(put)))})" if put else ""
+    said = f" (client history: {' or '.join(map(str, sorted(put)))})" if put else ""
     return (
         f"{row.sku}: stocked {row.stocked}{said}, available {row.available}, reserved {row.reserved}, sold {row.sold};"
         f" confirmed orders hold {row.confirmed}"
@@ -90,11 +92,11 @@ def _price_faults(facts: Facts, order: Order, counts: dict[str, int]) -> Iterato
     for item in items:
         right = prices.get(item["sku"])
         if right and (item["unit_price_cents"], order.currency) not in right:
-            yield "a line's price is not what was put on the shelf", shown()
+            yield "a line's price differs from the price that was set", shown()
     if any((entry.amount_cents, entry.currency) != told for entry in facts.entries(order.id) if entry.moves):
-        yield "the provider has taken another amount than the customer was told", shown()
+        yield "the amount that the provider moved differs from the acknowledged total", shown()
     if totals and told not in totals:
-        yield "told another total than its products cost when it was placed", shown()
+        yield "the acknowledged total differs from the prices when the order was placed", shown()
 
 
 def _totals(prices: dict[str, set[Price]], placed: Placed) -> set[Price]:
@@ -112,4 +114,4 @@ def _price_shown(facts: Facts, order: Order, placed: Placed, totals: set[Price])
     moved = ", ".join(f"{e.kind} {e.amount}" for e in facts.entries(order.id)) or "nothing"
     right = " or ".join(written(*total) for total in sorted(totals)) or "unknown"
     told, stored = written(placed.total_cents or 0, placed.currency), order.total
-    return f"{order.id}: told {told}, right is {right}, stored {stored}, ledger: {moved}"
+    return f"{order.id}: acknowledged {told}, expected {right}, stored {stored}, ledger: {moved}"
