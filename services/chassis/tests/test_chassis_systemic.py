@@ -193,6 +193,20 @@ async def test_a_request_does_not_wait_for_a_read_only_server_as_long_as_for_a_f
     await eventually(partial(has, database, "http", None))
 
 
+async def test_a_request_does_not_wait_for_a_locked_table_as_long_as_for_a_failover(
+    shop: Shop, database: Database, sql: Sql
+) -> None:
+    async def impatient(transaction: Transaction) -> None:
+        await transaction.execute(text("SET LOCAL lock_timeout = 1"))
+
+    database.systemic_seconds = 0
+    shop.plan(database, impatient, impatient)
+    async with sql.transaction():
+        await sql.execute("LOCK TABLE things")
+        assert (await shop.make(path=ALONE)).status == 503
+    assert shop.plans.acts == [impatient]
+
+
 async def test_a_broker_that_is_away_is_raised_and_not_logged_by_the_library(caplog: pytest.LogCaptureFixture) -> None:
     with socket.socket() as deaf:
         deaf.bind(("127.0.0.1", 0))

@@ -22,7 +22,7 @@ from chassis.data.cluster import TIMELINE, Cluster
 from chassis.data.compiled import Statement, compiled
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
-from chassis.data.errors import DRIVER_ERRORS, RowLockedError, passes
+from chassis.data.errors import DRIVER_ERRORS, RowLockedError, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
@@ -128,12 +128,13 @@ class Database:
     def retrying(self, systemic_seconds: float = math.inf) -> AsyncRetrying:
         """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for.
 
-        A transient error that is systemic, too, such as a full disk, is repeated only within `systemic_seconds`.
+        A lock timeout, and a transient error that is systemic too, such as a full disk, are repeated only within
+        `systemic_seconds`: unlike a failover, they do not end by themselves.
         """
         until = time.monotonic() + systemic_seconds
 
         def may_pass(error: BaseException) -> bool:
-            return transient(error) and (time.monotonic() < until or not systemic(error))
+            return transient(error) and (time.monotonic() < until or not (systemic(error) or lock_timed_out(error)))
 
         return retrying(self.retry_seconds, when=may_pass)
 
