@@ -41,8 +41,8 @@ services:
       QS_OTLP_ENDPOINT: "${OTLP_ENDPOINT}"
       QS_OTLP_LOGS_ENDPOINT: "${OTLP_LOGS_ENDPOINT:-}"
       QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
-      QS_PAYMENT_URL: "http://edge:8080"
-      QS_NOTIFICATION_URL: "http://edge:8080"
+      QS_PAYMENT_URL: "http://edge:8081"
+      QS_NOTIFICATION_URL: "http://edge:8081"
     env_file: [*settings, {path: "${OWN_SERVERS}/order.env", required: false}]
     volumes: *certificates
 

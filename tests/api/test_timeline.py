@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from typing import Any
 from uuid import UUID
 
+import aiohttp
 import pytest
 
 from chassis.http.peers import POLICY
@@ -80,6 +81,20 @@ async def test_a_service_that_hangs_is_missing_in_time_and_is_there_again_when_i
     assert await meters.total("order", "timeline_parts_total", **missing) == answered
 
     await eventually(lambda: timeline(shop, customer, order_id), whole)
+
+
+async def test_calls_between_services_are_not_counted_as_public_requests(
+    shop: Shop, customer: str, order_id: UUID, stack: Stack
+) -> None:
+    async def internal_requests() -> float:
+        name = 'haproxy_frontend_http_requests_total{proxy="edge.internal"} '
+        async with aiohttp.ClientSession() as session, session.get(stack.url("edge-metrics") + "/metrics") as response:
+            (line,) = (line for line in (await response.text()).splitlines() if line.startswith(name))
+        return float(line.removeprefix(name))
+
+    before = await internal_requests()
+    await eventually(lambda: timeline(shop, customer, order_id), whole)
+    assert await internal_requests() >= before + 2
 
 
 async def test_somebody_elses_timeline_does_not_exist(shop: Shop, order_id: UUID) -> None:

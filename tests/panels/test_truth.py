@@ -20,7 +20,7 @@ from quicksand.observe.boards import find
 from quicksand.runtimes.native import Stack
 
 ON_ONE_HOST = {name: drill for name, drill in drills().items() if not name.startswith("machine-")}
-RATE, CALM_SECONDS, FAULT_SECONDS, REPAIR_SECONDS = 3.0, 10.0, 40.0, 240.0
+RATE, CALM_SECONDS, FAULT_SECONDS, REPAIR_SECONDS = 3.0, 5.0, 25.0, 240.0
 MEASURED_SECONDS = RATE_SECONDS - SCRAPE_SECONDS  # between the first and the last sample of a rate
 SHARE_TOLERANCE = 0.1  # a panel's windows begin at scrapes, the generator's at any second
 

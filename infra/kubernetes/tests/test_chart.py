@@ -247,7 +247,7 @@ NEEDED = {
     "elsewhere/stranger": "edge:8080",
     "monitoring/stranger": f"{SCRAPED} workload-exporter:8080",
     "edge": "order:8080 order:8081 payment:8080 notification:8080 room:8080",
-    "order": f"{SERVERS} postgres:8008 edge:8080",
+    "order": f"{SERVERS} postgres:8008 edge:8080 edge:8081",
     "payment": f"{SERVERS} provider:8080",
     "notification": f"{SERVERS} mail:1025",
     "provider": "payment:8080",
@@ -262,7 +262,7 @@ NEEDED = {
     "tools": f"{SERVERS} {OBSERVED}",
     "room": f"{SERVERS} {OBSERVED} postgres:8008 edge:8404 order:8081",
 }
-PRIVATE = f"{SERVERS} rabbitmq:15672 order:8080 room:8080 mail:8025 prometheus:9090 grafana:3000"
+PRIVATE = f"{SERVERS} rabbitmq:15672 edge:8081 order:8080 room:8080 mail:8025 prometheus:9090 grafana:3000"
 FORBIDDEN = {
     "stranger": f"{PRIVATE} {SCRAPED}",
     "elsewhere/stranger": f"{PRIVATE} {SCRAPED}",

@@ -46,6 +46,7 @@ OFFSETS = {
     "postgres-2-backups": 57,
 }
 PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}  # a stack has these nodes or those
+NATIVE_ONLY = {"edge-internal": "grafana"}  # the block is full, so it has a port that only containers need otherwise
 
 
 def split_instance(component: str) -> tuple[str, int]:
@@ -68,7 +69,7 @@ class Ports:
         self.base = base
 
     def __getitem__(self, name: str) -> int:
-        name = PLAIN_PAIR.get(name, name)
+        name = PLAIN_PAIR.get(name) or NATIVE_ONLY.get(name, name)
         if name in OFFSETS:
             return self.base + OFFSETS[name]
         return self._service_port(name)

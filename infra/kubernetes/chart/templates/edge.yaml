@@ -1,8 +1,8 @@
 {{- $project := include "quicksand.project" . | fromYaml }}
 {{- $it := dict "root" . "name" "edge" }}
 {{- $domain := printf "%s.svc.%s" .Release.Namespace .Values.clusterDomain }}
-{{- $env := dict "ENVIRONMENT" .Values.environment "EDGE_BIND" "0.0.0.0:8080" "EDGE_METRICS_BIND" "0.0.0.0:8404" "EDGE_DOMAIN" $domain
-      "EDGE_BALANCE" .Values.edge.balance "EDGE_VISITOR_TOKEN" "visitor" }}
+{{- $env := dict "ENVIRONMENT" .Values.environment "EDGE_BIND" "0.0.0.0:8080" "EDGE_INTERNAL_BIND" "0.0.0.0:8081"
+      "EDGE_METRICS_BIND" "0.0.0.0:8404" "EDGE_DOMAIN" $domain "EDGE_BALANCE" .Values.edge.balance "EDGE_VISITOR_TOKEN" "visitor" }}
 {{- with .Values.edge.trustedProxies }}{{ $_ := set $env "EDGE_TRUSTED_PROXIES" (join " " .) }}{{ end }}
 {{- if include "quicksand.hasControlRoom" . }}
 {{- $_ := set $env "EDGE_ROOM" (printf "%s.%s:8080 resolvers cluster init-addr none" $project.room $domain) }}
@@ -42,6 +42,7 @@ spec:
           args: [haproxy, -db, -f, /etc/edge/haproxy.cfg, -f, /etc/edge/front.cfg, -f, /etc/edge/kubernetes.cfg]
           ports:
             - {name: http, containerPort: 8080}
+            - {name: services, containerPort: 8081}
             - {name: metrics, containerPort: 8404}
           # A new edge responds with 503 until it has resolved and checked the services. A service that is down must not
           # make the edge unready, so this is a delay and not a condition.
@@ -81,6 +82,7 @@ spec:
       {{- with .Values.edge.service.nodePort }}
       nodePort: {{ . }}
       {{- end }}
+{{- include "quicksand.serviceObject" (dict "root" . "name" "edge-internal" "of" "edge" "ports" (dict "services" 8081)) }}
 {{- include "quicksand.serviceObject" (dict "root" . "name" "edge-metrics" "of" "edge" "ports" (dict "metrics" 8404)) }}
 {{- include "quicksand.disruptionBudget" $it }}
 {{- with .Values.ingress }}

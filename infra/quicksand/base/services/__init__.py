@@ -37,6 +37,7 @@ class Address(NamedTuple):
 # Where a container finds what a service calls.
 ADDRESSES = {
     "edge": Address("edge", 8080),
+    "edge_internal": Address("edge", 8081),
     **{one.container: Address(one.container, one.served.container_port) for one in SIMULATORS.values()},
 }
 

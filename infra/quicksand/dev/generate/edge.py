@@ -41,6 +41,7 @@ def regions(
         "infra/edge/haproxy.cfg": {
             "frontends": _indented(*map(route, frontends)),
             "paths": _indented(*map(_path, routed)),
+            "internal": _indented(*map(_path, routed)),
             "room": _indented(
                 f"http-request set-var(txn.service) str({ROOM})"
                 f" if {{ path / }} {{ nbsrv({ROOM}) gt 0 }} || {{ path_beg /room/ }}"

@@ -54,7 +54,8 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
     if stack.runtime != "compose" or containers.in_production(stack.name):
         raise StackError(f"'{stack.name}' is no stack for development on this machine: start one with quicksand up")
     published, places = stack.published, stack.places
-    reached = {"edge": "edge", **{one.container: one.served.name for one in SIMULATORS.values()}}
+    reached = {"edge": "edge", "edge_internal": "edge"}  # the internal port is not published
+    reached |= {one.container: one.served.name for one in SIMULATORS.values()}
     if missing := sorted({*reached.values(), *stack.nodes, "rabbitmq", "redis"} - published.keys()):
         raise StackError(f"{missing[0]} does not run: quicksand up")
     ports = Ports(published["edge"])

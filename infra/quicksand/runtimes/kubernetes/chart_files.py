@@ -15,7 +15,7 @@ from quicksand.base.passwords import FILES, RABBITMQ_USERS
 from quicksand.base.plain_yaml import dump
 from quicksand.base.ports import DEFAULT_BASE
 from quicksand.base.project import PROJECT
-from quicksand.base.services import ADDRESSES, ROOM, SERVICES, Service
+from quicksand.base.services import ADDRESSES, ROOM, SERVICES, Address, Service
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
 from quicksand.runtimes.kubernetes import chart_monitoring, secret
@@ -32,6 +32,8 @@ IMAGE = re.compile(r"^IMAGE_(\w+)=[\"']?([^\s\"']+)", re.MULTILINE)
 # The chart sets these from its values, or has no use for them.
 NOT_PASSED = {"ENVIRONMENT", "QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST"}
 NOT_PASSED |= {shared.variable for shared in SHARED_SECRETS}
+# The Service `edge` may be a load balancer, which would publish every port.
+IN_CLUSTER = ADDRESSES | {"edge_internal": Address("edge-internal", 8081)}
 BINARY_UNITS = {"k": "Ki", "m": "Mi", "g": "Gi"}
 
 
@@ -134,7 +136,7 @@ def _service(one: Service, components: Mapping[str, Row]) -> Row:
     shared = {name: value for name, value in own["env"].items() if name not in one.variables("compose", **ADDRESSES)}
     return own | {
         "replicas": one.replicas,
-        "env": shared | one.variables("kubernetes", **ADDRESSES),
+        "env": shared | one.variables("kubernetes", **IN_CLUSTER),
         "resources": {"limits": {"memory": _quantity(one.memory)}},
         "migration": {"networks": migration["networks"], "secrets": migration["secrets"]},
     }

@@ -35,6 +35,7 @@ def program(layout: Layout, plan: Plan) -> Program:
     environment = {
         "ENVIRONMENT": "development",
         "EDGE_BIND": f"{HOST}:{plan.ports['edge']}",
+        "EDGE_INTERNAL_BIND": f"{HOST}:{plan.ports['edge-internal']}",
         "EDGE_METRICS_BIND": f"{HOST}:{metrics}",
         "EDGE_VISITOR_TOKEN": str(token),
         "EDGE_ROOM": f"{HOST}:{plan.ports[ROOM]}",
@@ -51,7 +52,7 @@ def program(layout: Layout, plan: Plan) -> Program:
         command=command,
         waits_for="answers",
         ready=lambda: probes.listens(plan.ports["edge"]) and probes.http_ok(metrics, "/metrics"),
-        ports={"edge": plan.ports["edge"], "edge-metrics": metrics},
+        ports={name: plan.ports[name] for name in ("edge", "edge-internal", "edge-metrics")},
         environment=environment,
         files=(*files, INFRA / "edge" / "pages", *(one.directory for one in FRONTENDS.values()), token),
         reload=reload,

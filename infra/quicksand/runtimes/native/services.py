@@ -26,7 +26,8 @@ def stand_in(layout: Layout, plan: Plan, service: str) -> Program | None:
 def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
     service, _ = split_instance(component)
     ports = plan.ports
-    names = {"edge": "edge"} | {one.container: one.served.name for one in SIMULATORS.values()}
+    names = {"edge": "edge", "edge_internal": "edge-internal"}
+    names |= {one.container: one.served.name for one in SIMULATORS.values()}
     addresses = {name: Address(HOST, ports[component]) for name, component in names.items()}
     return {
         "QS_SECRETS_DIR": str(passwords.directory(layout, service)),
