@@ -17,18 +17,26 @@ from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import remembered
 
 NAME = os.environ.get("TEST_STACK", "quicksand-kubernetes")
-VALUES = Path(__file__).with_name("values.yaml")
 
 
 @pytest.fixture(scope="session")
-def stack(request: pytest.FixtureRequest) -> Iterator[KubernetesStack]:
-    """Three nodes and everything on them, ready."""
+def cluster(request: pytest.FixtureRequest) -> Iterator[None]:
+    """The lab, with three ready nodes."""
     have_images()
-    was_running, keep = lab.running(), "KEEP_STACK" in os.environ
+    was_running = lab.running()
     lab.up(lambda line: say(request, line))
+    yield
+    if not (was_running or "KEEP_STACK" in os.environ):
+        lab.down()
+
+
+@pytest.fixture(scope="session")
+def stack(request: pytest.FixtureRequest, cluster: None) -> Iterator[KubernetesStack]:
+    """A release in the lab, ready."""
+    keep = "KEEP_STACK" in os.environ
     with pytest.MonkeyPatch.context() as patch:
-        for variable, value in {target.CONTEXT: lab.CONTEXT, target.NAMESPACE: NAME, target.VALUES: VALUES}.items():
-            patch.setenv(variable, str(value))
+        for variable, value in {target.CONTEXT: lab.CONTEXT, target.NAMESPACE: NAME}.items():
+            patch.setenv(variable, value)
         if not keep:
             KubernetesStack(NAME).down(volumes=True)  # what an interrupted run has left
         is_new = not KubernetesStack(NAME).exists
@@ -43,8 +51,6 @@ def stack(request: pytest.FixtureRequest) -> Iterator[KubernetesStack]:
                 lab.up()  # a failed test may have left a node down
                 found.down(volumes=True)
                 remembered.deleted(NAME, named=True)
-                if not was_running:
-                    lab.down()
 
 
 @pytest.fixture(scope="session")

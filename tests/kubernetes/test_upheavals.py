@@ -1,12 +1,11 @@
 """What an operator does to a release, and what happens to it, each under load. RATE is the orders per second."""
 
 import asyncio
-import os
 
 import aiohttp
 import pytest
 
-from kubernetes.watched import RECOVERY_SECONDS, under_load
+from kubernetes.watched import RATE, RECOVERY_SECONDS, under_load
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.runtimes.kubernetes import lab
@@ -14,13 +13,12 @@ from restore.story import Scene, deleted_and_restored
 
 pytestmark = pytest.mark.long
 
-PER_SECOND = float(os.environ.get("RATE", "20"))
 FROZEN_SECONDS = 35  # longer than the primary's lease
 
 
 @pytest.fixture
 def loaded(stack, shop, told, request):
-    return under_load(stack, shop, told, request, PER_SECOND)
+    return under_load(stack, shop, told, request, RATE)
 
 
 @pytest.mark.parametrize("node", lab.NODES)
@@ -33,9 +31,11 @@ async def test_a_node_fails(stack, loaded, node, what, begin, end):
     async with loaded as watched:
         role = "the primary" if watched.node_of(stack.nodes[0]) == node else "a standby"
         async with watched.fault(f"{node} {what}, with {role}"):
-            await asyncio.to_thread(getattr(stack, begin), node)
-            await watched.without(node)
-            await asyncio.to_thread(getattr(stack, end), node)
+            try:
+                await asyncio.to_thread(getattr(stack, begin), node)
+                await watched.without(node)
+            finally:
+                await asyncio.to_thread(getattr(stack, end), node)
 
 
 async def test_the_primary_is_deleted(stack, loaded):

@@ -1,6 +1,7 @@
 """A release under load, and what its clients notice of a fault."""
 
 import asyncio
+import os
 import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -22,9 +23,10 @@ from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import StackError
 from shop.history.client_record import read
 
+RATE = float(os.environ.get("RATE", "20"))  # orders/s, of the long tests
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
-SIMULATORS_NODE = "node-3"  # values.yaml
+SIMULATORS_NODE = "node-3"  # infra/kubernetes/lab/values.yaml
 ENOUGH = 10  # orders that show that the shop accepts them again
 PAUSE_SECONDS = 15.0  # clients that retried sooner would need more CPU than the stack
 RECOVERY_SECONDS = 600.0

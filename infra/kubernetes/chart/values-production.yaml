@@ -7,6 +7,7 @@ certificatesSecret: ""     # one with the key ca.pem, if a private CA has signed
 image:
   prefix: ""               # registry.example/team/
   tag: latest              # a version, or a commit
+  tags: {postgres: ""}     # of a bundled Postgres; if it is empty, every new tag restarts all members
 
 pod: {spreadOverZones: true}
 

@@ -70,7 +70,9 @@ class Addresses:
             running = runtimes.running(stack or given.get("STACK"))
             known = _named(running.addresses)
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
-            simulators = _named(running.addresses, SIMULATED) | simulators
+            simulators = dict.fromkeys(SIMULATED, "") | _named(running.addresses, SIMULATED) | simulators
+            if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
+                raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
         return cls(**values, simulators=simulators, own=None)
 
     @classmethod

@@ -7,7 +7,7 @@ import argparse
 import asyncio
 import runpy
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from itertools import groupby
 from typing import get_args
@@ -59,7 +59,7 @@ def _run(arguments: argparse.Namespace) -> int:
 
 
 def _short(arguments: argparse.Namespace) -> int:
-    return _drills(arguments, [drill for drill in drills().values() if drill.short])
+    return _drills(arguments, _possible(arguments, [drill for drill in drills().values() if drill.short]))
 
 
 def _without(arguments: argparse.Namespace) -> int:
@@ -75,23 +75,27 @@ def _without(arguments: argparse.Namespace) -> int:
 
 
 def _all(arguments: argparse.Namespace) -> int:
-    """All that this stack can have."""
+    return _drills(arguments, _possible(arguments, drills().values()))
+
+
+def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Drill]:
+    """Those that this stack can show. Prints why each other one is left out."""
     stack = Target.find(arguments.stack).stack
     possible = []
-    for drill in drills().values():
+    for drill in wanted:
         try:
-            drill.fault.check(stack)
+            drill.check(stack)
             possible.append(drill)
         except StackError as error:
             print(f"{drill.name} is left out: {error}")
-    return _drills(arguments, possible)
+    return possible
 
 
 def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
     """Those with the same load are played beside one load test."""
     target = Target.of(starting.with_new_services(arguments.stack))
     for drill in wanted:
-        drill.fault.check(target.stack)
+        drill.check(target.stack)
     codes = []
     for load, same in groupby(sorted(wanted, key=lambda drill: drill.load), lambda drill: drill.load):
         session = Session(target, list(same))

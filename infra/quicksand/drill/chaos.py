@@ -161,8 +161,10 @@ async def outcomes(stack: Stack, recovery: Recovery, seed: str, faults: Faults =
     """Strike, measure the recovery, strike again, without end."""
     there = {component.name for component in await asyncio.to_thread(stack.components)}
     instances = {service: stack.instances(service) for service in SERVICES}
-    others = [name for name in OTHERS if name in there]
-    crashes, gray = kinds(instances, others), gray_kinds(instances, others)
+    names = await asyncio.to_thread(stack.names)
+    others = [name for name in OTHERS if name in names]
+    crashes = [kind for kind in kinds(instances, others) if "etcd" in names or "etcd" not in kind.components]
+    gray = gray_kinds(instances, others)
     for strikes in schedule(seed, {"all": [*crashes, *gray], "crash": crashes, "gray": gray}[faults]):
         yield await _struck(stack, recovery, strikes)
         await asyncio.sleep(QUIET_SECONDS)

@@ -101,7 +101,7 @@ class Drill(Declared):
     the fault sagas complete again as fast as ever; with a `stand_in` after its beginning, because others do the
     work meanwhile. `measured`: what it was in a run, for the page. `short`: in the short set. `holds`: why nothing
     is lost; `without`: what would be, else; `switch`: how to see that. `button`: what the control room's button for it
-    says, and `seen` what it shows then.
+    says, and `seen` what it shows then. `one_standby`: a further standby would hide its symptom.
     """
 
     name: str
@@ -121,6 +121,13 @@ class Drill(Declared):
     seen: str | None = None
     load: float = Field(default=0.33, gt=0)
     short: bool = False
+    one_standby: bool = False
+
+    def check(self, stack: Stack) -> None:
+        """Raises `StackError` if this stack cannot show it."""
+        self.fault.check(stack)
+        if self.one_standby and len(stack.postgres_nodes) > len(("primary", "standby")):
+            raise StackError(f"a second standby would hide the symptom of {self.name}: use a stack with one")
 
     @property
     def alert_names(self) -> set[str]:

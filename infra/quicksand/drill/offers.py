@@ -101,7 +101,7 @@ def harms() -> dict[str, tuple[str, Broken]]:
 
 def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
     board, panel = drill.symptom.shown()
-    cannot = _cannot(drill.fault, stack)
+    cannot = _cannot(drill, stack)
     threshold = THRESHOLD.fullmatch(drill.symptom.query)
     return Offer(
         name=drill.name,
@@ -125,9 +125,9 @@ def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
     )
 
 
-def _cannot(fault: Fault, stack: Stack) -> str:
+def _cannot(wanted: Drill | Fault, stack: Stack) -> str:
     try:
-        fault.check(stack)
+        wanted.check(stack)
     except StackError as error:
         return str(error)
     return ""

@@ -68,7 +68,7 @@ def _run(arguments: argparse.Namespace) -> None:
 
 async def play(target: Target, drill: Drill, told: Path, journal: Journal) -> None:
     """Until its alerts have ended. Raises `StackError` where it cannot be, or would prove nothing."""
-    drill.fault.check(target.stack)
+    drill.check(target.stack)
     session = Session(target, [drill], as_line, brief=True, inject=journal.at_work)
     _listen(session.repaired)
     await session.beside(told, "the control room's traffic")

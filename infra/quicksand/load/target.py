@@ -36,6 +36,8 @@ class Target:
         """This stack, or what EDGE_URL says."""
         own = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
         addresses = stack.addresses | own
+        if "PROMETHEUS_URL" not in addresses:
+            raise StackError(f"'{stack.name}' has no Prometheus of its own: name yours in PROMETHEUS_URL")
         return cls(stack, addresses["EDGE_URL"], addresses["PROMETHEUS_URL"], Tokens.load(stack.name))
 
     @property

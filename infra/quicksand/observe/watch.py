@@ -102,7 +102,9 @@ def main() -> None:
     boards = [known[name] for name in arguments.boards or ["overview"]]
     with sentences():
         told = None if arguments.stack else os.environ.get("PROMETHEUS_URL")
-        prometheus = Prometheus(told or runtimes.running(arguments.stack).addresses["PROMETHEUS_URL"])
+        if not (url := told or runtimes.running(arguments.stack).addresses.get("PROMETHEUS_URL")):
+            parser.error("the stack has no Prometheus of its own: name yours in PROMETHEUS_URL")
+        prometheus = Prometheus(url)
         if arguments.once or not sys.stdout.isatty():
             print("\n".join(lines(boards, prometheus)))
         else:

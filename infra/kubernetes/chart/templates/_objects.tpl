@@ -44,7 +44,7 @@ spec:
 {{/* A Service for each member of a StatefulSet, whose address outlasts the pod and any DNS cache. root, name, members, ports */}}
 {{- define "quicksand.memberServices" }}
 {{- range include "quicksand.members" . | splitList " " }}
-{{- include "quicksand.serviceObject" (dict "root" $.root "name" . "of" $.name "ports" $.ports "unready" true "labels" (dict "quicksand/member-of" $.name)
+{{- include "quicksand.serviceObject" (dict "root" $.root "name" . "of" $.name "ports" $.ports "unready" true
       "selector" (dict "statefulset.kubernetes.io/pod-name" .)) }}
 {{- end }}
 {{- include "quicksand.serviceObject" (dict "root" .root "name" (print .name "-pods") "of" .name "ports" .ports "unready" true "headless" true) }}

@@ -72,10 +72,8 @@ STACK: {{ .Release.Name | quote }}
 ENVIRONMENT: {{ .Values.environment }}
 QUICKSAND_SECRETS: /run/secrets
 EDGE_URL: http://edge:8080
-{{- if .Values.simulators.enabled }}
 {{- range $name, $simulator := (include "quicksand.project" . | fromYaml).simulators }}
-{{ $simulator.urlVariable }}: http://{{ $name }}:{{ $simulator.ports.http }}
-{{- end }}
+{{ $simulator.urlVariable }}: {{ $.Values.simulators.enabled | ternary (printf "http://%s:%v" $name $simulator.ports.http) "" | quote }}
 {{- end }}
 MANAGEMENT_URL: {{ .Values.rabbitmq.enabled | ternary "http://rabbitmq:15672" .Values.rabbitmq.managementUrl | quote }}
 {{- if not (include "quicksand.external" .) }}
@@ -83,8 +81,8 @@ AMQP_ADDRESS: rabbitmq:5672
 POSTGRES_PRIMARY: postgres-primary:5432
 POSTGRES_REPLICA: postgres-standby:5432
 {{- end }}
+PROMETHEUS_URL: {{ .Values.monitoring.enabled | ternary "http://prometheus:9090" "" | quote }}
 {{- if .Values.monitoring.enabled }}
-PROMETHEUS_URL: http://prometheus:9090
 PUSHGATEWAY_URL: http://pushgateway:9091
 {{- end }}
 {{- end }}

@@ -3,7 +3,7 @@
 {{- $room := get $project.components $project.room }}
 {{- $it := dict "root" . "name" $project.room }}
 {{- $nodes := include "quicksand.members" (dict "name" "postgres" "members" .Values.postgres.members) | replace " " "," }}
-{{- $env := merge (dict "POSTGRES_NODES" $nodes "EDGE_METRICS_URL" "http://edge-metrics:8404") (include "quicksand.addresses" . | fromYaml) $room.env }}
+{{- $env := merge (dict "POSTGRES_NODES" $nodes "INSTANCES_SUFFIX" "-pods" "EDGE_METRICS_URL" "http://edge-metrics:8404") (include "quicksand.addresses" . | fromYaml) $room.env }}
 # It has no token for Kubernetes, so it injects only the faults that go over the network.
 apiVersion: apps/v1
 kind: Deployment

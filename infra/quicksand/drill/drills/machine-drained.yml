@@ -5,7 +5,7 @@ fault: {action: stop, targets: [node-2]}
 symptom:
   query: sum(patroni_postgres_streaming) < 2
   panel: Standbys
-alerts: [TargetDown]
+alerts: [TargetDown or InstanceGone]
 recovery: 90
 stand_in: true
 holds: Postgres switches over before anything is stopped, and the services finish their work in flight.

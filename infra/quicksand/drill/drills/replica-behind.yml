@@ -17,6 +17,7 @@ symptom:
 alerts: [ReplicaLagHigh, ReplicaUnusable]
 recovery: 30
 stand_in: true
+one_standby: true
 holds: >-
   The response to each command has a consistency token: the database's LSN. Reads with this token do not go to a replica
   that is behind it. A replica that is more than 5 seconds behind is not used at all.

@@ -8,5 +8,6 @@ symptom:
 alerts: [ReplicaUnusable]
 recovery: 45
 stand_in: true
+one_standby: true
 holds: The replication connection times out after some seconds. Then Patroni lets the primary continue alone.
 without: Commits would wait until somebody has noticed.

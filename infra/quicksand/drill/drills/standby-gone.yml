@@ -8,6 +8,7 @@ symptom:
 alerts: [NoSynchronousStandby, ReplicaNotStreaming, ReplicaUnusable]
 recovery: 30
 stand_in: true
+one_standby: true
 short: true
 holds: Patroni lets the primary go on alone as soon as it knows that the standby is gone. Reads go to the primary.
 without: With a fixed list of synchronous standbys every commit would wait until one is back.

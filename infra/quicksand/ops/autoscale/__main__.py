@@ -42,7 +42,7 @@ def parse(words: list[str]) -> argparse.Namespace:
     add = parser.add_argument
     add("services", nargs="*", metavar="SERVICE", help="services to scale (all)")
     add("--stack", help="stack name (default: $STACK, or the last one started)")
-    add("--min", type=int, help="minimum instances per service (as in service.toml; in a cluster at least 2)")
+    add("--min", type=int, help="minimum instances per service (as the stack declares)")
     add("--max", type=int, default=4, help="maximum instances per service (4)")
     add("--backlog", type=float, default=5, metavar="SECONDS", help="scale up above this time to drain (5)")
     add("--pause", type=float, default=30, metavar="SECONDS", help="cooldown between scaling steps (30)")

@@ -8,7 +8,7 @@ from quicksand.base.services import SERVICES
 from quicksand.ops.autoscale.readings import Count
 from quicksand.runtimes import compose, docker
 from quicksand.runtimes.compose.changing import Change
-from quicksand.runtimes.kubernetes.stack import MIN_REPLICAS, KubernetesStack
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.runtimes.swarm import deployed
 from quicksand.runtimes.swarm.translate import REPLICAS
 from quicksand.stack import Report, Stack, StackError
@@ -94,7 +94,7 @@ class Kubernetes:
         self._stack = stack
 
     def declared(self, service: str) -> int:
-        return max(MIN_REPLICAS, SERVICES[service].replicas)
+        return self._stack.declared_replicas(service)
 
     def counts(self) -> dict[str, Count]:
         found = self._stack.release().workloads

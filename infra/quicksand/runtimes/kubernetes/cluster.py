@@ -74,18 +74,18 @@ class Cluster:
         if self.is_lab:
             if not lab.running():
                 raise StackError("the lab is down: start it with quicksand lab up")
-            return [str(lab.program(name)), f"--kubeconfig={lab.KUBECONFIG}"]
+            direct = ("env", "NO_PROXY=*", "no_proxy=*")  # no proxy can reach the lab
+            return [*direct, str(lab.program(name)), f"--kubeconfig={lab.KUBECONFIG}"]
         if found := shutil.which(name) or lab.program(name):
             return [str(found)]
         raise StackError(f"there is no {name} command here: install it, and put it on the PATH")
 
     def _run(self, command: list[str], what: str, stdin: str, timeout_seconds: float) -> str:
-        direct = {"NO_PROXY": "*", "no_proxy": "*"} if self.is_lab else {}  # no proxy can reach the lab
         try:
             done = subprocess.run(  # noqa: S603  no shell
                 command,
                 input=stdin,
-                env={"HOME": str(Path.home()), **os.environ, **direct},  # without HOME, kubectl caches in the cwd
+                env={"HOME": str(Path.home()), **os.environ},  # without HOME, kubectl caches in the cwd
                 capture_output=True,
                 text=True,
                 errors="replace",
@@ -104,4 +104,6 @@ class Cluster:
 
     @property
     def _advice(self) -> str:
-        return "see quicksand lab status" if self.is_lab else f"see kubectl --context {self.context} cluster-info"
+        return (
+            "run quicksand lab up" if self.is_lab else f"see kubectl --context {self.context} cluster-info"
+        )

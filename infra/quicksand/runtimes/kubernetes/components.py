@@ -5,19 +5,20 @@ replicas, or for a Postgres member by the file `hold` in its volume. Freezing, c
 need the lab: no other cluster's nodes are ever touched.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from threading import Lock
 
 from quicksand.base.errors import StackError
+from quicksand.base.ports import instance
 from quicksand.base.waiting import until
 from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.lab import host
-from quicksand.runtimes.kubernetes.release import CLUSTERED, STOPPED, Pod, Release, Workload
+from quicksand.runtimes.kubernetes.release import CLUSTERED, REPLICAS, STOPPED, Pod, Release, Workload
 
 HOLD = "/var/lib/postgresql/data/hold"
-STOP_SECONDS = 180.0
+STOP_SECONDS = 300.0
 DRAIN_SECONDS = 600
 _changing = Lock()  # instances get their names by counting, so they are stopped one at a time
 
@@ -65,14 +66,12 @@ class Components:
         with _changing:
             release = self._read()
             pods, workload = self.pods(component, release), release.workload_of(component)
-            if component in workload.stopped:
-                return
             if workload.name == "rabbitmq" != component:
                 raise StackError("a StatefulSet cannot stop one member: stop rabbitmq, or its node")
-            if workload.name == "postgres":
-                self.execute(self.running(component)[0], "touch", HOLD)
+            if workload.name == "postgres":  # every step, because an earlier call may have been interrupted
                 self._record(workload, [*workload.stopped, component], workload.replicas)
-            else:
+                self._wait(lambda: self._in_member(component, "touch", HOLD), f"{component} does not run")
+            elif component not in workload.stopped:
                 self._scale_down(workload, component, pods, gracefully=gracefully)
         if workload.name != "postgres":
             self._wait_ended(pods)
@@ -89,11 +88,37 @@ class Components:
             workload = release.workload_of(component)
             left = [name for name in workload.stopped if name != component]
             if workload.name == "postgres":
-                self._wait(lambda: self._release_hold(component), f"{component} does not start")
+                self._wait(lambda: self._in_member(component, "rm", "-f", HOLD), f"{component} does not start")
                 self._record(workload, left, workload.replicas)
             elif component in workload.stopped:
-                more = len(self._cluster.get("services", f"--selector=quicksand/member-of={component}")) or 1
-                self._record(workload, left, workload.replicas + more)
+                self._record(workload, left, max(workload.replicas, workload.full_replicas - len(left)))
+
+    def launch_all(self) -> bool:
+        """Undo every `stop`, without waiting. Returns whether anything was stopped."""
+        stopped = [workload for workload in self._read().workloads.values() if workload.stopped]
+        for workload in stopped:
+            self._record(workload, [], workload.full_replicas)
+        return bool(stopped)
+
+    def release_holds(self, release: Release) -> None:
+        """Start the Postgres members that are on hold. The file outlasts an uninstall, and the annotation does not."""
+        for pod in release.pods_of("postgres"):
+            if pod.container_id and not pod.ready:
+                with suppress(StackError):  # its container has ended
+                    self.execute(pod, "rm", "-f", HOLD)
+
+    def scale(self, wanted: Mapping[str, int]) -> None:
+        """Return when each of these services has so many pods, all ready. With 0, its instances count as stopped."""
+        workloads = self._read().workloads
+        for service, replicas in wanted.items():
+            all_ = [instance(service, number + 1) for number in range(workloads[service].full_replicas)]
+            self._record(workloads[service], [] if replicas else all_, replicas)
+
+        def is_scaled() -> bool:
+            release = self._read()
+            return all([pod.ready for pod in release.pods_of(name)] == [True] * count for name, count in wanted.items())
+
+        self._wait(is_scaled, f"Kubernetes has not scaled {', '.join(wanted)}")
 
     def freeze(self, component: str) -> None:
         self.refuse_outside_lab("freeze a container")
@@ -106,36 +131,23 @@ class Components:
             lab.resume_container(pod.node, pod.container_id)
 
     @contextmanager
-    def cut(self, instance: str, servers: Iterable[str]) -> Iterator[None]:
-        """The instance's pod drops every packet to and from these components' pods and Services."""
-        release, (pod,) = self._read(), self.running(instance)
+    def cut(self, component: str, servers: Iterable[str]) -> Iterator[None]:
+        """The component's pod drops every packet to and from these components' pods and Services."""
+        release, (pod,) = self._read(), self.running(component)
         others = [other for server in servers for other in self.pods(server, release)]
         names = {name for other in others for name in (other.name, other.workload)}
         services = [
             row["spec"]["clusterIP"] for row in self._cluster.get("services") if row["metadata"]["name"] in names
         ]
         addresses = ",".join([*services, *(other.address for other in others if other.address)])
-        iptables = (
-            "nsenter",
-            "--net",
-            f"--target={lab.container_pid(pod.node, pod.container_id)}",
-            "iptables",
-            "--wait",
-        )
         try:
-            host.run(*iptables, "--append", "OUTPUT", "--destination", addresses, "--jump", "DROP")
-            host.run(*iptables, "--append", "INPUT", "--source", addresses, "--jump", "DROP")
+            _iptables(pod, "--append", "OUTPUT", "--destination", addresses, "--jump", "DROP")
+            _iptables(pod, "--append", "INPUT", "--source", addresses, "--jump", "DROP")
             yield
         finally:  # the rules are the pod's, and outlast a restart of its container
             for same in self._read().pods:
                 if same.name == pod.name and same.container_id:
-                    host.run(
-                        "nsenter",
-                        "--net",
-                        f"--target={lab.container_pid(same.node, same.container_id)}",
-                        "iptables",
-                        "--flush",
-                    )
+                    _iptables(same, "--flush")
 
     def drain(self, node: str) -> None:
         """Evict its pods as the disruption budgets allow."""
@@ -165,12 +177,13 @@ class Components:
         )
 
     def _record(self, workload: Workload, stopped: list[str], replicas: int) -> None:
-        metadata = {"annotations": {STOPPED: ",".join(stopped) or None}}
+        noted = {STOPPED: ",".join(dict.fromkeys(stopped)), REPLICAS: str(workload.full_replicas)}
+        metadata = {"annotations": noted if stopped else dict.fromkeys(noted)}
         self._cluster.patch(workload.kind, workload.name, {"metadata": metadata, "spec": {"replicas": replicas}})
 
-    def _release_hold(self, member: str) -> bool:
+    def _in_member(self, member: str, *command: str) -> bool:
         with suppress(StackError):  # its container is between two starts
-            self.execute(self.running(member)[0], "rm", "-f", HOLD)
+            self.execute(self.running(member)[0], *command)
             return True
         return False
 
@@ -182,3 +195,8 @@ class Components:
     def _wait(self, holds: Callable[[], bool], otherwise: str) -> None:
         if not until(holds, STOP_SECONDS, poll_seconds=1):
             raise StackError(f"{otherwise}: see quicksand status")
+
+
+def _iptables(pod: Pod, *words: str) -> None:
+    target = lab.container_pid(pod.node, pod.container_id)
+    host.run("nsenter", "--net", f"--target={target}", "iptables", "--wait", *words)

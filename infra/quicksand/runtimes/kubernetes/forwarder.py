@@ -36,13 +36,17 @@ ATTEMPTS = 5
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
-def ports(cluster: Cluster, base: int | None = None) -> dict[str, int]:
-    """Its ports by name. Starts it unless it runs on this block. Raises `StackError`."""
+def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = None) -> dict[str, int]:
+    """Its ports by name. Starts it unless it runs on the block `base`. Raises `StackError`.
+
+    Without `base`, any block will do, and a new forwarder prefers `otherwise`.
+    """
     if (found := _running(cluster)) and base in {None, found["edge"]}:
         return found
     stop(cluster)
     if base is None:
-        base = free_base() if any(taken(port) for _, port in _block(DEFAULT_BASE)) else DEFAULT_BASE
+        preferred = otherwise or DEFAULT_BASE
+        base = free_base() if any(taken(port) for _, port in _block(preferred)) else preferred
     refuse_taken(_block(base))
     STATE.mkdir(exist_ok=True)
     command = [sys.executable, "-m", __name__, cluster.context, cluster.namespace, str(base)]
@@ -123,6 +127,7 @@ class Route:
         return found[0]["spec"]["clusterIP"], self._port
 
     async def _open(self) -> tuple[str, int]:
+        self._address = None
         await self.close()
         command = self._cluster.kubectl(
             "port-forward", f"--address={HOST}", f"service/{self._service}", f":{self._port}"

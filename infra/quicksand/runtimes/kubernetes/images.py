@@ -3,6 +3,9 @@
 import os
 from collections.abc import Mapping
 
+import yaml
+
+from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.simulators import SIMULATORS
@@ -10,6 +13,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker import building
 from quicksand.runtimes.docker import images as sets
 from quicksand.runtimes.kubernetes import lab
+from quicksand.runtimes.kubernetes.chart_files import CHART
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.stack import Report
 
@@ -35,21 +39,8 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report) -> Row:
     A tag is the image's id, so only pods whose image has changed are replaced.
     """
     chosen = sets.choose()
-    building.refuse_unreadable()
-    environment = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": stack}
-    report(f"building the images, on {chosen.where}")
-    if docker.show(
-        "compose", *chosen.options, "--profile=*", "build", "--quiet", *BUILT.values(), environment=environment
-    ):
-        raise StackError("the images could not be built: see above")
-    variables = chosen.variables | {name: value for name, value in os.environ.items() if name in chosen.variables}
-    has_grafana = "grafana" in variables.get("COMPOSE_PROFILES", "").split(",")
-    others = {
-        name.removeprefix("IMAGE_").lower(): image for name, image in variables.items() if name.startswith("IMAGE_")
-    }
-    others = {
-        name: image for name, image in others.items() if name not in UNUSED and (has_grafana or name != "grafana")
-    }
+    _build(stack, chosen, report)
+    others = _third_party(chosen)
     pushes = not cluster.is_lab and registry != LOCAL
     prefix = f"{registry}/{stack}-" if pushes else f"{stack}-"
     tags = {name: _id(f"{stack}-{name}") for name in BUILT}
@@ -72,7 +63,25 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report) -> Row:
             docker.run("push", "--quiet", copy, timeout_seconds=TRANSFER_SECONDS)
     if cluster.is_lab or pushes:  # else each build's images would stay in the engine for ever
         docker.both("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
-    return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": has_grafana}}
+    return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": "grafana" in others}}
+
+
+def _build(stack: str, chosen: sets.Images, report: Report) -> None:
+    building.refuse_unreadable()
+    environment = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": stack}
+    report(f"building the images, on {chosen.where}")
+    words = ("compose", *chosen.options, "--profile=*", "build", "--quiet", *BUILT.values())
+    if docker.show(*words, environment=environment):
+        raise StackError("the images could not be built: see above")
+
+
+def _third_party(chosen: sets.Images) -> dict[str, str]:
+    """The images that the chart knows, by its names for them. Grafana's only if the set has it."""
+    variables = chosen.variables | {name: value for name, value in os.environ.items() if name in chosen.variables}
+    known = yaml.safe_load((CHECKOUT / CHART / "files" / "project.yaml").read_bytes())["images"].keys() - UNUSED
+    if "grafana" not in variables.get("COMPOSE_PROFILES", "").split(","):
+        known -= {"grafana"}
+    return {name: variables[f"IMAGE_{name.upper()}"] for name in sorted(known)}
 
 
 def _id(image: str) -> str:

@@ -10,7 +10,7 @@ from pathlib import Path
 import yaml
 
 from quicksand.base import compose_files, login
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
@@ -23,6 +23,7 @@ from quicksand.runtimes.kubernetes.target import Target
 from quicksand.stack import Report, Settings
 
 CHART = CHECKOUT / chart_files.CHART
+LAB_VALUES = str(INFRA / "kubernetes" / "lab" / "values.yaml")
 PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # its ConfigMaps, which Helm does not know
 STOP_SECONDS = 300.0
 
@@ -42,7 +43,11 @@ def install(
         raise StackError(
             f"'{name}' was installed elsewhere, and would lose its values: add --values, or use helm upgrade"
         )
-    own, directory = _own_values(wanted), wanted.directory
+    if before.get("status", "").startswith("pending-"):
+        undo = "quicksand down" if before["status"] == "pending-install" else f"helm rollback {name}"
+        raise StackError(f"Helm is still changing '{name}', or was interrupted: wait for it, or else run {undo}")
+    own = _own_values([*([LAB_VALUES] if cluster.is_lab else []), *wanted.values])
+    directory = wanted.directory
     environment = own.get(
         "environment", wanted.environment if wanted.environment == preflight.PRODUCTION else preflight.environment()
     )
@@ -50,9 +55,8 @@ def install(
     data = secret.contents(directory, environment=environment) if makes_secret else {}
     values: Row = {"environment": environment, "existingSecret": secret.NAME if makes_secret else ""}
     options = _options(replicas, settings)
-    unchecked = (
-        ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
-    )  # it is not there yet
+    # The Secret is not there yet.
+    unchecked = ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
     _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
 
     values |= images.provide(name, cluster, wanted.registry, report)
@@ -146,9 +150,9 @@ def _merged(base: Row, over: Row) -> Row:
     return base | over | {key: _merged(base[key], over[key]) for key in both}
 
 
-def _own_values(wanted: Target) -> Row:
+def _own_values(files: list[str]) -> Row:
     found: Row = {}
-    for file in wanted.values:
+    for file in files:
         try:
             document = yaml.safe_load(Path(file).read_bytes()) or {}
         except OSError as error:

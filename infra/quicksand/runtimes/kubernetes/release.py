@@ -12,6 +12,7 @@ from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 NAME, INSTANCE = "app.kubernetes.io/name", "app.kubernetes.io/instance"
 OURS = "app.kubernetes.io/part-of=quicksand"
 STOPPED = "quicksand/stopped"  # a workload's annotation: the components that were stopped, with commas
+REPLICAS = "quicksand/replicas"  # another: how many there were before that
 CLUSTERED = ("postgres", "rabbitmq")  # their members have fixed names
 
 
@@ -93,6 +94,11 @@ class Workload:
     @property
     def replicas(self) -> int:
         return int(self.row["spec"]["replicas"])
+
+    @property
+    def full_replicas(self) -> int:
+        """With those that are stopped. An upgrade may have started them again, so they are not simply added."""
+        return max(self.replicas, int(self.row["metadata"].get("annotations", {}).get(REPLICAS, 0)))
 
     @property
     def ready_replicas(self) -> int:

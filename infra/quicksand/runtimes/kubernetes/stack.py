@@ -3,6 +3,7 @@
 import base64
 import json
 import os
+import re
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import AbstractContextManager, suppress
@@ -16,11 +17,11 @@ from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker import container_stack, engine, production
 from quicksand.runtimes.kubernetes import forwarder, lab, readiness, rotation, secret, target
-from quicksand.runtimes.kubernetes.cluster import Cluster
+from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.lab.layout import CONTROL
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
-from quicksand.stack import Component, Settings, StackError
+from quicksand.stack import Component, Settings, StackError, remembered
 from quicksand.stack import rotation as files
 from quicksand.stack.probes import waiting_in
 
@@ -31,7 +32,6 @@ connection = http.client.HTTPConnection("127.0.0.1", 8081, timeout=5)
 connection.request("GET", "/readyz")
 print(connection.getresponse().read().decode())
 """
-MIN_REPLICAS = 2
 
 
 class KubernetesStack(stack.Stack):
@@ -76,13 +76,15 @@ class KubernetesStack(stack.Stack):
         )
         del self.target
         self.__dict__.pop("_services", None)
-        stopped = [name for workload in self.release().workloads.values() for name in workload.stopped]
-        for component in stopped:
-            self._components.launch(component)
-        readiness.wait(self.cluster, self.release, self.lacking, self.waiting, self._report)
+        stopped = self._components.launch_all()
+        readiness.wait(self.cluster, self.release, self._still_lacking, self.waiting, self._report)
         if changed or stopped:
             self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
-        return changed or bool(stopped)
+        return changed or stopped
+
+    def _still_lacking(self, release: Release) -> str:
+        self._components.release_holds(release)
+        return self.lacking(release)
 
     def lacking(self, release: Release | None = None) -> str:
         """What is not as it should be, in a few words. Empty if all is."""
@@ -181,7 +183,7 @@ class KubernetesStack(stack.Stack):
     def check(self, component: str) -> Callable[[], bool]:
         """An instance that starts is the youngest, whatever its name was. So all of its service's must be ready."""
         if self._is_node(component):
-            return lambda: self._node_states()[component] == "ready"
+            return lambda: self._node_states()[component] == "ready" and component in lab.ready_nodes()
         self._components.pods(component)
 
         def is_ready() -> bool:
@@ -267,14 +269,20 @@ class KubernetesStack(stack.Stack):
     @property
     def published(self) -> Mapping[str, int]:
         """Starts the forwarder if it does not run."""
-        opened = forwarder.ports(self.cluster) if self._services else {}
+        opened = forwarder.ports(self.cluster, otherwise=remembered.base_port(self.name)) if self._services else {}
         return {name: port for name, port in opened.items() if forwarder.SERVICES[name][0] in self._services}
 
     @property
     def addresses(self) -> dict[str, str]:
-        if "postgres-1" in self.places:
-            return super().addresses
-        return {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)} | addresses.variables(self.places)
+        """Without a primary or a synchronous standby, the Postgres members are named in their order."""
+        places = self.places
+        found = {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)} | addresses.variables(places)
+        if "postgres-1" not in places:
+            return found
+        nodes = [name for name in places if re.fullmatch(r"postgres-\d+", name)]
+        with suppress(StackError):
+            nodes = [*dict.fromkeys([*filter(places.__contains__, self._roles()), *nodes])]
+        return found | {"POSTGRES_PRIMARY": places[nodes[0]], "POSTGRES_REPLICA": places[nodes[:2][-1]]}
 
     def variables(self, component: str) -> NoReturn:
         command = " ".join(self.cluster.kubectl("exec", self._components.running(component)[0].name, "--", "env"))
@@ -319,8 +327,8 @@ class KubernetesStack(stack.Stack):
         return self.target.directory
 
     @cached_property
-    def _values(self) -> dict[str, str]:
-        found: dict[str, str] = json.loads(self.cluster.helm("get", "values", self.name, "--all", "--output=json"))
+    def _values(self) -> Row:
+        found: Row = json.loads(self.cluster.helm("get", "values", self.name, "--all", "--output=json"))
         return found
 
     @property
@@ -405,22 +413,22 @@ class KubernetesStack(stack.Stack):
 
     def reopening(self) -> Callable[[], None]:
         workloads = self.release().workloads
-        # Nothing tells how many there were before a restore that has not ended.
-        return partial(self.scale, {service: workloads[service].replicas or MIN_REPLICAS for service in SERVICES})
+        wanted = {service: workloads[service].full_replicas or self.declared_replicas(service) for service in SERVICES}
+        return partial(self.scale, wanted)
 
     def close(self) -> Callable[[], None]:
         reopen = self.reopening()
         self.scale(dict.fromkeys(SERVICES, 0))
         return reopen
 
+    # -- scaling
+
+    def declared_replicas(self, service: str) -> int:
+        """What the release's values ask for."""
+        own = self._values["services"].get(service, {})
+        least = own.get("minReplicas", self._values["service"]["minReplicas"])
+        return int(own.get("replicas", max(least, SERVICES[service].replicas)))
+
     def scale(self, wanted: Mapping[str, int]) -> None:
         """Return when each of these services has so many pods, all ready. Raises `StackError`."""
-        for service, replicas in wanted.items():
-            self.cluster.patch("deployment", service, {"spec": {"replicas": replicas}})
-
-        def is_scaled() -> bool:
-            release = self.release()
-            return all([pod.ready for pod in release.pods_of(name)] == [True] * count for name, count in wanted.items())
-
-        if not until(is_scaled, stack.READY_SECONDS, poll_seconds=1):
-            raise StackError(f"Kubernetes has not scaled {', '.join(wanted)}: see quicksand status")
+        self._components.scale(wanted)

@@ -202,8 +202,9 @@ class ReachedStack(stack.RemoteStack):
 
 def _instances(service: str) -> dict[str, str]:
     """The addresses of a service's instances by their names, as the network knows them now."""
+    name = service + os.environ.get("INSTANCES_SUFFIX", "")  # on Kubernetes, the plain name is one address for all
     try:
-        found = socket.getaddrinfo(service, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
+        found = socket.getaddrinfo(name, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
     except OSError:
         return {}
     hosts = sorted({str(place[4][0]) for place in found})

@@ -16,11 +16,8 @@ from quicksand.stack import Component, StackError
 
 NAMES = {variable for variable, _ in addresses.URLS.values()} | {*addresses.SERVERS.values()}
 NODES = ("POSTGRES_PRIMARY", "POSTGRES_REPLICA")
-NEEDED = (
-    "EDGE_URL",
-    *(one.http.variable for one in SIMULATORS.values()),
-    *("MANAGEMENT_URL", "AMQP_ADDRESS", "PROMETHEUS_URL", *NODES),
-)
+OPTIONAL = (*(one.http.variable for one in SIMULATORS.values()), "PROMETHEUS_URL")  # empty: the stack has none
+NEEDED = ("EDGE_URL", *OPTIONAL, "MANAGEMENT_URL", "AMQP_ADDRESS", *NODES)
 
 
 class RemoteStack(stack.Stack):
@@ -38,7 +35,8 @@ class RemoteStack(stack.Stack):
     @property
     def addresses(self) -> dict[str, str]:
         known = {name: value for name in NAMES if (value := os.environ.get(name))}
-        return known | {name: _variable(name) for name in NEEDED}
+        absent = {name for name in OPTIONAL if os.environ.get(name) == ""}
+        return known | {name: _variable(name) for name in NEEDED if name not in absent}
 
     def components(self) -> list[Component]:
         """None: they cannot be seen."""

@@ -4,7 +4,7 @@ The lab has no route out and pulls no image. The host reaches pod addresses, Clu
 This package can be imported on any system, but running the lab needs root. Every failure is a `StackError`.
 """
 
-from quicksand.runtimes.kubernetes.lab.cluster import down, running, up
+from quicksand.runtimes.kubernetes.lab.cluster import down, ready_nodes, running, up
 from quicksand.runtimes.kubernetes.lab.containers import (
     container_cpu_seconds,
     container_pid,
@@ -41,6 +41,7 @@ __all__ = [
     "partition",
     "pause_container",
     "program",
+    "ready_nodes",
     "recycle",
     "resume_api_server",
     "resume_container",

@@ -26,7 +26,8 @@ def running() -> bool:
 def up(report: Report = host.quiet) -> None:
     """Install the programs, start what is down, and wait until every node accepts pods.
 
-    Also heals partitions, resumes the API server and recycles volumes. Can be repeated, also after an interruption.
+    Also heals partitions, uncordons nodes, resumes the API server and recycles volumes. Can be repeated, also after an
+    interruption.
     """
     with host.locked("cluster"):
         host.require_programs()
@@ -54,6 +55,7 @@ def up(report: Report = host.quiet) -> None:
         )
         for node in NODES:
             _wait(node, partial(_is_ready, node), node)
+            api.patch(f"/api/v1/nodes/{node}", {"spec": {"unschedulable": None}})
         recycle()
 
 

@@ -63,20 +63,24 @@ def kill(node: str) -> None:
 
 def freeze_api_server() -> None:
     """Suspend the API server: connections open, but no request gets a response. DNS keeps its last records."""
-    if not _signal_api_server(signal.SIGSTOP):
+    if not _signal("kube-apiserver", signal.SIGSTOP):
         raise StackError("the lab's API server does not run: run quicksand lab up")
 
 
 def resume_api_server() -> None:
     """Undo `freeze_api_server`. Does nothing if the API server is not frozen."""
-    _signal_api_server(signal.SIGCONT)
+    if _signal("kube-apiserver", 0, state="T"):
+        # In a real cluster it has lost its lease by now, and restarts. This one would take every node for lost.
+        _signal("kube-controller", signal.SIGKILL)
+        _signal("kube-apiserver", signal.SIGCONT)
 
 
-def _signal_api_server(number: int) -> bool:
+def _signal(program: str, number: int, state: str = "") -> bool:
+    """Whether the control plane has a process of this name (15 characters at most), and in this state."""
     host.require_root()
     for pid in cgroups.processes(cgroups.of(CONTROL)):
         with suppress(OSError):
-            if Path(f"/proc/{pid}/comm").read_text().strip() == "kube-apiserver":
+            if f" ({program}) {state}" in Path(f"/proc/{pid}/stat").read_text():
                 os.kill(pid, number)
                 return True
     return False

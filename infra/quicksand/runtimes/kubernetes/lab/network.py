@@ -104,8 +104,13 @@ def _ports() -> dict[str, bool]:
 
 
 def _route_services() -> None:
-    """The host reaches ClusterIPs through the first connected node's kube-proxy, and never by its default route."""
-    node = next(filter(_ports().get, NODES), NODES[0])
+    """The host reaches ClusterIPs through a connected node's kube-proxy, and never by its default route.
+
+    It stays with that node while it can: another one knows none of the open connections, or is still booting.
+    """
+    hops = {route.get("gateway") for route in json.loads(host.run("ip", "-json", "route", "show", SERVICE_NETWORK))}
+    connected = filter(_ports().get, reversed(NODES))  # drills break the last node least often
+    node = max(connected, key=lambda each: address(each) in hops, default=NODES[-1])
     _ip(None, f"route replace {SERVICE_NETWORK} via {address(node)} dev {HOST_LINK}")
 
 
