@@ -24,17 +24,15 @@ def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapp
     def is_current(pod: Pod) -> bool:
         files = _files(pod, name, data)
         with suppress(StackError):
-            # A change of its pod makes the kubelet look at once.
-            cluster.patch(
-                "pod", pod.name, {"metadata": {"annotations": {"quicksand/secrets-changed": str(time.time())}}}
-            )
             sums = Components(cluster, read).execute(pod, "sha256sum", *files).split()[::2]
             return sums == [sha256(content).hexdigest() for content in files.values()]
         return False
 
     def all_current() -> bool:
         pods = [pod for pod in read().pods if pod.name in behind and pod.container_id]
-        with ThreadPoolExecutor(4) as pool:
+        with suppress(StackError):  # a change of its pod makes the kubelet look at once
+            cluster.run("annotate", "--overwrite", "pods", *behind, f"quicksand/secrets-changed={time.time()}")
+        with ThreadPoolExecutor(2) as pool:
             left = [pod.name for pod, current in zip(pods, pool.map(is_current, pods), strict=True) if not current]
         behind.intersection_update(left)
         return not behind
