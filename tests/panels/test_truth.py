@@ -1,4 +1,4 @@
-"""For each drill's fault, the overview shows the failures that the load generator saw. A case takes 100 s."""
+"""For each drill's fault, the overview shows the failures that the load generator saw. A case takes 80 s."""
 
 import argparse
 import asyncio
@@ -8,6 +8,7 @@ import time
 import pytest
 
 from outside.waiting import eventually
+from quicksand.clients.history import record_fault
 from quicksand.clients.prometheus import RATE_SECONDS, SCRAPE_SECONDS, Prometheus, Window
 from quicksand.drill.declared import Drill, drills
 from quicksand.drill.faults import whole
@@ -20,7 +21,7 @@ from quicksand.observe.boards import find
 from quicksand.runtimes.native import Stack
 
 ON_ONE_HOST = {name: drill for name, drill in drills().items() if not name.startswith("machine-")}
-RATE, CALM_SECONDS, FAULT_SECONDS, REPAIR_SECONDS = 3.0, 5.0, 25.0, 240.0
+RATE, CALM_SECONDS, FAULT_SECONDS, REPAIR_SECONDS = 3.0, 8.0, 25.0, 240.0
 MEASURED_SECONDS = RATE_SECONDS - SCRAPE_SECONDS  # between the first and the last sample of a rate
 SHARE_TOLERANCE = 0.1  # a panel's windows begin at scrapes, the generator's at any second
 
@@ -49,12 +50,13 @@ async def test_the_overview_shows_the_failures_that_clients_saw(panels_stack: St
 
 
 def under_load(stack: Stack, drill: Drill) -> Plan:
-    """Inject the drill's fault for a while, without waiting for its alerts."""
+    """Inject the drill's fault for a while, without waiting for its alerts. `drill pictures` can draw the run."""
     plans = []
 
     async def act(plan: Plan) -> list[Check]:
         plans.append(plan)
         await asyncio.sleep(CALM_SECONDS)
+        record_fault(plan.directory / record.TOLD, drill.name)
         async with drill.fault.at_work(stack):
             await asyncio.sleep(FAULT_SECONDS)
         await eventually(lambda: asyncio.to_thread(whole, stack), bool, seconds=REPAIR_SECONDS, poll_seconds=1)
@@ -62,7 +64,8 @@ def under_load(stack: Stack, drill: Drill) -> Plan:
         return []
 
     drill.fault.check(stack)
-    loaded(argparse.Namespace(id=None, rate=RATE, seed="1"), Target.of(stack), drill.name, act)
+    arguments, panel = argparse.Namespace(id=None, rate=RATE, seed="1"), drill.symptom.shown()[1]
+    loaded(arguments, Target.of(stack), drill.name, act, panels=[panel])
     return plans[0]
 
 
