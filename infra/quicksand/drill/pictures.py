@@ -38,14 +38,15 @@ def draw_all(run: Path) -> int:
     panels = {panel["title"]: panel for board in boards() for panel in grafana.panels(board)}
     times = [[at for at, _ in line] for lines in seen.values() for line in lines.values()]
     step = min(after - at for line in times for at, after in pairwise(line))
+    first, last = min(line[0] for line in times if line), max(line[-1] for line in times if line)
     DIRECTORY.mkdir(parents=True, exist_ok=True)
     for fault, following in pairwise([*faults, {"at": inf}]):
         drill, begun = drills()[fault["name"]], fault["at"] - started
         next_ = following["at"] - fault["at"]
-        end = min(max(next_, LEAST_SECONDS), MOST_SECONDS)
+        end = min(max(next_, LEAST_SECONDS), MOST_SECONDS, last - begun)
         # Until it is asked again, Prometheus has the fault of the drill before.
         own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, min(next_, end), step))
-        window = Window(-BEFORE_SECONDS, end, step)
+        window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title
         frame = Frame(panels[title], WIDTH, HEIGHT, window, own)
         panel = card(frame, draw(frame, _lines(seen[title], begun, window)), 0, 0)

@@ -60,10 +60,10 @@ def legend(template: str, labels: dict[str, str]) -> str:
 
 
 def moments(start: float, end: float) -> dict[float, str]:
-    """Four to seven whole minutes between these UNIX times, as a clock in UTC shows them."""
-    apart = 60 * next((minutes for minutes in (1, 2, 5, 10, 15, 30) if (end - start) / 60 / minutes <= 7), 60)
-    first = math.ceil(start / apart)
+    """Up to seven round times between these UNIX times, as a clock in UTC shows them. None is before 0."""
+    apart = next((seconds for seconds in (10, 20, 60, 120, 300, 600, 900, 1800) if (end - start) / seconds <= 7), 3600)
+    first, clock = max(0, math.ceil(start / apart)), "%H:%M:%S" if apart % 60 else "%H:%M"
     return {
-        number * apart: f"{datetime.fromtimestamp(number * apart, UTC):%H:%M}"
+        number * apart: datetime.fromtimestamp(number * apart, UTC).strftime(clock)
         for number in range(first, int(end // apart) + 1)
     }
