@@ -158,7 +158,7 @@ test-upgrade: dev  # each release: its services beside today's while orders flow
 	@$(PY) -m pytest tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
 dashboards: dev $(if $(filter 1,$(GRAFANA)),grafana-components)  # the dashboards without Grafana, as a page and PNGs of the last MINUTES=15; GRAFANA=1 has them drawn by its own components
 	@$(Q) dashboards $(if $(filter 1,$(GRAFANA)),grafana) $(call option,--minutes,MINUTES)
-screenshots: dev grafana-components  # docs/dashboards anew: a stack of its own at 50 orders/s, with one fault
+screenshots: dev grafana-components  # docs/dashboards anew: a stack of its own at 25 orders/s, with one fault
 	@$(PY) -m panels.screenshots
 test-dashboards: dev  # on a stack of its own: no panel is empty after the short drills, and in each drill the overview shows what clients saw
 	@$(PY) -m pytest tests/panels

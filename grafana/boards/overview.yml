@@ -60,12 +60,15 @@ rows:
       size: [12, 9]
       needs: orders
     - title: Accepted and rejected orders
-      normal: Accepted follows the load. out_of_stock is the shop's own response, and no fault.
+      normal: >-
+        Accepted follows the load. out_of_stock is the shop's own response, and no fault. shed is what the order service
+        rejects for overload. Then the edge rejects more, which Edge responses shows.
       unit: suffix:/s
       queries:
         accepted: sum(rate(orders_accepted_total[$__rate_interval]))
         "{{reason}}": sum by (reason) (rate(orders_rejected_total[$__rate_interval]))
-      colours: {accepted: good, out_of_stock: neutral}
+        shed: sum(rate(http_requests_refused_total{service="order",reason!="rate"}[$__rate_interval]))
+      colours: {accepted: good, out_of_stock: neutral, shed: warning}
     - title: Orders in flight
       normal: A handful, and flat. Those of the state customer wait for a confirmation at the bank. Overdue ones are stuck.
       unit: short

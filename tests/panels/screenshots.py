@@ -100,7 +100,7 @@ def main() -> None:
     parser = Parser(prog="python -m panels.screenshots", description=__doc__)
     parser.add_argument("drill", nargs="?", default="provider-down", help="(provider-down)")
     parser.add_argument("--during", action="store_true", help="end the pictures during the fault")
-    parser.add_argument("--rate", type=positive, default=50.0, help="orders/s (50)")
+    parser.add_argument("--rate", type=positive, default=25.0, help="orders/s, well below what the host can do (25)")
     parser.add_argument("--minutes", type=positive, default=6.0, help="the least time shown; 30 %% are calm (6)")
     parser.add_argument("--exporter", type=Path, help="the program postgres_exporter, for the panels that need it")
     parser.add_argument("--out", type=Path, default=CHECKOUT / "docs" / "dashboards", help="(docs/dashboards)")
