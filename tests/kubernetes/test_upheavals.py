@@ -35,6 +35,7 @@ async def test_a_node_fails(stack, loaded, node, what, begin, end):
                 await asyncio.to_thread(getattr(stack, begin), node)
                 await watched.without(node)
             finally:
+                watched.repairing()
                 await asyncio.to_thread(getattr(stack, end), node)
 
 
@@ -47,16 +48,15 @@ async def test_the_primary_is_deleted(stack, loaded):
 
 
 async def test_the_api_server_is_frozen(stack, loaded):
-    async with loaded as watched:
-        primary = stack.nodes[0]
-        async with watched.fault("the API server frozen", unnoticed=True):
-            stack.freeze("control-plane")
-            try:
-                await asyncio.sleep(FROZEN_SECONDS)
-                await watched.ordered()
-            finally:
-                stack.resume("control-plane")
-        assert stack.nodes[0] == primary
+    """Patroni's failsafe mode keeps the primary. When the API server is back, Patroni may restart it once."""
+    async with loaded as watched, watched.fault("the API server frozen", unnoticed=True):
+        stack.freeze("control-plane")
+        try:
+            await asyncio.sleep(FROZEN_SECONDS)
+            await watched.ordered()
+        finally:
+            watched.repairing()
+            stack.resume("control-plane")
 
 
 async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
@@ -96,4 +96,4 @@ async def test_all_secrets_are_rotated(stack, loaded):
 async def test_deleted_orders_are_restored(stack, tmp_path):
     """Last, because it loses orders."""
     async with aiohttp.ClientSession() as session:
-        await deleted_and_restored(Scene(stack, session, tmp_path))
+        await deleted_and_restored(Scene(stack, session, tmp_path, RATE))

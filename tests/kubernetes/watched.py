@@ -3,6 +3,7 @@
 import asyncio
 import os
 import time
+from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
@@ -40,6 +41,7 @@ class Watched:
     shop: RecordingShop
     told: Path
     request: pytest.FixtureRequest
+    _repair_began: float = 0.0
 
     @asynccontextmanager
     async def fault(self, title: str, *, unnoticed: bool = False) -> AsyncIterator[None]:
@@ -64,13 +66,18 @@ class Watched:
         failed = [line.status for line in placed if unknown(line.status) and line.status != 503]
         shown = ", ".join(f"{gap:.1f} s from {start:.0f}" for gap, start in longest)
         counts = f"of {len(placed)} requests {rejected} rejected, {len(failed)} failed"
-        say(
-            self.request, f"{title}: gap {shown}; {counts}; whole after {time.time() - began:.0f} s; {dict(rejections)}"
-        )
+        repair = f"repaired from {self._repair_began - began:.0f}, " if self._repair_began > began else ""
+        whole = f"{repair}whole after {time.time() - began:.0f} s"
+        say(self.request, f"{time.strftime('%T', time.gmtime(began))} {title}: gap {shown}; {counts}; {whole}")
+        say(self.request, f"failed: {dict(Counter(failed))}; rejected: {dict(rejections)}")
         assert 500 not in failed
         if unnoticed:
             assert not failed
             assert rejections.keys() <= BUSY
+
+    def repairing(self) -> None:
+        """Note for the report that the repair begins."""
+        self._repair_began = time.time()
 
     async def ordered(self) -> None:
         """Wait until some more orders have been accepted."""

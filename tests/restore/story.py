@@ -34,6 +34,7 @@ class Scene:
     stack: Stack
     session: aiohttp.ClientSession
     directory: Path
+    per_second: float = PER_SECOND
 
     @property
     def told(self) -> Path:
@@ -77,7 +78,7 @@ async def deleted_and_restored(scene: Scene) -> None:
     load = Load(shop, scene.told, [sku], "restore")
 
     async with asyncio.TaskGroup() as group:
-        group.create_task(load.run(MANY, PER_SECOND, CARDS))
+        group.create_task(load.run(MANY, scene.per_second, CARDS))
         await scene.typed("quicksand backup")
         await more(load, 40)
         with scene.stack.frozen("payment"):  # these exist at the restored second, and are charged after it
@@ -129,7 +130,7 @@ async def _reconciled(scene: Scene, sku: str, lost: set[UUID], regretted: UUID, 
 
     again = Load(shop, scene.told, [sku], "afterwards")
     async with asyncio.TaskGroup() as group:
-        group.create_task(again.run(MANY, PER_SECOND, CARDS))
+        group.create_task(again.run(MANY, scene.per_second, CARDS))
         await more(again, 20)
         await scene.typed(f"{reconcile} --apply > {listed}")
         again.stop()
@@ -149,7 +150,7 @@ async def restored_beside(scene: Scene) -> None:
     await asyncio.to_thread(scene.stack.failover)
     try:
         async with asyncio.TaskGroup() as group:
-            group.create_task(load.run(MANY, PER_SECOND, CARDS))
+            group.create_task(load.run(MANY, scene.per_second, CARDS))
             await more(load, 20)
             before, moment = {*load.accepted}, await scene.sql(NOW)
             await more(load, 40)
