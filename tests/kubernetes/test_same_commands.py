@@ -30,6 +30,7 @@ def replicas(stack):
     [
         ("quicksand logs order", '"service": "order"'),
         ("quicksand doctor", ""),
+        ("quicksand admin rabbitmq list_queues --vhost orders", "payment.p00"),
         ("quicksand check", "order"),
         ("quicksand failover", "serves again"),
     ],

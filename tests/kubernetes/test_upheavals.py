@@ -68,10 +68,10 @@ async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
         async with watched.fault("a bad version, and helm rollback", unnoticed=True):
             await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=missing")
             await eventually(
-                lambda: asyncio.to_thread(pods),
-                lambda found: any(pod.started and pod.name not in serving for pod in found),
+                lambda: asyncio.to_thread(stack.lacking),
+                "order is not ready".__eq__,  # the jobs have ended
                 seconds=RECOVERY_SECONDS,
-                poll_seconds=2,
+                poll_seconds=5,
             )
             await watched.ordered()
             await watched.helm("rollback", stack.name, "--force-conflicts")

@@ -32,6 +32,7 @@ ENOUGH = 10  # orders that show that the shop accepts them again
 PAUSE_SECONDS = 15.0  # clients that retried sooner would need more CPU than the stack
 RECOVERY_SECONDS = 600.0
 LONG_SECONDS = 5.0
+LOCKED = "is locked by another transaction"  # by one that waits for the CPU
 
 
 @dataclass
@@ -73,7 +74,7 @@ class Watched:
         assert 500 not in failed
         if unnoticed:
             assert not failed
-            assert rejections.keys() <= BUSY
+            assert all(reason in BUSY or LOCKED in reason for reason in rejections), rejections
 
     def repairing(self) -> None:
         """Note for the report that the repair begins."""

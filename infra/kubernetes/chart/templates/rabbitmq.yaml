@@ -79,7 +79,10 @@ spec:
   volumeClaimTemplates:
     - {{- include "quicksand.claim" (dict "root" . "name" "data" "size" $values.storage) | nindent 6 }}
 {{- $ports := dict "amqp" 5672 "management" 15672 }}
-{{- include "quicksand.memberServices" (merge (dict "members" $values.members "ports" (merge (dict "epmd" 4369 "cluster" 25672) $ports)) $it) }}
+{{- $between := dict "epmd" 4369 "cluster" 25672 }}
+{{- /* `rabbitmqctl` is an Erlang node, and the other members connect to it on one of these ports to list their queues. */}}
+{{- range untilStep 35672 35683 1 }}{{ $_ := set $between (print "cli-" .) . }}{{ end }}
+{{- include "quicksand.memberServices" (merge (dict "members" $values.members "ports" (merge $between $ports)) $it) }}
 {{- include "quicksand.serviceObject" (merge (dict "ports" $ports) $it) }}
 {{- include "quicksand.disruptionBudget" $it }}
 {{- end }}
