@@ -1,0 +1,107 @@
+"""The commands of docs/how-to/kubernetes.md, typed into a shell.
+
+These tests come before those of the fixture `stack`: two releases do not fit on two cores.
+"""
+
+import os
+import re
+import subprocess
+
+import pytest
+import yaml
+
+from kubernetes.conftest import NAME
+from quicksand.base.checkout import CHECKOUT, PYTHON
+from quicksand.base.ports import free_base
+from quicksand.runtimes import docker
+from quicksand.runtimes.kubernetes import images, lab
+from quicksand.runtimes.kubernetes.cluster import Cluster
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3600), pytest.mark.usefixtures("cluster")]
+
+PAGE = (CHECKOUT / "docs" / "how-to" / "kubernetes.md").read_text()
+RELEASE = f"{NAME}-page"  # in place of `shop`, which may be the reader's own
+
+
+def commands(heading, block=0):
+    section = PAGE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    text = re.findall(r"^```sh\n(.*?)^```", section, re.MULTILINE | re.DOTALL)[block]
+    return re.sub(r"\bshop\b(?!\.yaml)", RELEASE, text).replace("\\\n", "").splitlines()
+
+
+@pytest.fixture
+def shell(tmp_path):
+    """Runs a line, and returns its output. `~` is `tmp_path`, and the lab is kubectl's context."""
+    path = [PYTHON.parent, lab.program("kubectl").parent, lab.program("helm").parent, os.environ["PATH"]]
+    variables = {"PATH": os.pathsep.join(map(str, path)), "KUBECONFIG": str(lab.KUBECONFIG), "NO_PROXY": "*"}
+    variables |= {"STACK": RELEASE, "BASE_PORT": str(free_base())}
+
+    def run(line):
+        command = ["bash", "-eo", "pipefail", "-c", line.replace("~", str(tmp_path))]
+        done = subprocess.run(
+            command, cwd=CHECKOUT, env=os.environ | variables, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == 0, f"{line}\n{done.stdout}{done.stderr}"
+        return done.stdout
+
+    yield run
+    variables |= {"QUICKSAND_CONTEXT": lab.CONTEXT, "QUICKSAND_NAMESPACE": RELEASE}
+    run(f"quicksand lab up && quicksand down --volumes --confirm {RELEASE}")
+    run(f"kubectl delete namespace {RELEASE} --ignore-not-found")
+
+
+def test_try_it_in_the_lab(shell):
+    *lines, last = commands("Try it in the lab")
+    assert last == "quicksand lab down"  # the fixture `cluster` does that
+
+    # The load test's verdict includes the latency SLOs, which depend on the host's speed.
+    output = {line.split()[1]: shell(f"{line} || true" if line == "quicksand load" else line) for line in lines}
+
+    assert all(node in output["status"] for node in lab.NODES)
+    assert "every invariant holds" in output["load"]
+    assert "every invariant holds" in output["verify"]
+
+
+def test_from_production_secrets_to_the_uninstall(shell, tmp_path):
+    *prepare, install, test = commands("Production")
+    for line in prepare:
+        shell(line)
+    _fill_in(tmp_path / "shop.yaml")
+    shell(install)
+    assert "Succeeded" in shell(test)
+
+    upgrade, rollback = commands("Upgrade and rollback")
+    image = f"kubectl --namespace {RELEASE} get deployment order --output jsonpath='{{..image}}'"
+    shell(upgrade)
+    assert shell(image).endswith(":1.1.0")
+    shell(rollback)
+    assert shell(image).endswith(":1.0.0")
+
+    export, backup, _restore, failover, rotate = commands("Backups, restore and secret rotation")
+    named = export.replace("my-cluster", lab.CONTEXT).partition("#")[0]
+    for line in (backup, failover, rotate):  # test_upheavals.py restores
+        shell(f"{named}; {line}")
+    assert "Succeeded" in shell(test)
+
+    for line in commands("Uninstall"):
+        shell(line)
+    assert not shell(f"kubectl --namespace {RELEASE} get persistentvolumeclaims --output name")
+
+
+def _fill_in(file):
+    """With bundled servers and simulators, because the lab has no others. As few of everything as can fail over."""
+    values = yaml.safe_load(file.read_text())
+    built = images.provide(NAME, Cluster(lab.CONTEXT, RELEASE), "", print)
+    versions = {f"{NAME}-{name}:{tag}": f"{NAME}-{name}" for name in images.BUILT for tag in ("1.0.0", "1.1.0")}
+    for version, image in versions.items():
+        docker.run("tag", image, version)
+    lab.load_images([*versions], print)
+    docker.run("image", "rm", "--no-prune", *versions)
+    for line in ("redis", "simulators", "pod", "prometheusOperator"):
+        del values[line]
+    values |= {"postgres": {"members": 2}, "rabbitmq": {"members": 1}, "service": {"minReplicas": 1}}
+    values["image"] = {"prefix": f"{NAME}-", "tag": "1.0.0", "tags": {"postgres": "1.0.0"}}
+    values["images"] = built["images"]
+    values["edge"] = {"replicas": 1, "trustedProxies": [str(lab.POD_NETWORK)]}
+    values["ingress"]["host"] = "shop.example"
+    file.write_text(yaml.safe_dump(values))
