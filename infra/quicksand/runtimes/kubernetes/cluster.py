@@ -104,6 +104,4 @@ class Cluster:
 
     @property
     def _advice(self) -> str:
-        return (
-            "run quicksand lab up" if self.is_lab else f"see kubectl --context {self.context} cluster-info"
-        )
+        return "run quicksand lab up" if self.is_lab else f"see kubectl --context {self.context} cluster-info"
