@@ -88,6 +88,9 @@ NAMED = {
 DIALECT: Any = asyncpg.dialect()  # type: ignore[no-untyped-call]
 MODES = ("force_custom_plan", "force_generic_plan")
 NEW = 10**9  # rows that no table has; the last writes of a transaction insert such
+OWN_TABLES = """
+    SELECT CAST(oid AS regclass) AS name FROM pg_class JOIN pg_stat_user_tables ON oid = relid WHERE relkind = 'r'
+"""
 EXPLAIN = """
     LOAD 'auto_explain';
     SET auto_explain.log_min_duration = 0; SET auto_explain.log_analyze = on; SET auto_explain.log_buffers = on;
@@ -196,6 +199,8 @@ async def test_a_statement_reads_no_more_rows_because_its_table_has_grown(
     async with database.engines["primary"].connect() as connection:
         sql: Any = (await connection.get_raw_connection()).driver_connection
         await sql.execute(KEY.format(day=datetime.now(UTC).date()))
+        for row in await sql.fetch(OWN_TABLES):  # autovacuum would change the statistics at a random moment
+            await sql.execute(f"ALTER TABLE {row['name']} SET (autovacuum_enabled = off)")
         tables, found = Tables(sql), dict(statements(*packages))
         await tables.fill(FEW, done="true")
         await sql.execute(f"ANALYZE; {EXPLAIN}")
