@@ -26,10 +26,9 @@ def test_the_container_keeps_the_status_and_explains_a_kill(end, status, words):
 
 
 def test_a_signal_to_the_container_reaches_the_command():
-    waits = "signal.signal(signal.SIGTERM, lambda *_: sys.exit(7)); print(flush=True); sys.stdin.read()"
-    with subprocess.Popen(
-        [sys.executable, "-c", CHILD + waits], stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    ) as parent:
+    # Not a handler: Python runs none for a signal that arrives just before a blocking call, until that call returns.
+    waits = "signal.pthread_sigmask(signal.SIG_BLOCK, {15}); print(flush=True); signal.sigwait({15}); sys.exit(7)"
+    with subprocess.Popen([sys.executable, "-c", CHILD + waits], stdout=subprocess.PIPE) as parent:
         parent.stdout.readline()
         parent.send_signal(signal.SIGTERM)
         assert parent.wait() == 7

@@ -21,6 +21,7 @@ PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER = 1, 36
 PROC = Path("/proc")
 PROGRAMS = ("postgres", "pg_basebackup", "pg_rewind", "redis-server")  # known by where they work
 PASSED_ON = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP)
+AWAITED = (*PASSED_ON, signal.SIGCHLD)
 
 
 def main(directory: Path, command: list[str]) -> int:
@@ -29,12 +30,14 @@ def main(directory: Path, command: list[str]) -> int:
     libc.prctl(PR_SET_CHILD_SUBREAPER, 1)
     kill(left_in(directory))
 
+    # No handlers: Python runs none for a signal that arrives just before a blocking call, until that call returns.
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, AWAITED)
+
     def go_with_parent() -> None:
         libc.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+        signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
     process = subprocess.Popen(command, preexec_fn=go_with_parent)  # noqa: PLW1509, S603  no threads; our own command
-    for number in PASSED_ON:
-        signal.signal(number, lambda number, _: os.kill(process.pid, number))
     status = reap_until(process.pid)
     while children := children_of(os.getpid()):
         kill(children)
@@ -43,12 +46,14 @@ def main(directory: Path, command: list[str]) -> int:
 
 
 def reap_until(command: int) -> int:
-    """Bury whoever dies, until it is the command; its exit status, as a shell tells it."""
+    """Reap children and pass signals on, until the command exits. Returns its exit status as a shell does."""
     while True:
-        pid, status = os.wait()
+        pid, status = os.waitpid(-1, os.WNOHANG)
         if pid == command:
             code = os.waitstatus_to_exitcode(status)
             return code if code >= 0 else 128 - code
+        if not pid and (number := signal.sigwait(AWAITED)) in PASSED_ON:
+            os.kill(command, number)
 
 
 def stat(pid: int) -> list[str]:
