@@ -27,7 +27,7 @@ def ports(tmp_path: Path) -> Iterator[tuple[int, int]]:
     layout.config.mkdir()
     tokens.generate(layout)
     edge.configure(layout, plan)
-    program, port = edge.program(layout, plan), plan.ports["grafana"]
+    program, port = edge.program(layout, plan), plan.ports["loadtest"]  # which a native stack leaves free
     own = {"EDGE_TLS_BIND": f"127.0.0.1:{port}", "EDGE_CERTIFICATE": str(tmp_path / "shop.pem")}
     with subprocess.Popen(program.command, env=os.environ | program.environment | own) as haproxy:
         try:
