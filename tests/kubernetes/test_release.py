@@ -4,14 +4,11 @@ import asyncio
 
 import pytest
 
-from kubernetes.watched import SIMULATORS_NODE, under_load
-from quicksand.base.services import SERVICES
+from kubernetes.watched import LOW_RATE, SIMULATORS_NODE, under_load
 from quicksand.runtimes.kubernetes.install import CHART
 from quicksand.stack import StackError
 
 pytestmark = pytest.mark.long
-
-PER_SECOND = 2.0  # three of everything share two cores
 
 
 def test_helm_test_passes(stack):
@@ -43,15 +40,9 @@ def test_bad_input_changes_nothing(stack, release, option, sentence):
 
 
 async def test_an_upgrade_fails_no_request_and_a_killed_node_loses_no_order(stack, shop, told, request):
-    def pods():
-        return {pod.name for pod in stack.release().pods if pod.workload in {*SERVICES, "edge"} and not pod.terminating}
-
-    async with under_load(stack, shop, told, request, PER_SECOND) as watched:
-        before = pods()
-        version = f"pod.annotations.replaces={min(before)}"
+    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
         async with watched.fault("helm upgrade", unnoticed=True):
-            await watched.upgrade(f"--set=service.{version}", f"--set=edge.{version}")
-        assert not before & pods()
+            await watched.replace_pods()
 
         if watched.node_of(stack.nodes[0]) == SIMULATORS_NODE:
             await asyncio.to_thread(stack.failover)

@@ -1,19 +1,22 @@
 """What an operator does to a release, and what happens to it, each under load. RATE is the orders per second."""
 
 import asyncio
+import time
 
 import aiohttp
 import pytest
 
-from kubernetes.watched import RATE, RECOVERY_SECONDS, under_load
+from kubernetes.watched import LOW_RATE, RATE, RECOVERY_SECONDS, under_load
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
+from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.kubernetes import lab
 from restore.story import Scene, deleted_and_restored
 
 pytestmark = pytest.mark.long
 
 FROZEN_SECONDS = 35  # longer than the primary's lease
+PAGES = 'ALERTS{alertstate="firing",severity="page"}'
 
 
 @pytest.fixture
@@ -59,6 +62,17 @@ async def test_the_api_server_is_frozen(stack, loaded):
             stack.resume("control-plane")
 
 
+async def test_a_healthy_rollout_pages_nobody(stack, shop, told, request):
+    """At a rate that leaves the new pods the CPU to start: overload would be a reason to page."""
+    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
+        began = time.time()
+        async with watched.fault("helm upgrade", unnoticed=True):
+            await watched.replace_pods()
+    alerts = Prometheus(stack.url("prometheus"))
+    fired = alerts.at(f"max_over_time({PAGES}[{time.time() - began:.0f}s]) unless {PAGES} @ {began:.0f}", time.time())
+    assert [alert.labels for alert in fired] == []
+
+
 async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
     def pods():
         return stack.release().pods_of("order")
@@ -67,14 +81,16 @@ async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
         serving = {pod.name for pod in pods()}
         async with watched.fault("a bad version, and helm rollback", unnoticed=True):
             await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=missing")
-            await eventually(
-                lambda: asyncio.to_thread(stack.lacking),
-                "order is not ready".__eq__,  # the jobs have ended
-                seconds=RECOVERY_SECONDS,
-                poll_seconds=5,
-            )
-            await watched.ordered()
-            await watched.helm("rollback", stack.name, "--force-conflicts")
+            try:
+                await eventually(
+                    lambda: asyncio.to_thread(stack.lacking),
+                    "order, topology are not ready".__eq__,  # the migrations have ended; topology awaits the rollout
+                    seconds=RECOVERY_SECONDS,
+                    poll_seconds=5,
+                )
+                await watched.ordered()
+            finally:
+                await watched.helm("rollback", stack.name, "--force-conflicts")
         assert {pod.name for pod in pods() if pod.ready} == serving
 
 

@@ -18,6 +18,7 @@ from faults.verdict import verify
 from outside.recording import RecordingShop
 from outside.rotated import BUSY, reasons
 from outside.waiting import eventually
+from quicksand.base.services import SERVICES
 from quicksand.clients.history import record_fault, unknown
 from quicksand.runtimes.kubernetes.install import CHART
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
@@ -25,6 +26,7 @@ from quicksand.stack import StackError
 from shop.history.client_record import read
 
 RATE = float(os.environ.get("RATE", "20"))  # orders/s, of the long tests
+LOW_RATE = 2.0  # which two cores sustain while pods start
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
 SIMULATORS_NODE = "node-3"  # infra/kubernetes/lab/values.yaml
@@ -94,6 +96,17 @@ class Watched:
 
     async def upgrade(self, *options: str) -> None:
         await self.helm("upgrade", self.stack.name, str(CHART), "--reuse-values", "--force-conflicts", *options)
+
+    async def replace_pods(self) -> None:
+        """Upgrade to a version that replaces every pod of the services and the edge, and wait until it has."""
+
+        def pods() -> set[str]:
+            return {pod.name for pod in self.stack.release().pods if pod.workload in {*SERVICES, "edge"}}
+
+        before = pods()
+        version = f"pod.annotations.replaces={min(before)}"
+        await self.upgrade(f"--set=service.{version}", f"--set=edge.{version}")
+        await eventually(lambda: asyncio.to_thread(pods), before.isdisjoint, seconds=RECOVERY_SECONDS, poll_seconds=5)
 
     def node_of(self, component: str) -> str:
         return self.stack.release().components[component].node

@@ -8,8 +8,8 @@ monitoring:
 
 # The nodes share the host's cores, so a request is only a weight. The primary must win against pods that start.
 postgres:
-  resources: {requests: {cpu: 900m}}
+  resources: {requests: {cpu: 600m}}
 tools:
   resources: {requests: {cpu: 20m}}
 service:
-  resources: {requests: {cpu: 50m}}
+  resources: {requests: {cpu: 120m}}
