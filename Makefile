@@ -70,19 +70,19 @@ chaos: tools  # random faults while orders flow, then verify: make chaos SEED=7 
 	@$(Q) chaos $(call option,--seed,SEED) $(call option,--orders,ORDERS) $(call option,--rate,RATE) $(call option,--faults,FAULTS)
 kill lose freeze resume restart stop start:  # break one component, shown on the dashboards: make kill C=payment
 	@$(Q) $@ $(call needed,C,which component? make $@ C=payment; make status lists them)
-swarm: dev  # three machines on this one, with Docker Swarm, and the stack on them (docs/how-to/docker-swarm.md)
+swarm: dev  # a three-node Swarm cluster on this host, with the stack (docs/how-to/docker-swarm.md)
 	@$(Q) swarm up
 swarm-down:  # stop it and leave nothing that runs; VOLUMES=1 deletes the data and images too
 	@$(Q) swarm down $(DELETE)
 swarm-update: tools  # another image for one service, instance by instance: make swarm-update C=order IMAGE=order:next
 	@$(Q) swarm update $(call needed,C,which service? make swarm-update C=order IMAGE=order:next) $(call needed,IMAGE,which image? make swarm-update C=order IMAGE=order:next)
-swarm-replace: tools  # an empty machine may take the place of a lost one: make swarm-replace NUMBER=2 (MANAGER=ssh://root@10.0.0.1)
-	@$(Q) swarm replace $(call needed,NUMBER,which machine? make swarm-replace NUMBER=2) $(call option,--manager,MANAGER)
-swarm-deploy: tools  # the same on machines of your own: make swarm-deploy REGISTRY=registry.example/quicksand (MANAGER=ssh://root@10.0.0.1, ENCRYPTED=1)
+swarm-replace: tools  # replace a lost node with an empty one: make swarm-replace NUMBER=2 (MANAGER=ssh://root@10.0.0.1)
+	@$(Q) swarm replace $(call needed,NUMBER,which node? make swarm-replace NUMBER=2) $(call option,--manager,MANAGER)
+swarm-deploy: tools  # deploy to your own Swarm cluster: make swarm-deploy REGISTRY=registry.example/quicksand (MANAGER=ssh://root@10.0.0.1, ENCRYPTED=1)
 	@$(Q) swarm deploy $(call needed,REGISTRY,from which registry? make swarm-deploy REGISTRY=registry.example/quicksand) $(call option,--manager,MANAGER) $(if $(filter 1,$(ENCRYPTED)),--encrypted)
-test-swarm: dev  # three machines on this one, of which one is lost while orders flow
+test-swarm: dev  # a three-node Swarm cluster, which loses a node under load
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
-test-swarm-all: dev  # each is lost; they are cut off, drained, updated and replaced
+test-swarm-all: dev  # every node is killed, partitioned, drained, updated and replaced
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
 test-kubernetes: dev  # the chart as Helm renders it
 	@$(PY) -m pytest -m "not long" infra/kubernetes/tests

@@ -106,7 +106,7 @@ def test_the_first_job_refuses_what_it_cannot_read(closed: Path, monkeypatch: py
 
 @pytest.mark.parametrize("value", ["staging", ""])
 def test_an_environment_that_the_services_do_not_know_is_refused(monkeypatch: pytest.MonkeyPatch, value: str) -> None:
-    sentence = rf"ENVIRONMENT={value} cannot be: choose development or production, or unset it"
+    sentence = rf"ENVIRONMENT={value} is invalid: choose development or production, or unset it"
     monkeypatch.setenv("ENVIRONMENT", value)
     with pytest.raises(StackError, match=sentence):
         preflight.refuse_environment()

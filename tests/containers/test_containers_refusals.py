@@ -170,7 +170,7 @@ def test_one_may_name_the_set(docker: Path, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setenv("IMAGE_SET", "today")
     assert images.choose().files == (images.OFFICIAL, images.OFFLINE, images.TODAY)
     monkeypatch.setenv("IMAGE_SET", "newest")
-    with pytest.raises(StackError, match="IMAGE_SET=newest cannot be: choose one of official, debian13, today"):
+    with pytest.raises(StackError, match="IMAGE_SET=newest is invalid: choose one of official, debian13, today"):
         images.choose()
 
 
@@ -315,7 +315,7 @@ def test_runtime_forces_one(docker: Path, monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setenv("RUNTIME", "compose")
     assert for_up("there-is-none")[0] == "compose"
     monkeypatch.setenv("RUNTIME", "podman")
-    with pytest.raises(StackError, match="RUNTIME=podman cannot be: choose one of compose, swarm, native"):
+    with pytest.raises(StackError, match="RUNTIME=podman is invalid: choose one of compose, swarm, native"):
         for_up("there-is-none")
 
 

@@ -37,7 +37,7 @@ def instances(stack: Stack) -> dict[str, str]:
 
 def test_nothing_is_replaced_with_other_secrets_or_without_all_machines(swarm: Stack, tmp_path: Path) -> None:
     make_secrets(tmp_path)
-    assert "runs with other secrets" in rotate_by_hand(swarm, "all", *MANAGERS, SECRETS=str(tmp_path)).stderr
+    assert "does not use the secrets" in rotate_by_hand(swarm, "all", *MANAGERS, SECRETS=str(tmp_path)).stderr
     assert "node-3 belongs to the swarm, too" in rotate_by_hand(swarm, "all", *MANAGERS[:2]).stderr
     assert "'another' does not run on this swarm" in rotate_by_hand(swarm, "--stack=another", *MANAGERS).stderr
 

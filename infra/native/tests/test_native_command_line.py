@@ -36,7 +36,7 @@ def native(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
         (["logs"], "'unit' does not run: start it with: quicksand up --stack unit"),
         (["up", "--stack", "No Name"], "'No Name' is no name for a stack"),
         (["up", "--set", "order"], "'order' is no setting"),
-        (["up", "--replicas", "9"], "9 replicas cannot be"),
+        (["up", "--replicas", "9"], "9 replicas is out of range"),
         (["up", "--base-port", "web"], "BASE_PORT=web is no port"),
     ],
 )

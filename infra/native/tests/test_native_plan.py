@@ -51,7 +51,7 @@ def test_settings_that_cannot_be_passed_on_are_refused(settings: Settings, compl
 
 @pytest.mark.parametrize("replicas", [0, 6])
 def test_impossible_replicas_are_refused(replicas: int) -> None:
-    with pytest.raises(StackError, match=f"{replicas} replicas cannot be"):
+    with pytest.raises(StackError, match=f"{replicas} replicas is out of range"):
         Plan(replicas=replicas)
 
 

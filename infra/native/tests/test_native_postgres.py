@@ -99,7 +99,7 @@ def test_an_unknown_leader_is_said(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(postgres, "_leads", lambda *_: False)
     assert postgres.primary_first(Plan()) == postgres.NODES
     assert postgres.primary(Plan(patroni=False)) == postgres.PRIMARY
-    with pytest.raises(StackError, match="no Postgres node leads now"):
+    with pytest.raises(StackError, match="no Postgres node is the primary"):
         postgres.primary(Plan())
 
 

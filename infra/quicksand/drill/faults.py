@@ -219,7 +219,7 @@ class Premature(Fault):
 
     def check(self, stack: Stack) -> None:
         if stack.runtime != "native":
-            raise StackError("a container cannot be cut off before it starts: use RUNTIME=native")
+            raise StackError("a container cannot be partitioned before it starts: use RUNTIME=native")
         self._cut.check(stack)
 
     @property

@@ -197,7 +197,7 @@ def _secrets(arguments: argparse.Namespace) -> None:
     from quicksand.runtimes.docker.production import make_secrets  # noqa: PLC0415  `status` starts without it
 
     directory = home.expanded(arguments.directory)
-    print(f"{make_secrets(directory)} secrets made in {directory}, which nobody else can enter; what was there stays")
+    print(f"{make_secrets(directory)} secrets made in {directory}, readable only by you; existing files are kept")
     for shared in SHARED_SECRETS:
         setting = f"{shared.variable}={shlex.quote(str(directory.resolve() / shared.place))}"
         print(f"{shared.place} is optional, and production uses it only with {setting}")

@@ -115,4 +115,4 @@ def _allowed(name: str) -> tuple[str, ...]:
         return (forced,)
     if forced in RUNTIMES:
         raise StackError(f"RUNTIME={forced} needs Linux: leave it out, and the stack runs in containers")
-    raise StackError(f"RUNTIME={forced} cannot be: choose one of {', '.join(RUNTIMES)}")
+    raise StackError(f"RUNTIME={forced} is invalid: choose one of {', '.join(RUNTIMES)}")

@@ -361,7 +361,7 @@ class Stack(Protocol):
 
     def up_from(self, cluster: IO[bytes]) -> None:
         """Start a new stack's Postgres nodes, and nothing else, with a cluster that `quicksand.archive` exports."""
-        raise StackError(f"'{self.name}' cannot begin with a restored cluster: use containers, or plain processes")
+        raise StackError(f"'{self.name}' cannot begin with a restored cluster: use the Compose or the native runtime")
 
 
 def _at_once(action: Callable[[str], None], components: Collection[str]) -> None:

@@ -60,7 +60,7 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
         outcomes = await asyncio.gather(*(settle(client, case) for case in cases))
     for case, outcome in zip(cases, outcomes, strict=True):
         print(f"{case.order_id}  {case.words}" + (f"; {outcome}" if outcome else ""))
-    counts = Counter(outcome.partition(":")[0] or "only to be told" for outcome in outcomes)
+    counts = Counter(outcome.partition(":")[0] or "reported only" for outcome in outcomes)
     left = sum(counts[words] for words in TO_DO.values())
     summary = "".join(f", {count:,} {words}" for words, count in sorted(counts.items()))
     advice = "; --apply does that" if left and not apply else "; repeat the command" if left else ""

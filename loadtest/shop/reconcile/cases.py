@@ -38,7 +38,7 @@ def compare(heard: Mapping[UUID, Heard], stored: Mapping[UUID, Stored]) -> list[
 
 def _case(id_: UUID, heard: Heard, order: Stored | None) -> Case | None:
     status = order.status if order else "lost"
-    mailed = ", who has got mail about it" if heard.mails else ""
+    mailed = ", who has received an email about it" if heard.mails else ""
     whose = f"{status}, of {heard.email or 'an unknown customer'}{mailed}"
     if status == "pending" and (heard.kept_cents or heard.called_off):
         return Case(id_, f"{whose}: the provider has had its charge", "wait")
@@ -53,7 +53,7 @@ def _case(id_: UUID, heard: Heard, order: Stored | None) -> Case | None:
 
 def _mailed(id_: UUID, heard: Heard, order: Stored) -> Case | None:
     if heard.mails.keys() - order.mails:
-        return Case(id_, f"{order.status}, but {heard.email} has got mail that says otherwise", "")
+        return Case(id_, f"{order.status}, but {heard.email} has received an email that says otherwise", "")
     if any(len(copies) > 1 for copies in heard.mails.values()):
-        return Case(id_, f"{order.status}, and {heard.email} has got a mail twice", "")
+        return Case(id_, f"{order.status}, and {heard.email} has received an email twice", "")
     return None

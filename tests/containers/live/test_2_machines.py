@@ -83,7 +83,7 @@ def test_a_proxy_in_dockers_configuration_does_not_reach_containers(project: Sta
 def test_the_first_job_says_which_environments_there_are(project: Stack) -> None:
     done = compose(project, "run", "--rm", "--no-deps", "secrets", ENVIRONMENT="staging")
     assert done.returncode == 1
-    assert "ENVIRONMENT=staging cannot be: choose development or production" in done.stdout + done.stderr
+    assert "ENVIRONMENT=staging is invalid: choose development or production" in done.stdout + done.stderr
 
 
 def test_signals_reach_the_broker_itself(project: Stack) -> None:

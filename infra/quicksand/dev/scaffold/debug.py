@@ -52,7 +52,7 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
     if stack.runtime == "native":
         return stack.variables(name)
     if stack.runtime != "compose" or containers.in_production(stack.name):
-        raise StackError(f"'{stack.name}' is no stack for development on this machine: start one with quicksand up")
+        raise StackError(f"'{stack.name}' is not a development stack on this host: start one with quicksand up")
     published, places = stack.published, stack.places
     reached = {"edge": "edge", "edge_internal": "edge"}  # the internal port is not published
     reached |= {one.container: one.served.name for one in SIMULATORS.values()}

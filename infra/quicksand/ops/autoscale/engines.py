@@ -76,7 +76,7 @@ class Swarm:
         each = row["Spec"]["TaskTemplate"].get("Placement", {}).get("MaxReplicas")
         machines = self._docker("node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
         if each and instances > each * machines.count("Ready Active"):
-            raise StackError(f"each machine has its {each} of {service}: add a machine to the swarm")
+            raise StackError(f"each node has its {each} of {service}: add a node to the swarm")
         self._scale(service, instances)
 
     def remove(self, service: str, instances: int) -> None:

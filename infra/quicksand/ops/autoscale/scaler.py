@@ -45,7 +45,7 @@ class Scaler:
         for service in sorted(self.policies, key=lambda service: self._stepped.get(service, -math.inf)):
             if service not in found:
                 self._calm_since.pop(service, None)
-                self._say(service, f"{service} stays as it is: Prometheus has no figures of it")
+                self._say(service, f"{service} stays as it is: Prometheus has no metrics of it")
             elif self._steps(service, found[service]):
                 return
 
@@ -84,7 +84,7 @@ class Scaler:
         elif self._announce(service, wanted):
             self.engine.remove(service, wanted)
         else:
-            raise StackError("the Pushgateway does not answer, so a removal would raise InstanceGone: start it")
+            raise StackError("the Pushgateway does not respond, so a removal would raise InstanceGone: start it")
 
     def _announce(self, service: str, wanted: int) -> bool:
         return push(self.gateway, registry(wanted), job="autoscale", service=service)

@@ -80,7 +80,7 @@ def _take(arguments: argparse.Namespace) -> None:
     found = survey(stack)
     if not only_list:
         if not found.leader:
-            raise StackError("no Postgres node leads, so no backup can be taken: see quicksand status")
+            raise StackError("no Postgres node is the primary, so no backup can be taken: see quicksand status")
         began = time.monotonic()
         ask(stack, found.leader, "take-full" if arguments.full else "take")
         print(f"{found.leader} has taken a backup in {time.monotonic() - began:.1f} s")

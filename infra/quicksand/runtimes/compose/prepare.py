@@ -20,7 +20,7 @@ ENVIRONMENTS = ("development", "production")
 def check_environment() -> None:
     """The services know no other."""
     if (value := os.environ.get("ENVIRONMENT")) not in ENVIRONMENTS:
-        raise SystemExit(f"ENVIRONMENT={value} cannot be: choose {' or '.join(ENVIRONMENTS)}, or unset it")
+        raise SystemExit(f"ENVIRONMENT={value} is invalid: choose {' or '.join(ENVIRONMENTS)}, or unset it")
 
 
 def check_readable(sources: Path) -> None:

@@ -35,7 +35,7 @@ class ComposeStack(container_stack.ContainerStack):
     # -- up and down
 
     def fitness(self) -> str:
-        return f"{engine.refuse_unfit()} answer, with {self.image_set.where}"
+        return f"{engine.refuse_unfit()} are available, with {self.image_set.where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
         started = time.monotonic()
@@ -190,7 +190,7 @@ class ComposeStack(container_stack.ContainerStack):
         return found
 
     def variables(self, component: str) -> dict[str, str]:
-        raise StackError(f"a container has its variables: docker exec {self.find(component).id[:12]} env")
+        raise StackError(f"the variables are in the container: docker exec {self.find(component).id[:12]} env")
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
         options = ["logs", "--tail", str(lines), *(["--follow"] if follow else [])]

@@ -54,7 +54,7 @@ def choose() -> Images:
     """The set that IMAGE_SET names, else the first that can be had. Raises `StackError` where none can."""
     if name := os.environ.get("IMAGE_SET"):
         if name not in SETS:
-            raise StackError(f"IMAGE_SET={name} cannot be: choose one of {', '.join(SETS)}")
+            raise StackError(f"IMAGE_SET={name} is invalid: choose one of {', '.join(SETS)}")
         return SETS[name]
     for one in SETS.values():
         if all(file.exists() for file in one.files) and not _missing(one):

@@ -64,7 +64,7 @@ def shared_file(shared: SharedSecret) -> Path:
 def refuse_environment() -> None:
     """Many a shell exports a variable of this name, for something else."""
     if (value := environment()) not in ENVIRONMENTS:
-        raise StackError(f"ENVIRONMENT={value} cannot be: choose {' or '.join(ENVIRONMENTS)}, or unset it")
+        raise StackError(f"ENVIRONMENT={value} is invalid: choose {' or '.join(ENVIRONMENTS)}, or unset it")
 
 
 def environment() -> str:

@@ -56,7 +56,7 @@ class KubernetesStack(stack.Stack):
     # -- up and down
 
     def fitness(self) -> str:
-        return f"{engine.refuse_unfit()} answer"
+        return f"{engine.refuse_unfit()} are available"
 
     def prepare(self) -> None:
         """Nothing has to be installed."""
@@ -286,7 +286,7 @@ class KubernetesStack(stack.Stack):
 
     def variables(self, component: str) -> NoReturn:
         command = " ".join(self.cluster.kubectl("exec", self._components.running(component)[0].name, "--", "env"))
-        raise StackError(f"a container has its variables: {command}")
+        raise StackError(f"the variables are in the container: {command}")
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
         options = [f"--tail={lines}", *(["--follow"] if follow else [])]
@@ -342,7 +342,7 @@ class KubernetesStack(stack.Stack):
         name, place = self._values["existingSecret"], passwords.FILES["replicator"]
         stored = self.cluster.get("secret", name)[0]["data"][secret.key(place)] if name else ""
         if not {*base64.b64decode(stored).decode().split()} & {*files.read(self.secrets / place)}:
-            raise StackError(f"'{self.name}' runs with other secrets than those in SECRETS={self.secrets}")
+            raise StackError(f"'{self.name}' does not use the secrets in SECRETS={self.secrets}")
         return self.secrets
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:

@@ -50,7 +50,7 @@ def program(layout: Layout, plan: Plan) -> Program:
     return Program(
         name="edge",
         command=command,
-        waits_for="answers",
+        waits_for="responds",
         ready=lambda: probes.listens(plan.ports["edge"]) and probes.http_ok(metrics, "/metrics"),
         ports={name: plan.ports[name] for name in ("edge", "edge-internal", "edge-metrics")},
         environment=environment,

@@ -18,7 +18,7 @@ def program(others: Iterable[Program]) -> Program:
     return Program(
         name="localhost",
         command=(str(FILES[0]), "listen", *passed_on),
-        waits_for="answers on ::1, if there is one",
+        waits_for="responds on ::1, if there is one",
         ready=lambda: not subprocess.run([FILES[0], "check", *passed_on], check=False).returncode,  # noqa: S603  our own
         ports={},
         files=FILES,

@@ -80,7 +80,7 @@ def _program(
     return Program(
         name=name,
         command=(installed(binary), f"--web.listen-address={HOST}:{port}", *options),
-        waits_for=f"answers {answers}",
+        waits_for=f"responds to {answers}",
         ready=lambda: probes.http_ok(port, answers),
         ports={name: port},
         environment=ONE_THREAD,

@@ -151,7 +151,7 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
     return Program(
         name=ETCD,
         command=(installed("etcd"), *(f"--{name}={value}" for name, value in options.items())),
-        waits_for="answers /health",
+        waits_for="responds to /health",
         ready=lambda: probes.http_ok(plan.ports[ETCD], "/health"),
         ports={ETCD: plan.ports[ETCD], "etcd-peers": plan.ports["etcd-peers"]},
         environment=ONE_THREAD,
@@ -165,7 +165,7 @@ def _node(layout: Layout, plan: Plan, node: str) -> Program:
     return Program(
         name=node,
         command=(*reaper, "/bin/sh", f"{place}/start.sh", *patroni),
-        waits_for="leads, or follows synchronously",
+        waits_for="is the primary or a synchronous standby",
         ready=lambda: probes.http_ok(api, "/primary") or probes.http_ok(api, "/sync"),
         ports={node: plan.ports[node], f"{node}-api": api, f"{node}-backups": plan.ports[f"{node}-backups"]},
         environment=environment(layout, plan, node),

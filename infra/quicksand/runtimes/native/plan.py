@@ -31,7 +31,7 @@ class Plan:
 
     def __post_init__(self) -> None:
         if self.replicas is not None and not 1 <= self.replicas <= MAX_REPLICAS:
-            raise StackError(f"{self.replicas} replicas cannot be: choose 1 to {MAX_REPLICAS}")
+            raise StackError(f"{self.replicas} replicas is out of range: choose 1 to {MAX_REPLICAS}")
         for service, variables in self.settings.items():
             if service not in CONFIGURABLE:
                 raise StackError(f"nothing called '{service}' takes settings: choose one of {', '.join(CONFIGURABLE)}")

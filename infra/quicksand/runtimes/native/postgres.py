@@ -63,7 +63,7 @@ def primary(plan: Plan) -> str:
     """The node that leads now. Raises `StackError` where none does."""
     first, _ = primary_first(plan)
     if plan.patroni and not _leads(plan, first):
-        raise StackError("no Postgres node leads now: see quicksand status; after a loss it takes up to 20 s")
+        raise StackError("no Postgres node is the primary: see quicksand status; after a loss it takes up to 20 s")
     return first
 
 

@@ -26,7 +26,7 @@ def program(layout: Layout, plan: Plan) -> Program:
     return Program(
         name="redis",
         command=(installed("redis-server"), str(layout.config / "redis" / "redis.conf")),
-        waits_for="answers PING",
+        waits_for="responds to PING",
         ready=lambda: _answers(layout, port),
         ports={"redis": port},
         files=(layout.config / "redis" / "redis.conf", layout.data("redis") / FUNCTIONS.name),  # not the users

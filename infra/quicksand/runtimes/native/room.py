@@ -27,7 +27,7 @@ def program(layout: Layout, plan: Plan) -> Program:
     return Program(
         name=ROOM,
         command=(str(PYTHON), "-m", "quicksand.control_room"),
-        waits_for="answers /room/healthz",
+        waits_for="responds to /room/healthz",
         ready=lambda: probes.http_ok(port, "/room/healthz"),
         ports={ROOM: port},
         environment={

@@ -70,7 +70,7 @@ def _service(layout: Layout, plan: Plan, component: str) -> Program:
     return Program(
         name=component,
         command=(*firewall.member(plan.ports[component]), str(PYTHON), "-m", "chassis", "serve", service),
-        waits_for="answers /readyz",
+        waits_for="responds to /readyz",
         ready=lambda: probes.http_ok(internal, "/readyz"),
         waiting=lambda: probes.waiting_at(internal),
         ports={component: plan.ports[component], f"{component} (internal)": internal},
@@ -85,7 +85,7 @@ def _simulator(layout: Layout, plan: Plan, simulator: Simulator) -> Program:
     return Program(
         name=name,
         command=(str(PYTHON), "-m", name),
-        waits_for=f"answers {simulator.ready}",
+        waits_for=f"responds to {simulator.ready}",
         ready=lambda: probes.http_ok(plan.ports[name], simulator.ready),
         ports={port.name: plan.ports[port.name] for port in simulator.ports.values()},
         environment={

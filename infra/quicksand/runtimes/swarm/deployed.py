@@ -95,7 +95,7 @@ class DeployedStack(container_stack.ContainerStack):
             raise StackError("secrets are rotated node by node, and one is down or drained: see docker node ls")
         used = passwords.first(self.find(self.primary).execute("cat", "/run/secrets/replicator"))
         if used not in rotation.read(self.secrets / passwords.FILES["replicator"]):
-            raise StackError(f"'{self.name}' runs with other secrets than those in SECRETS={self.secrets}")
+            raise StackError(f"'{self.name}' does not use the secrets in SECRETS={self.secrets}")
 
     def tell_services(self) -> None:
         self._replace(self._handover(newest=False), *SERVICES)

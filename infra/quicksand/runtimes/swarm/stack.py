@@ -37,7 +37,7 @@ class SwarmStack(deployed.DeployedStack):
     def fitness(self) -> str:
         refuse_project()
         lab.refuse_unfit()
-        return f"{engine.refuse_unfit()} answer, with {sets.choose().where}"
+        return f"{engine.refuse_unfit()} are available, with {sets.choose().where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
         from quicksand.runtimes.swarm.deploy import deploy, images_of  # noqa: PLC0415  needs PyYAML, as nobody else here
@@ -285,7 +285,7 @@ class SwarmStack(deployed.DeployedStack):
         return ports.edges(self.containers.values())
 
     def variables(self, component: str) -> NoReturn:
-        raise StackError("a container has its variables: see infra/swarm/stack.yml")
+        raise StackError("the variables are in the container: see infra/swarm/stack.yml")
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
         options = ["--tail", str(lines), *(["--follow"] if follow else [])]

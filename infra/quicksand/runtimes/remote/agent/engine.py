@@ -107,7 +107,7 @@ class Engine:
                 said = await answer.json(content_type=None)
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:
             raise StackError(
-                f"the container engine does not answer ({error}): HANDS_SOCKET names its socket, HANDS_GROUP its group"
+                f"the container engine does not respond ({error}): HANDS_SOCKET names its socket, HANDS_GROUP its group"
             ) from None
         if answer.status >= 400:
             raise StackError(f"the container engine refused: {said['message']}")
