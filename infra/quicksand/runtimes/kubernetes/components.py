@@ -1,8 +1,7 @@
-"""Stopping, starting and breaking one component, or one node of the lab.
+"""Stopping, starting and breaking one component.
 
 Kubernetes restarts what is killed and replaces what is deleted. So a component stays down only by a lower number of
-replicas, or for a Postgres member by the file `hold` in its volume. Freezing, cutting off and everything about nodes
-need the lab: no other cluster's nodes are ever touched.
+replicas, or for a Postgres member by the file `hold` in its volume. Freezing and network partitions need the lab.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -19,7 +18,6 @@ from quicksand.runtimes.kubernetes.release import CLUSTERED, REPLICAS, STOPPED, 
 
 HOLD = "/var/lib/postgresql/data/hold"
 STOP_SECONDS = 300.0
-DRAIN_SECONDS = 600
 _changing = Lock()  # instances get their names by counting, so they are stopped one at a time
 
 
@@ -148,11 +146,6 @@ class Components:
             for same in self._read().pods:
                 if same.name == pod.name and same.container_id:
                     _iptables(same, "--flush")
-
-    def drain(self, node: str) -> None:
-        """Evict its pods as the disruption budgets allow."""
-        options = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={DRAIN_SECONDS}s")
-        self._cluster.run("drain", node, *options, timeout_seconds=DRAIN_SECONDS + 10)
 
     def refuse_outside_lab(self, what: str) -> None:
         if not self._cluster.is_lab:

@@ -20,6 +20,7 @@ from quicksand.runtimes.kubernetes import forwarder, lab, readiness, rotation, s
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.lab.layout import CONTROL
+from quicksand.runtimes.kubernetes.nodes import Nodes
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Component, Settings, StackError, remembered
 from quicksand.stack import rotation as files
@@ -52,6 +53,10 @@ class KubernetesStack(stack.Stack):
     @cached_property
     def _components(self) -> Components:
         return Components(self.cluster, self.release)
+
+    @cached_property
+    def _nodes(self) -> Nodes:
+        return Nodes(self.cluster)
 
     # -- up and down
 
@@ -118,72 +123,48 @@ class KubernetesStack(stack.Stack):
 
     # -- one component, or a node of the lab
 
-    def _is_node(self, component: str) -> bool:
-        return self.cluster.is_lab and component in lab.NODES
+    def _actor(self, component: str) -> Components | Nodes:
+        return self._nodes if component in self._nodes.names else self._components
+
+    def _freezer(self, component: str) -> Components | Nodes:
+        return self._nodes if self.cluster.is_lab and component == CONTROL else self._actor(component)
 
     def actions(self, component: str) -> frozenset[str]:
         missing = set() if self.cluster.is_lab else {"freeze"}
         return stack.ACTIONS - missing - ({"stop", "lose"} if component.startswith("rabbitmq-") else set())
 
     def kill(self, component: str) -> None:
-        if self._is_node(component):
-            lab.kill(component)
-            lab.start(component)
-        else:
-            self._components.kill(component)
+        self._actor(component).kill(component)
 
     def lose(self, component: str) -> None:
-        if self._is_node(component):
-            lab.kill(component)
-        else:
-            self._components.stop(component, gracefully=False)
+        self._actor(component).stop(component, gracefully=False)
 
     def freeze(self, component: str) -> None:
         """A node is partitioned from the others, and keeps running. Of `control-plane`, the API server is frozen."""
-        if self._is_node(component):
-            lab.partition(component)
-        elif self.cluster.is_lab and component == CONTROL:
-            lab.freeze_api_server()
-        else:
-            self._components.freeze(component)
+        self._freezer(component).freeze(component)
 
     def resume(self, component: str) -> None:
-        if self._is_node(component):
-            lab.heal(component)
-        elif self.cluster.is_lab and component == CONTROL:
-            lab.resume_api_server()
-        else:
-            self._components.resume(component)
+        self._freezer(component).resume(component)
 
     def stop(self, component: str) -> None:
         """A node is drained."""
-        if self._is_node(component):
-            self._components.drain(component)
-        else:
-            self._components.stop(component)
+        self._actor(component).stop(component)
 
     def launch(self, component: str) -> None:
-        if self._is_node(component):
-            lab.start(component)
-            self.cluster.run("uncordon", component)
-        else:
-            self._components.launch(component)
+        self._actor(component).launch(component)
 
     def start(self, component: str) -> None:
         self.launch(component)
         self.wait_ready(component)
 
     def restart(self, component: str) -> None:
-        if self._is_node(component):
-            super().restart(component)
-        else:
-            self._components.restart(component)
-            self.wait_ready(component)
+        self._actor(component).restart(component)
+        self.wait_ready(component)
 
     def check(self, component: str) -> Callable[[], bool]:
         """An instance that starts is the youngest, whatever its name was. So all of its service's must be ready."""
-        if self._is_node(component):
-            return lambda: self._node_states()[component] == "ready" and component in lab.ready_nodes()
+        if component in self._nodes.names:
+            return partial(self._nodes.is_ready, component)
         self._components.pods(component)
 
         def is_ready() -> bool:
@@ -225,7 +206,7 @@ class KubernetesStack(stack.Stack):
     def components(self) -> list[Component]:
         release = self.release()
         stopped = {name for workload in release.workloads.values() for name in workload.stopped}
-        nodes = [Component(name, state, 0, 0.0, ()) for name, state in self._node_states().items()]
+        nodes = [Component(name, state, 0, 0.0, ()) for name, state in self._nodes.states().items()]
         return nodes + [self._shown(name, pod, is_stopped=name in stopped) for name, pod in release.components.items()]
 
     def _shown(self, name: str, pod: Pod | None, *, is_stopped: bool) -> Component:
@@ -237,26 +218,10 @@ class KubernetesStack(stack.Stack):
         ports = [port for key, port in self.published.items() if forwarder.SERVICES[key][0] in {name, pod.workload}]
         return Component(name, state, 0, pod.started, tuple(ports), node=pod.node)
 
-    def _node_states(self) -> dict[str, str]:
-        """Of the lab's nodes; none of another cluster."""
-        found = {}
-        for row in self.cluster.get("nodes") if self.cluster.is_lab else ():
-            name = row["metadata"]["name"]
-            is_ready = any(each["type"] == "Ready" and each["status"] == "True" for each in row["status"]["conditions"])
-            states = {
-                "down": not lab.is_up(name),
-                "partitioned": lab.is_partitioned(name),
-                "drained": row["spec"].get("unschedulable"),
-            }
-            found[name] = next(
-                (state for state, holds in states.items() if holds), "ready" if is_ready else "not ready"
-            )
-        return found
-
     def names(self) -> list[str]:
         release = self.release()
         together = {"rabbitmq"} & release.workloads.keys() - release.components.keys()
-        return [*(lab.NODES if self.cluster.is_lab else ()), *release.components, *together]
+        return [*self._nodes.names, *release.components, *together]
 
     def instances(self, service: str) -> list[str]:
         release = self.release()

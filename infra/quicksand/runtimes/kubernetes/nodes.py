@@ -1,0 +1,69 @@
+"""Stopping, starting and breaking a node of the lab. No other cluster's nodes are ever touched."""
+
+from quicksand.runtimes.kubernetes import lab
+from quicksand.runtimes.kubernetes.cluster import Cluster, Row
+from quicksand.runtimes.kubernetes.lab.layout import CONTROL
+
+DRAIN_SECONDS = 600
+
+
+class Nodes:
+    """Has the actions of `Components`, for the names in `names`. Each method raises `StackError`."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+        self.names = lab.NODES if cluster.is_lab else ()
+
+    def kill(self, node: str) -> None:
+        """A power loss, and a boot."""
+        lab.kill(node)
+        lab.start(node)
+
+    def restart(self, node: str) -> None:
+        self.stop(node)
+        self.launch(node)
+
+    def stop(self, node: str, *, gracefully: bool = True) -> None:
+        """Evict its pods as the disruption budgets allow. Otherwise, a power loss."""
+        if gracefully:
+            options = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={DRAIN_SECONDS}s")
+            self._cluster.run("drain", node, *options, timeout_seconds=DRAIN_SECONDS + 10)
+        else:
+            lab.kill(node)
+
+    def launch(self, node: str) -> None:
+        """Undo `stop`, without waiting until it is ready."""
+        lab.start(node)
+        self._cluster.run("uncordon", node)
+
+    def freeze(self, node: str) -> None:
+        """Partition it from the others; it keeps running. Of `control-plane`, freeze the API server."""
+        if node == CONTROL:
+            lab.freeze_api_server()
+        else:
+            lab.partition(node)
+
+    def resume(self, node: str) -> None:
+        if node == CONTROL:
+            lab.resume_api_server()
+        else:
+            lab.heal(node)
+
+    def is_ready(self, node: str) -> bool:
+        return self.states()[node] == "ready" and node in lab.ready_nodes()
+
+    def states(self) -> dict[str, str]:
+        """By name: down, partitioned, drained, not ready or ready."""
+        return {row["metadata"]["name"]: _state(row) for row in self._cluster.get("nodes")} if self.names else {}
+
+
+def _state(row: Row) -> str:
+    name = row["metadata"]["name"]
+    if not lab.is_up(name):
+        return "down"
+    if lab.is_partitioned(name):
+        return "partitioned"
+    if row["spec"].get("unschedulable"):
+        return "drained"
+    is_ready = any(each["type"] == "Ready" and each["status"] == "True" for each in row["status"]["conditions"])
+    return "ready" if is_ready else "not ready"
