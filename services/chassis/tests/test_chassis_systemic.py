@@ -203,7 +203,8 @@ async def test_a_request_does_not_wait_for_a_locked_table_as_long_as_for_a_failo
     shop.plan(database, impatient, impatient)
     async with sql.transaction():
         await sql.execute("LOCK TABLE things")
-        assert (await shop.make(path=ALONE)).status == 503
+        answer = await shop.make(path=ALONE)
+    assert (answer.status, answer.body["detail"]) == (503, "a row or table is locked by another transaction; try again")
     assert shop.plans.acts == [impatient]
 
 

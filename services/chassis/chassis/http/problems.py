@@ -13,6 +13,7 @@ from starlette.routing import Match
 
 from chassis.data import DomainError
 from chassis.data.database import transient
+from chassis.data.errors import lock_timed_out
 from chassis.data.systemic import systemic
 from chassis.telemetry import get_logger
 
@@ -126,6 +127,8 @@ async def of_bug(request: Request, error: Exception) -> JSONResponse:
     """The response to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
     if systemic(error):
         return _of_systemic(request, error)
+    if lock_timed_out(error):
+        return problem(503, "a row or table is locked by another transaction; try again", headers=LATER)
     if transient(error):
         return _unavailable()
     get_logger().error("a request failed", exc_info=error)
