@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import subprocess
 
 import aiohttp
 import pytest
@@ -25,8 +26,11 @@ CONTEXT = "another-cluster"
 async def test_the_commands_reach_another_cluster_through_kubectl(stack, tmp_path):
     """Under another name, the lab is a cluster like any other."""
     config = tmp_path / "kubeconfig"
-    config.write_text(lab.KUBECONFIG.read_text().replace(lab.CONTEXT, CONTEXT))
+    config.write_text(lab.KUBECONFIG.read_text())
+    kubectl = lab.program("kubectl")
+    subprocess.run([kubectl, f"--kubeconfig={config}", "config", "rename-context", lab.CONTEXT, CONTEXT], check=True)
     variables = {"KUBECONFIG": str(config), target.CONTEXT: CONTEXT, "SECRETS": str(stack.secrets), "NO_PROXY": "*"}
+    variables["PATH"] = f"{kubectl.parent}:{os.environ['PATH']}"
 
     async def typed(command):
         done = await run(stack, command, environment=os.environ | variables)
