@@ -3,7 +3,6 @@
 import asyncio
 import json
 import os
-import subprocess
 
 import aiohttp
 import pytest
@@ -27,16 +26,15 @@ async def test_the_commands_reach_another_cluster_through_kubectl(stack, tmp_pat
     """Under another name, the lab is a cluster like any other."""
     config = tmp_path / "kubeconfig"
     config.write_text(lab.KUBECONFIG.read_text())
-    kubectl = lab.program("kubectl")
-    subprocess.run([kubectl, f"--kubeconfig={config}", "config", "rename-context", lab.CONTEXT, CONTEXT], check=True)
     variables = {"KUBECONFIG": str(config), target.CONTEXT: CONTEXT, "SECRETS": str(stack.secrets), "NO_PROXY": "*"}
-    variables["PATH"] = f"{kubectl.parent}:{os.environ['PATH']}"
+    variables["PATH"] = f"{lab.program('kubectl').parent}:{os.environ['PATH']}"
 
     async def typed(command):
         done = await run(stack, command, environment=os.environ | variables)
         assert done.status == 0, done.said
         return done.said
 
+    await typed(f"kubectl config rename-context {lab.CONTEXT} {CONTEXT}")
     try:
         assert "postgres-3" in await typed("quicksand status")
         assert "every invariant holds" in await typed("quicksand demo")
