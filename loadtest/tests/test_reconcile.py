@@ -24,8 +24,8 @@ CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))
         (Heard(called_off=True), CONFIRMED._replace(status="pending"), "wait", "has had its charge"),
         (Heard(called_off=True), CONFIRMED, "cancel", "although it was cancelled"),
         (Heard(cancelled=True), CONFIRMED._replace(status="pending"), "cancel", "although it was cancelled"),
-        (Heard(mails={"other": {"a"}}), CONFIRMED, "", "mail that says otherwise"),
-        (Heard(mails={"mail": {"a", "b"}}), CONFIRMED, "", "a mail twice"),
+        (Heard(mails={"other": {"a"}}), CONFIRMED, "", "an email that says otherwise"),
+        (Heard(mails={"mail": {"a", "b"}}), CONFIRMED, "", "an email twice"),
     ],
 )
 def test_each_difference_has_its_remedy(heard: Heard, stored: Stored | None, remedy: str, words: str) -> None:
