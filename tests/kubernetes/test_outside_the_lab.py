@@ -38,7 +38,7 @@ async def test_the_commands_reach_another_cluster_through_kubectl(stack, tmp_pat
     try:
         assert "postgres-3" in await typed("quicksand status")
         assert "every invariant holds" in await typed("quicksand demo")
-        await typed("quicksand restart edge-1 && quicksand restart edge-1")  # the older pod, twice: each tunnel ends
+        await typed("quicksand restart edge && quicksand restart edge")  # the older pod, twice: each tunnel ends
         await typed("quicksand failover")
         assert "every invariant holds" in await typed("quicksand demo")
     finally:
