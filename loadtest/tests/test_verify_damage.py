@@ -304,7 +304,11 @@ async def test_the_report_does_not_depend_on_the_slices(world: World, monkeypatc
         monkeypatch.setattr(facts, "ROWS_EACH", 1)
         sliced = await world.check(explained=STRANGER)
     assert red(sliced) >= {1, 3, 5, 12}
-    assert sliced.document["invariants"][1:] == at_once.document["invariants"][1:]
+    # The replica is not checked in slices, and its count includes rows that expire meanwhile.
+    first, second = (
+        [one for one in each.document["invariants"][1:] if one["name"] != "replica"] for each in (at_once, sliced)
+    )
+    assert second == first
 
 
 async def test_a_mail_that_arrives_between_two_pages_doubles_no_other(
