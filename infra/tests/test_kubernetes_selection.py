@@ -3,8 +3,10 @@
 import pytest
 
 from quicksand.base.errors import StackError
+from quicksand.ops import starting
 from quicksand.runtimes import select
 from quicksand.runtimes.kubernetes import target
+from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import remembered
 
 NAME = "selection"
@@ -32,6 +34,24 @@ def test_both_select_the_cluster_unless_another_runtime_is_named(monkeypatch):
     assert select.for_up(NAME) == ("kubernetes", "its cluster is named")
     monkeypatch.setenv("RUNTIME", "compose")
     assert select.for_up(NAME) == ("compose", "RUNTIME says so")
+
+
+def test_the_demo_deploys_nothing_to_a_cluster_that_does_not_respond(monkeypatch):
+    def fail(_):
+        raise StackError("the cluster 'mine' does not respond")
+
+    remembered.started(NAME, "kubernetes", None)
+    monkeypatch.setattr(KubernetesStack, "release", fail)
+    monkeypatch.setattr(starting, "up", lambda *_, **__: pytest.fail("it deploys"))
+    with pytest.raises(StackError, match="does not respond; to run on this host instead, set RUNTIME=compose"):
+        starting.unless_running(NAME)
+
+
+def test_the_advice_after_ctrl_c_names_the_cluster_and_the_stack(monkeypatch):
+    monkeypatch.setenv(target.CONTEXT, "mine")
+    monkeypatch.setenv(target.NAMESPACE, "ours")
+    command = starting.interrupted(NAME).partition("end it with: ")[2]
+    assert command == f"QUICKSAND_CONTEXT=mine QUICKSAND_NAMESPACE=ours quicksand down --stack {NAME}"
 
 
 def test_the_options_of_one_cluster_are_not_used_for_another(monkeypatch):

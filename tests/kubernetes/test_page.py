@@ -62,6 +62,21 @@ def test_try_it_in_the_lab(shell):
     assert "every invariant holds" in output["verify"]
 
 
+def test_install_with_helm(shell, tmp_path):
+    """The lab's own way of loading images stands in for the build and for kind."""
+    *_, install, test, forward = commands("Install with Helm")
+    values = _load_images(["1.0.0"]) | {"image": {"prefix": f"{NAME}-", "tag": "1.0.0"}}
+    (tmp_path / "images.yaml").write_text(yaml.safe_dump(values))
+
+    shell(f"{install} --values ~/images.yaml")
+
+    assert "every invariant holds" in shell(test)
+    port = free_base()
+    forward = forward.partition("#")[0].replace("8080", f"{port}:8080")
+    page = f"curl --fail --silent --retry 30 --retry-connrefused --retry-delay 1 http://127.0.0.1:{port}/products"
+    assert "price" in shell(f"{forward} > /dev/null & trap 'kill $!' EXIT; {page}")
+
+
 def test_from_production_secrets_to_the_uninstall(shell, tmp_path):
     *prepare, install, test = commands("Production")
     for line in prepare:
@@ -88,15 +103,21 @@ def test_from_production_secrets_to_the_uninstall(shell, tmp_path):
     assert not shell(f"kubectl --namespace {RELEASE} get persistentvolumeclaims --output name")
 
 
-def _fill_in(file):
-    """With bundled servers and simulators, because the lab has no others. As few of everything as can fail over."""
-    values = yaml.safe_load(file.read_text())
+def _load_images(tags):
+    """Returns the values that name the third-party images."""
     built = images.provide(NAME, Cluster(lab.CONTEXT, RELEASE), "", print)
-    versions = {f"{NAME}-{name}:{tag}": f"{NAME}-{name}" for name in images.BUILT for tag in ("1.0.0", "1.1.0")}
+    versions = {f"{NAME}-{name}:{tag}": f"{NAME}-{name}" for name in images.BUILT for tag in tags}
     for version, image in versions.items():
         docker.run("tag", image, version)
     lab.load_images([*versions], print)
     docker.run("image", "rm", "--no-prune", *versions)
+    return built
+
+
+def _fill_in(file):
+    """With bundled servers and simulators, because the lab has no others. As few of everything as can fail over."""
+    values = yaml.safe_load(file.read_text())
+    built = _load_images(["1.0.0", "1.1.0"])
     for line in ("redis", "simulators", "pod", "prometheusOperator"):
         del values[line]
     values |= {"postgres": {"members": 2}, "rabbitmq": {"members": 1}, "service": {"minReplicas": 1}}

@@ -11,6 +11,7 @@ from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.kubernetes import lab
+from quicksand.stack import StackError
 from restore.story import Scene, deleted_and_restored
 
 pytestmark = pytest.mark.long
@@ -92,6 +93,46 @@ async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
             finally:
                 await watched.helm("rollback", stack.name, "--force-conflicts")
         assert {pod.name for pod in pods() if pod.ready} == serving
+
+
+async def test_the_job_of_a_failed_upgrade_applies_nothing_after_the_next_one(stack, shop, told, request):
+    def jobs():
+        return {job["metadata"]["name"] for job in stack.release().jobs if "topology" in job["metadata"]["name"]}
+
+    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
+        async with watched.fault("a failed upgrade, and another one", unnoticed=True):
+            with pytest.raises(StackError):
+                await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=missing", "--wait", "--timeout=5s")
+            (abandoned,) = jobs()
+            await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=rabbitmq")
+        (current,) = jobs() - {abandoned}
+        output = {name: stack.cluster.run("logs", f"job/{name}") for name in (abandoned, current)}
+        stack.cluster.run("delete", "job", abandoned)
+        assert [name for name, text in output.items() if "a later upgrade has replaced" in text] == [abandoned]
+
+
+async def test_with_downtime_a_migration_starts_after_the_old_pods_have_ended(stack, shop, told, request):
+    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
+        old, earlier = ({pod.name for pod in stack.release().pods_of(name)} for name in ("order", "migrate-order"))
+
+        def migrating_beside():
+            pods = stack.release().pods
+            migrations = [pod for pod in pods if pod.workload == "migrate-order" and pod.name not in earlier]
+            began = any(pod.status.get("state", {}).keys() & {"running", "terminated"} for pod in migrations)
+            return {pod.name for pod in pods if pod.name in old and pod.started} if began else None
+
+        async with watched.fault("an upgrade with downtime"):
+            await watched.upgrade("--set=migrations.allowDowntime=true", "--set=service.pod.annotations.version=next")
+            try:
+                beside = await eventually(
+                    lambda: asyncio.to_thread(migrating_beside),
+                    lambda found: found is not None,
+                    seconds=RECOVERY_SECONDS,
+                    poll_seconds=1,
+                )
+            finally:
+                await watched.upgrade("--set=migrations.allowDowntime=false")
+        assert beside == set()
 
 
 async def test_a_service_is_scaled_from_one_to_three_and_back(stack, loaded):

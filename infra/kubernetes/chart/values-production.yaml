@@ -1,5 +1,5 @@
 # For production: your images, your passwords, your servers and your Prometheus. Copy this file, and fill in what is empty.
-# To keep a bundled server, remove its lines.
+# To keep a bundled server, remove its line, and its settings in service.env.
 environment: production
 existingSecret: quicksand  # quicksand kubernetes secret ~/quicksand-secrets | kubectl apply --server-side -n NAMESPACE -f -
 certificatesSecret: ""     # one with the key ca.pem, if a private CA has signed your servers' certificates
@@ -7,9 +7,9 @@ certificatesSecret: ""     # one with the key ca.pem, if a private CA has signed
 image:
   prefix: ""               # registry.example/team/
   tag: latest              # a version, or a commit
-  tags: {postgres: ""}     # of a bundled Postgres; if it is empty, every new tag restarts all members
+  tags: {postgres: ""}     # of a bundled Postgres, so that a new `tag` does not restart it; change it when you add a service
 
-pod: {spreadOverZones: true}
+pod: {spreadOverZones: true, minNodes: 3}
 
 service:
   minReplicas: 3
@@ -29,6 +29,7 @@ simulators: {enabled: false}
 
 edge:
   replicas: 3
+  preStopSeconds: 30
   trustedProxies: []       # the network of the Ingress controller's pods
 ingress: {enabled: true, className: "", host: "", tlsSecret: ""}
 

@@ -40,6 +40,9 @@ pod:
   affinity: {}
   priorityClassName: ""
   spreadOverZones: false   # true on a cluster whose nodes all have a zone; pods are always spread over nodes
+  # With fewer schedulable nodes, a member of Postgres or RabbitMQ waits rather than share a node with another. Set 3 where
+  # volumes can move: a drain would leave two members on one node, and nothing moves them apart again.
+  minNodes: 1
   lostNodeSeconds: 10      # a pod without a volume leaves an unreachable node after this long; Kubernetes' default is 300
 
 # No container has a CPU limit by default: a throttled process misses its heartbeats.
@@ -63,13 +66,14 @@ migrations:
 # HAProxy, the one way in.
 edge:
   replicas: 2
+  preStopSeconds: 5        # a stopping pod serves this long; a cloud's load balancer needs about 30 to take it out
   balance: leastconn       # or roundrobin, source
   env: {}                  # QS_CORS_ORIGINS, and what the front ends need for a login
   # The networks of an Ingress controller or another proxy in front. For their requests, the limits per client apply to the
   # last address in X-Forwarded-For. Without them, all clients behind a proxy share one limit.
   trustedProxies: []
   service:
-    type: ClusterIP        # NodePort and LoadBalancer keep the client's address
+    type: ClusterIP        # NodePort and LoadBalancer keep the client's address, and need controlRoom.enabled=false
     nodePort: null
     annotations: {}
   resources:

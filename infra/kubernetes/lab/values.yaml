@@ -1,5 +1,7 @@
 # The chart's values in the lab, unless `quicksand up --values` sets others.
 
+pod: {minNodes: 3}
+
 # These have one pod with a local volume. On node-3, they keep running while a drill breaks another node.
 simulators:
   pod: &witness {nodeSelector: {kubernetes.io/hostname: node-3}}

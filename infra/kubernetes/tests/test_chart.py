@@ -86,6 +86,9 @@ def test_each_values_file_passes_helms_lint(file: str) -> None:
         ("ingress.enabled=true,edge.trustedProxies={10.1.0.0/16}", "ingress.enabled is true: set ingress.host"),
         ("ingress.enabled=true,ingress.host=shop.example", "share one rate limit: set edge.trustedProxies"),
         ("monitoring.enabled=false", "grafana.enabled needs the bundled Prometheus"),
+        ("edge.service.type=LoadBalancer", "a LoadBalancer would publish it: set controlRoom.enabled=false"),
+        ("service.env.QS_BROKER_TLS=true", "the bundled rabbitmq has no TLS: remove QS_BROKER_TLS and QS_BROKER_PORT"),
+        ("services.order.env.QS_DATABASE_TLS=True", "the bundled postgres has no TLS: remove QS_DATABASE_TLS from"),
     ],
 )
 def test_values_that_cannot_work_are_rejected_with_advice(values: str, message: str) -> None:
@@ -158,6 +161,13 @@ def test_the_laptop_requests_less_than_3_gb(rendered: dict[str, Objects]) -> Non
 def test_only_pods_that_use_the_api_have_a_token(rendered: dict[str, Objects]) -> None:
     found = {name for name, pod in pods(rendered["values.yaml"]).items() if pod["spec"]["automountServiceAccountToken"]}
     assert found == {"postgres", "prometheus", "topology", "workload-exporter"}
+
+
+def test_in_production_two_members_never_share_one_of_three_nodes() -> None:
+    bundled = ("postgres.enabled=true", "service.env.QS_DATABASE_TLS=false")
+    postgres = pods(render(*FILLED[PRODUCTION], *bundled, file=PRODUCTION))["postgres"]
+    (by_node,) = [one for one in postgres["spec"]["topologySpreadConstraints"] if "hostname" in one["topologyKey"]]
+    assert (by_node["whenUnsatisfiable"], by_node["maxSkew"], by_node["minDomains"]) == ("DoNotSchedule", 1, 3)
 
 
 # -- secrets

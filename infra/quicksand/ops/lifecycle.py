@@ -42,7 +42,7 @@ def main() -> None:
     except StackError as error:
         sys.exit(str(error))
     except KeyboardInterrupt:
-        sys.exit(starting.INTERRUPTED)
+        sys.exit(starting.interrupted(getattr(arguments, "stack", None)))
 
 
 def _export_cluster(arguments: argparse.Namespace) -> None:

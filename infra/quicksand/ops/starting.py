@@ -1,6 +1,7 @@
 """Starting a stack from the command line: `up`, and `demo` where none runs."""
 
 import os
+import shlex
 from contextlib import suppress
 from functools import partial
 
@@ -8,10 +9,9 @@ from quicksand.base import addresses, login
 from quicksand.base.ports import parse_base, split_instance
 from quicksand.base.services import SERVICES
 from quicksand.ops import faults
-from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, running
+from quicksand.runtimes.kubernetes import target
+from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
 from quicksand.stack import Settings, Stack, StackError, remembered
-
-INTERRUPTED = "interrupted: what was started keeps running; end it with: quicksand down"
 
 _say = partial(print, flush=True)
 
@@ -49,13 +49,22 @@ def unless_running(name: str | None) -> None:
             return
     except ForeignError:
         raise
-    except StackError:
-        pass
+    except StackError as error:
+        if is_on_cluster(name or remembered.name_or_default()):  # only `up` itself deploys there
+            raise StackError(f"{error}; to run on this host instead, set RUNTIME=compose or RUNTIME=native") from None
     try:
         up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None))
     except KeyboardInterrupt:
-        raise StackError(INTERRUPTED) from None
+        raise StackError(interrupted(name)) from None
     _say()
+
+
+def interrupted(name: str | None) -> str:
+    """Advice after Ctrl-C. The clone may not remember this stack yet, so the command names all that was given."""
+    name = name or os.environ.get("STACK")
+    given = [f"{each}={os.environ[each]}" for each in (target.CONTEXT, target.NAMESPACE) if os.environ.get(each)]
+    command = shlex.join([*given, "quicksand", "down", *(["--stack", name] if name else [])])
+    return f"interrupted: what was started keeps running; end it with: {command}"
 
 
 def with_new_services(name: str | None) -> Stack:

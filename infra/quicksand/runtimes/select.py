@@ -89,6 +89,11 @@ def for_down(name: str | None) -> str:
     return next((runtime for runtime in allowed if implementation(runtime)(name).exists), allowed[-1])
 
 
+def is_on_cluster(name: str) -> bool:
+    """Whether commands look for this stack on Kubernetes. Raises `StackError` if RUNTIME is invalid."""
+    return _allowed(name) == ("kubernetes",)
+
+
 def _holders(name: str) -> list[str]:
     """Who has databases of this stack, the one where it ran last first. Raises `StackError` if that cannot be asked."""
     last, found = remembered.runtime(name), []

@@ -64,6 +64,9 @@ spec:
     - topologyKey: {{ $key }}
       maxSkew: 1
       whenUnsatisfiable: {{ $otherwise }}
+      {{- if eq $otherwise "DoNotSchedule" }}
+      minDomains: {{ $pod.minNodes }}
+      {{- end }}
       nodeTaintsPolicy: Honor
       matchLabelKeys: [pod-template-hash]
       labelSelector:

@@ -36,7 +36,7 @@ spec:
   selector:
     matchLabels: {{- include "quicksand.selector" $it | nindent 6 }}
   template:
-    {{- include "quicksand.pod" (dict "root" . "name" "edge" "user" 99 "networks" $project.components.edge.networks "values" .Values.edge.pod "graceSeconds" 90 "config" (join "" $checksums)) | nindent 4 }}
+    {{- include "quicksand.pod" (dict "root" . "name" "edge" "user" 99 "networks" $project.components.edge.networks "values" .Values.edge.pod "graceSeconds" (add 85 .Values.edge.preStopSeconds) "config" (join "" $checksums)) | nindent 4 }}
       containers:
         - {{- include "quicksand.container" (dict "root" . "name" "edge" "image" (include "quicksand.thirdPartyImage" (dict "root" . "name" "haproxy")) "resources" .Values.edge.resources "env" $env) | nindent 10 }}
           args: [haproxy, -db, -f, /etc/edge/haproxy.cfg, -f, /etc/edge/front.cfg, -f, /etc/edge/kubernetes.cfg]
@@ -49,7 +49,7 @@ spec:
           readinessProbe: {httpGet: {path: /alive, port: metrics}, initialDelaySeconds: 4, periodSeconds: 2, timeoutSeconds: 5}
           livenessProbe: {httpGet: {path: /alive, port: metrics}, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6}
           lifecycle:  # until no node routes to it any more; then the image's SIGUSR1 stops it gracefully
-            preStop: {sleep: {seconds: 5}}
+            preStop: {sleep: {seconds: {{ .Values.edge.preStopSeconds }}}}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             {{- range $name, $directory := $project.edgeDirectories }}

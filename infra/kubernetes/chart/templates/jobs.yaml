@@ -3,6 +3,13 @@
 {{- $service := include "quicksand.service" . | fromYaml }}
 {{- include "quicksand.pod" (dict "root" .root "name" (print "migrate-" .name) "user" 10001 "networks" $service.migration.networks "values" .root.Values.tools.pod) }}
   restartPolicy: Never
+  {{- if .root.Values.migrations.allowDowntime }}
+  serviceAccountName: workload-reader
+  initContainers:  # only this one has a token: Kubernetes would mount it below the read-only /run/secrets
+    - {{- include "quicksand.container" (dict "root" .root "name" "old-pods" "image" (include "quicksand.image" (dict "root" .root "name" "tools")) "resources" .root.Values.tools.resources) | nindent 6 }}
+      command: [python, -m, quicksand.runtimes.kubernetes.in_cluster.rollout]
+      volumeMounts: [{name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}]
+  {{- end }}
   containers:
     - {{- include "quicksand.container" (dict "root" .root "name" "migrate" "image" (include "quicksand.image" .) "resources" .root.Values.tools.resources "env" $service.env) | nindent 6 }}
       command:
@@ -21,6 +28,14 @@
     - {{- include "quicksand.secretsVolume" (dict "root" .root "secrets" $service.migration.secrets) | nindent 6 }}
     - {{- include "quicksand.certificatesVolume" .root | nindent 6 }}
     - {name: tmp, emptyDir: {}}
+    {{- if .root.Values.migrations.allowDowntime }}
+    - name: account
+      projected:
+        sources:
+          - serviceAccountToken: {path: token}
+          - configMap: {name: kube-root-ca.crt}
+          - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
+    {{- end }}
 {{- end }}
 
 {{- /* Checks a service's connections and privileges, and prints the commands that create what is missing. dict: root, name */}}
@@ -63,8 +78,7 @@
           python -m quicksand.topology users > /tmp/users.json
           apply="python -m quicksand.topology apply --wait-seconds 600 --users /tmp/users.json --brokers {{ .Values.rabbitmq.members }}"
           $apply --while-serving
-          python -m quicksand.runtimes.kubernetes.in_cluster.rollout
-          $apply
+          exec python -m quicksand.runtimes.kubernetes.in_cluster.rollout $apply
       volumeMounts:
         - {name: secrets, mountPath: /secrets, readOnly: true}
         - {name: tmp, mountPath: /tmp}

@@ -47,7 +47,7 @@ spec:
 {{- include "quicksand.serviceObject" (dict "root" .root "name" .name "ports" (dict "http" .port)) }}
 {{- end }}
 
-{{- /* The topology job uses this account, too. */}}
+{{- /* The Jobs that wait for a rollout use this account, too. */}}
 {{- include "quicksand.account" (dict "root" . "name" "workload-reader" "rules" `- {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list]}
 - {apiGroups: [""], resources: [pods], verbs: [get, list]}`) }}
 

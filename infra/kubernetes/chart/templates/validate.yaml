@@ -35,6 +35,17 @@
 {{- if and $values.grafana.enabled (not $values.monitoring.enabled) }}
 {{- fail "grafana.enabled needs the bundled Prometheus: set monitoring.enabled=true, or grafana.enabled=false" }}
 {{- end }}
+{{- if and (include "quicksand.hasControlRoom" .) (ne $values.edge.service.type "ClusterIP") }}
+{{- fail (printf "the control room has no login, and a %s would publish it: set controlRoom.enabled=false" $values.edge.service.type) }}
+{{- end }}
+{{- range $name, $_ := $project.services }}
+{{- $env := (include "quicksand.service" (dict "root" $ "name" $name) | fromYaml).env }}
+{{- range $server, $prefix := dict "postgres" "QS_DATABASE" "rabbitmq" "QS_BROKER" "redis" "QS_REDIS" }}
+{{- if and (get $values $server).enabled (has (get $env (print $prefix "_TLS") | toString | lower) (list "true" "1" "yes" "on")) }}
+{{- fail (printf "the bundled %s has no TLS: remove %s_TLS%s from the services' env" $server $prefix (eq $server "rabbitmq" | ternary " and QS_BROKER_PORT" "")) }}
+{{- end }}
+{{- end }}
+{{- end }}
 
 {{- /* `lookup` finds nothing under `helm template`. */}}
 {{- if and $values.preflight (lookup "v1" "Namespace" "" "kube-system") }}
@@ -43,6 +54,13 @@
 {{- $owner := dig "metadata" "annotations" "meta.helm.sh/release-name" .Release.Name (lookup "v1" "PodTemplate" $namespace "tools") }}
 {{- if ne $owner .Release.Name }}
 {{- fail (printf "the namespace %s already has the release %s, and holds only one: upgrade that, or choose another namespace" $namespace $owner) }}
+{{- end }}
+
+{{- range (lookup "v1" "PersistentVolumeClaim" $namespace "").items }}
+{{- $owner := dig "metadata" "labels" "app.kubernetes.io/instance" $.Release.Name . }}
+{{- if and (regexMatch "^data-(postgres|rabbitmq)-1$" .metadata.name) (ne $owner $.Release.Name) }}
+{{- fail (printf "the namespace %s has the volumes of the release %s: install under that name, or choose another namespace" $namespace $owner) }}
+{{- end }}
 {{- end }}
 
 {{- with $values.existingSecret }}
@@ -59,6 +77,17 @@
 {{- range $key, $value := $data }}
 {{- if and (eq $values.environment "production") (contains "dev-only-" (b64dec $value)) }}
 {{- fail (printf "%s in the Secret %s is a development secret, which production rejects: make your own with `quicksand secrets`" $key $values.existingSecret) }}
+{{- end }}
+{{- end }}
+{{- /* A server keeps the passwords that it was initialized with. */}}
+{{- range $server, $key := dict "postgres" "postgres.replicator" "rabbitmq" "erlang.cookie" }}
+{{- range dig "spec" "template" "spec" "volumes" list (lookup "apps/v1" "StatefulSet" $namespace $server) }}
+{{- if and (get $values $server).enabled (eq .name "secrets") }}
+{{- $inUse := (first .projected.sources).secret.name }}
+{{- if ne (dig "data" $key (get $data $key) (lookup "v1" "Secret" $namespace $inUse)) (get $data $key) }}
+{{- fail (printf "%s runs with the passwords of the Secret %s, and %s has others: install anew, or change passwords with `quicksand rotate`" $server $inUse $values.existingSecret) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

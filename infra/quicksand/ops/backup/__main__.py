@@ -121,8 +121,9 @@ def _restore(arguments: argparse.Namespace) -> None:
     restore.beside(stack, copy, target, _say)
     _say(f"'{name}' has the databases as they were {when}, after {time.monotonic() - began:.0f} s")
     database = next((one.database for one in SERVICES.values()), "postgres")
-    _say(f"  look:    quicksand admin --stack {name} primary -d {database} -c '\\dt'")
-    _say(f"  delete:  quicksand down --stack {name} --volumes")
+    command = "quicksand" if copy.runtime == stack.runtime else f"RUNTIME={copy.runtime} quicksand"
+    _say(f"  look:    {command} admin --stack {name} primary -d {database} -c '\\dt'")
+    _say(f"  delete:  {command} down --stack {name} --volumes")
 
 
 def _confirm(stack: Stack, moment: datetime | None, typed: str | None) -> None:

@@ -73,7 +73,8 @@ def _block(base: int) -> list[tuple[str, int]]:
 
 
 def _file(cluster: Cluster, suffix: str) -> Path:
-    return STATE / f"forwarder-{sha256(repr(cluster).encode()).hexdigest()[:12]}.{suffix}"
+    config = "" if cluster.is_lab else os.environ.get("KUBECONFIG", "")  # two files may give two clusters one name
+    return STATE / f"forwarder-{sha256(f'{cluster!r}{config}'.encode()).hexdigest()[:12]}.{suffix}"
 
 
 def _is_locked(cluster: Cluster) -> bool:

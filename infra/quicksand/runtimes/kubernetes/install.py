@@ -1,6 +1,7 @@
 """`quicksand up` and `down` on Kubernetes: Helm, with the values that follow from this checkout and the options."""
 
 import json
+import re
 import time
 from contextlib import suppress
 from dataclasses import replace
@@ -9,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from quicksand.base import compose_files, login
+from quicksand.base import backup_settings, compose_files, login
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
@@ -18,7 +19,7 @@ from quicksand.base.waiting import until
 from quicksand.runtimes.docker import ports, preflight, production
 from quicksand.runtimes.kubernetes import chart_files, forwarder, images, lab, secret, target
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
-from quicksand.runtimes.kubernetes.release import INSTANCE, OURS
+from quicksand.runtimes.kubernetes.release import INSTANCE, OURS, Release
 from quicksand.runtimes.kubernetes.target import Target
 from quicksand.stack import Report, Settings
 
@@ -44,7 +45,8 @@ def install(
             f"'{name}' was installed elsewhere, and would lose its values: add --values, or use helm upgrade"
         )
     if before.get("status", "").startswith("pending-"):
-        undo = "quicksand down" if before["status"] == "pending-install" else f"helm rollback {name}"
+        undo = "uninstall" if before["status"] == "pending-install" else "rollback"
+        undo = f"helm {undo} {name} --kube-context {cluster.context} --namespace {cluster.namespace}"
         raise StackError(f"Helm is still changing '{name}', or was interrupted: wait for it, or else run {undo}")
     own = _own_values([*([LAB_VALUES] if cluster.is_lab else []), *wanted.values])
     directory = wanted.directory
@@ -53,6 +55,8 @@ def install(
     )
     makes_secret = directory != production.COMMITTED and own.get("existingSecret", secret.NAME) == secret.NAME
     data = secret.contents(directory, environment=environment) if makes_secret else {}
+    if makes_secret:
+        _refuse_to_replace_what_is_in_use(cluster, directory)
     values: Row = {"environment": environment, "existingSecret": secret.NAME if makes_secret else ""}
     options = _options(replicas, settings)
     # The Secret is not there yet.
@@ -66,6 +70,7 @@ def install(
         cluster.apply(secret.manifest(secret.NAME, data))
     target.remember(name, replace(wanted, secrets=str(directory), environment=environment))
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
+    layers.append({"image": values["image"]})  # a file that was written for Helm names images that were not pushed
     description = f"quicksand up, {_digest(layers)}"
     if (before.get("status"), before.get("description")) == ("deployed", description):
         return False
@@ -76,13 +81,19 @@ def install(
 
 
 def status(cluster: Cluster, name: str) -> Row:
-    """Helm's `info` on the release; empty if there is none. Raises `StackError` if the cluster cannot be asked."""
+    """Helm's `info` on the release; empty if there is none.
+
+    Raises `StackError` if the cluster cannot be asked, or the release is of another chart.
+    """
     try:
         found: Row = json.loads(cluster.helm("status", name, "--output=json", timeout_seconds=60))["info"]
     except StackError as error:
         if "release: not found" not in str(error):
             raise
         return {}
+    chart = json.loads(cluster.helm("get", "metadata", name, "--output=json", timeout_seconds=60))["chart"]
+    if chart != yaml.safe_load((CHART / "Chart.yaml").read_bytes())["name"]:
+        raise StackError(f"'{name}' in {cluster.namespace} is a release of the chart {chart}: choose another --stack")
     return found
 
 
@@ -91,6 +102,9 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
     cluster, ours = Cluster(known.context, known.namespace), f"--selector={INSTANCE}={name}"
     is_installed = bool(status(cluster, name))
     has_volumes = bool(cluster.get("persistentvolumeclaims", ours))
+    others = Release(cluster, name).others
+    if volumes and others:
+        raise StackError(f"the namespace {cluster.namespace} has the release '{others[0]}', so its volumes stay")
     environment = known.environment
     if is_installed:
         environment = json.loads(cluster.helm("get", "values", name, "--all", "--output=json"))["environment"]
@@ -106,7 +120,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
         cluster.helm("uninstall", name)
         cluster.run("delete", "pods", f"{ours},{OURS}", "--wait=false", "--grace-period=1")
         _wait_gone(cluster, "pods", ours)
-    if is_installed or has_volumes:
+    if not others:
         forwarder.stop(cluster)
     if volumes and (has_volumes or is_installed):
         # Patroni's state first: with it and without the volumes, the next members would wait for a primary for ever.
@@ -116,6 +130,18 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
             lab.recycle()
     if volumes:
         target.forget(name, known)
+
+
+def _refuse_to_replace_what_is_in_use(cluster: Cluster, directory: Path) -> None:
+    """A bundled Postgres keeps its passwords, and must keep its repository. Helm cannot roll the Secret back."""
+    if cluster.get("persistentvolumeclaim", "data-postgres-1") and (stored := secret.stored(cluster, secret.NAME)):
+        if not secret.has_passwords_of(stored, directory):
+            raise StackError(
+                f"the servers in {cluster.namespace} have other passwords than those in SECRETS={directory}: name the"
+                " directory that they were installed with"
+            )
+        if re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
+            backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
 
 
 def _wait_gone(cluster: Cluster, kinds: str, selector: str) -> None:
@@ -136,7 +162,7 @@ def _upgrade(cluster: Cluster, name: str, layers: list[Row], *options: str) -> N
             "--values=-",
             "--history-max=10",
             *options,
-            stdin=json.dumps(merged),
+            stdin=json.dumps(merged, default=str),  # YAML reads a date as one
         )
     except StackError as error:
         _, schema, reasons = str(error).partition(" - at ")

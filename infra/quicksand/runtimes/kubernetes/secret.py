@@ -5,12 +5,14 @@ from collections.abc import Mapping
 from pathlib import Path
 from secrets import token_hex
 
-from quicksand.base import backup_settings
+from quicksand.base import backup_settings, passwords
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS
 from quicksand.runtimes.docker import preflight, production
 from quicksand.runtimes.docker.preflight import SIGNING_KEY
+from quicksand.runtimes.kubernetes.cluster import Cluster
+from quicksand.stack import rotation
 
 NAME = "quicksand"  # of the one that `quicksand up` makes
 DEVELOPMENT = "infra/compose/secrets"
@@ -59,6 +61,18 @@ def contents(directory: Path, *, environment: str) -> dict[str, bytes]:
         if environment == preflight.DEVELOPMENT or file != CHECKOUT / DEFAULT.format(preflight.environment()):
             files[shared.place] = file
     return {key(place): content for place, file in sorted(files.items()) if (content := file.read_bytes()).strip()}
+
+
+def stored(cluster: Cluster, name: str) -> dict[str, bytes]:
+    """The data of the cluster's Secret; empty if there is none. Raises `StackError`."""
+    found = cluster.get("secret", name) if name else []
+    return {key: base64.b64decode(value) for row in found for key, value in row.get("data", {}).items()}
+
+
+def has_passwords_of(data: Mapping[str, bytes], directory: Path) -> bool:
+    """Whether the Secret was made from this directory, also in the middle of a rotation. Raises `StackError`."""
+    place = passwords.FILES["replicator"]
+    return bool({*data.get(key(place), b"").decode().split()} & {*rotation.read(directory / place)})
 
 
 def manifest(name: str, data: Mapping[str, bytes]) -> dict[str, object]:

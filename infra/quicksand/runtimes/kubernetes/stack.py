@@ -1,6 +1,5 @@
 """A stack that is a Helm release. In the lab a node is a component, too: `lose("node-2")`."""
 
-import base64
 import json
 import os
 import re
@@ -23,7 +22,6 @@ from quicksand.runtimes.kubernetes.lab.layout import CONTROL
 from quicksand.runtimes.kubernetes.nodes import Nodes
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Component, Settings, StackError, remembered
-from quicksand.stack import rotation as files
 from quicksand.stack.probes import waiting_in
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
@@ -106,6 +104,7 @@ class KubernetesStack(stack.Stack):
     def down(self, *, volumes: bool = False) -> None:
         from quicksand.runtimes.kubernetes.install import uninstall  # noqa: PLC0415  likewise
 
+        self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
         uninstall(self.name, self.target, volumes=volumes, confirmed=os.environ.get("CONFIRM", ""))
 
     @property
@@ -304,9 +303,7 @@ class KubernetesStack(stack.Stack):
             raise StackError(f"secrets are rotated only while everything runs: start {down[0]} first")
         if not {"postgres", "rabbitmq", "redis"} <= self.release().workloads.keys():
             raise StackError("the passwords of external servers are changed there: see docs/how-to/external-servers.md")
-        name, place = self._values["existingSecret"], passwords.FILES["replicator"]
-        stored = self.cluster.get("secret", name)[0]["data"][secret.key(place)] if name else ""
-        if not {*base64.b64decode(stored).decode().split()} & {*files.read(self.secrets / place)}:
+        if not secret.has_passwords_of(secret.stored(self.cluster, self._values["existingSecret"]), self.secrets):
             raise StackError(f"'{self.name}' does not use the secrets in SECRETS={self.secrets}")
         return self.secrets
 

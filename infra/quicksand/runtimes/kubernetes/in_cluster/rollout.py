@@ -1,9 +1,15 @@
-"""Wait until no service has a pod of an older version, not even a terminating one.
+"""rollout [COMMAND..]   Wait until no service has a pod of an older version, not even a terminating one.
 
 The new pods need not be ready: at the first install they wait for the job that runs this. There is no timeout, and
 failed requests to the API are retried.
+
+Then it runs the command, unless a later upgrade has started the same job: Helm leaves the Jobs of a failed upgrade
+behind, and they must not apply its version when a later rollout ends.
 """
 
+import os
+import socket
+import sys
 import time
 
 from quicksand.base.errors import StackError
@@ -11,6 +17,7 @@ from quicksand.runtimes.kubernetes.in_cluster import pods
 from quicksand.runtimes.kubernetes.in_cluster.api import Api, Resource
 
 SERVICES = f"{pods.SELECTOR},app.kubernetes.io/component=service"
+ROLE = "app.kubernetes.io/name"
 
 
 def unfinished(api: Api) -> list[str]:
@@ -48,8 +55,28 @@ def _reason_to_wait(api: Api) -> str:
     return f"waiting until the old pods of {', '.join(services)} are gone" if services else ""
 
 
+def is_superseded(api: Api, pod_name: str) -> bool:
+    """Whether a newer pod has this pod's role. Raises `StackError`."""
+    found = {pod["metadata"]["name"]: pod["metadata"] for pod in api.list("pods", pods.SELECTOR)}
+    own = found.get(pod_name)
+    return not own or any(
+        other["labels"][ROLE] == own["labels"][ROLE] and other["creationTimestamp"] > own["creationTimestamp"]
+        for other in found.values()
+    )
+
+
+def main(command: list[str]) -> None:
+    """Raises `StackError`."""
+    api = Api.of_pod()
+    wait(api)
+    if command and is_superseded(api, socket.gethostname()):
+        print("a later upgrade has replaced this job")
+    elif command:
+        os.execvp(command[0], command)  # noqa: S606  the chart's own
+
+
 if __name__ == "__main__":
     try:
-        wait(Api.of_pod())
+        main(sys.argv[1:])
     except StackError as error:
         raise SystemExit(str(error)) from None
