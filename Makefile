@@ -84,9 +84,9 @@ test-swarm: dev  # a three-node Swarm cluster, which loses a node under load
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
 test-swarm-all: dev  # every node is killed, partitioned, drained, updated and replaced
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
-test-kubernetes: dev  # the chart as Helm renders it
-	@$(PY) -m pytest -m "not long" infra/kubernetes/tests
-test-lab: dev  # the Kubernetes lab, and a release in it: upgrades, lost nodes, rotation, restore (as root)
+test-kubernetes: dev  # the rendered chart, and a release in the lab: helm test, an upgrade, a killed node (as root)
+	@infra/offline/engine start && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes
+test-lab: dev  # the lab itself, and every node fault, rollback, rotation and restore at 20 orders/s (as root)
 	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
 failover:  # switch over to the Postgres standby, while orders flow
 	@$(Q) failover

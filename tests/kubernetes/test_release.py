@@ -8,8 +8,6 @@ from kubernetes.watched import LOW_RATE, SIMULATORS_NODE, under_load
 from quicksand.runtimes.kubernetes.install import CHART
 from quicksand.stack import StackError
 
-pytestmark = pytest.mark.long
-
 
 def test_helm_test_passes(stack):
     output = stack.cluster.helm("test", stack.name, "--logs", "--timeout=10m", timeout_seconds=660)
