@@ -1,7 +1,7 @@
 """A background process that forwards a stack's ports on 127.0.0.1 to its Services, as Compose publishes them.
 
 It connects to the lab directly, and to any other cluster through `kubectl port-forward`, which it starts on demand and
-again after a pod has gone. It ends with `quicksand down` or `quicksand kubernetes disconnect`, and with the lab.
+ends when it is idle. It ends with `quicksand down` or `quicksand kubernetes disconnect`, and with the lab.
 """
 
 import asyncio
@@ -10,7 +10,9 @@ import os
 import re
 import subprocess
 import sys
-from contextlib import suppress
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from hashlib import sha256
 from pathlib import Path
@@ -33,6 +35,7 @@ SERVICES["edge-metrics"] = ("edge-metrics", 8404)
 START_SECONDS, STOP_SECONDS = 30.0, 10.0
 CONNECT_SECONDS = 1.0  # a Service keeps the pods of a lost node for most of a minute, and the next attempt gets another
 ATTEMPTS = 5
+IDLE_SECONDS = 5.0  # `kubectl` notices that its pod has gone only by failing the next connection
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
@@ -99,6 +102,16 @@ class Route:
         self._tunnel: asyncio.subprocess.Process | None = None
         self._finding = asyncio.Lock()
         self._draining: asyncio.Task[None] | None = None
+        self._users, self._last_used = 0, 0.0
+
+    @contextmanager
+    def in_use(self) -> Iterator[None]:
+        """Inside, it is not idle."""
+        self._users += 1
+        try:
+            yield
+        finally:
+            self._users, self._last_used = self._users - 1, time.monotonic()
 
     async def connect(self) -> Streams:
         """Raises `OSError` or `StackError`."""
@@ -115,6 +128,11 @@ class Route:
         if self._tunnel and self._tunnel.returncode is None:
             self._tunnel.terminate()
             await self._tunnel.wait()
+
+    async def close_if_idle(self) -> None:
+        if not self._users and time.monotonic() > self._last_used + IDLE_SECONDS:
+            async with self._finding:
+                await self.close()
 
     async def _find(self) -> tuple[str, int]:
         async with self._finding:
@@ -148,6 +166,11 @@ async def _drain(output: asyncio.StreamReader) -> None:
         pass
 
 
+async def _accept(route: Route, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    with route.in_use():
+        await _forward(route, reader, writer)
+
+
 async def _forward(route: Route, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     try:
         from_server, to_server = await route.connect()
@@ -175,12 +198,13 @@ async def _copy(source: asyncio.StreamReader, destination: asyncio.StreamWriter)
 async def _serve(cluster: Cluster, base: int) -> None:
     routes, block, opened = {name: Route(cluster, *to) for name, to in SERVICES.items()}, dict(_block(base)), {}
     for name, route in routes.items():
-        server = await asyncio.start_server(partial(_forward, route), HOST, block.get(name, 0), backlog=1024)
+        server = await asyncio.start_server(partial(_accept, route), HOST, block.get(name, 0), backlog=1024)
         opened[name] = server.sockets[0].getsockname()[1]
     state = _file(cluster, "state")
     state.write_text(json.dumps(opened))
-    while state.exists() and (not cluster.is_lab or lab.running()):  # noqa: ASYNC110  no event tells of either
+    while state.exists() and (not cluster.is_lab or lab.running()):
         await asyncio.sleep(0.5)
+        await asyncio.gather(*(route.close_if_idle() for route in routes.values()))
     state.unlink(missing_ok=True)
     await asyncio.gather(*(route.close() for route in routes.values()))
 
