@@ -113,10 +113,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
             f"'{name}' may be in production: to delete its data, name it: quicksand down --volumes --confirm {name}"
         )
     if is_installed:
-        # Clients first, and Patroni needs its Role until it has stopped. What is deleted need not stop with care.
-        for kinds in () if volumes else ("deployments,jobs", "statefulsets"):
-            cluster.run("delete", kinds, ours, "--wait=false", "--cascade=foreground")
-            _wait_gone(cluster, kinds, ours)
+        (_kill_servers if volumes else _stop_in_order)(cluster, ours)
         cluster.helm("uninstall", name)
         cluster.run("delete", "pods", f"{ours},{OURS}", "--wait=false", "--grace-period=1")
         _wait_gone(cluster, "pods", ours)
@@ -142,6 +139,20 @@ def _refuse_to_replace_what_is_in_use(cluster: Cluster, directory: Path) -> None
             )
         if re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
             backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
+
+
+def _stop_in_order(cluster: Cluster, selector: str) -> None:
+    """Clients first, and Patroni needs its Role until it has stopped."""
+    for kinds in ("deployments,jobs", "statefulsets"):
+        cluster.run("delete", kinds, selector, "--wait=false", "--cascade=foreground")
+        _wait_gone(cluster, kinds, selector)
+
+
+def _kill_servers(cluster: Cluster, selector: str) -> None:
+    """A broker without its peers uses up its grace period, which the kubelet does not shorten once it has begun."""
+    cluster.run("delete", "statefulsets", selector, "--cascade=orphan")
+    cluster.run("delete", "pods", f"{selector},statefulset.kubernetes.io/pod-name", "--wait=false", "--grace-period=1")
+    cluster.run("delete", "controllerrevisions", selector)
 
 
 def _wait_gone(cluster: Cluster, kinds: str, selector: str) -> None:
