@@ -113,7 +113,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
             f"'{name}' may be in production: to delete its data, name it: quicksand down --volumes --confirm {name}"
         )
     if is_installed:
-        (_kill_servers if volumes else _stop_in_order)(cluster, ours)
+        (_kill_servers if volumes else _stop_gracefully)(cluster, ours)
         cluster.helm("uninstall", name)
         cluster.run("delete", "pods", f"{ours},{OURS}", "--wait=false", "--grace-period=1")
         _wait_gone(cluster, "pods", ours)
@@ -141,7 +141,7 @@ def _refuse_to_replace_what_is_in_use(cluster: Cluster, directory: Path) -> None
             backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
 
 
-def _stop_in_order(cluster: Cluster, selector: str) -> None:
+def _stop_gracefully(cluster: Cluster, selector: str) -> None:
     """Clients first, and Patroni needs its Role until it has stopped."""
     for kinds in ("deployments,jobs", "statefulsets"):
         cluster.run("delete", kinds, selector, "--wait=false", "--cascade=foreground")
