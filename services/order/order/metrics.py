@@ -87,7 +87,7 @@ def _completed(changes: Changes, emission: Emission, outcome: str) -> None:
 
 async def show_waiting(database: Database) -> None:
     """A sweep: how many orders wait for their outcome, and for how long."""
-    [found] = await database.fetch(WAITING)
+    [found] = await database.poll(WAITING, ages=lambda rows: any(rows[0]))
     IN_FLIGHT.labels("waiting").set(found.waiting)
     IN_FLIGHT.labels("customer").set(found.customer)
     IN_FLIGHT.labels("overdue").set(found.overdue)

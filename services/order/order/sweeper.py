@@ -6,7 +6,7 @@ from contextlib import suppress
 from itertools import islice
 from uuid import UUID
 
-from sqlalchemy import ARRAY, Uuid, all_, bindparam, func, literal_column, select
+from sqlalchemy import ARRAY, Uuid, all_, bindparam, func, literal_column, select, text
 
 from chassis.data import Cause, ConnectError, Database
 from chassis.messaging import deadline_span, emit, first_traceparents
@@ -27,7 +27,7 @@ LATE = (
     .order_by(Order.expires_at)
     .limit(BATCH)
 )
-
+ANY_PENDING = text("SELECT true FROM orders WHERE status = 'pending' LIMIT 1")
 
 _postponed: dict[UUID, float] = {}  # orders that could not be cancelled, with the monotonic time of their next attempt
 
@@ -37,6 +37,9 @@ async def expire_orders(database: Database) -> bool:
 
     An order that cannot be cancelled, for example because its stock is locked, is postponed. The others go on.
     """
+    if not await database.poll(ANY_PENDING):
+        _postponed.clear()
+        return False
     late = [row.id for row in await database.fetch(LATE, {"postponed": list(_postponed)})]
     now, expired = time.monotonic(), await _expire_some(database, late)
     _postponed.update(dict.fromkeys({*late} - expired, now + BACKOFF_SECONDS))

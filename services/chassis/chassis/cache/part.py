@@ -71,7 +71,7 @@ class Announcer:
 
     async def announce(self) -> bool:
         """Announce a batch of changes. Returns whether there may be more. After a `RedisAwayError` none is lost."""
-        rows = await self._database.fetch(NOTED, {"batch": BATCH})
+        rows = await self._database.poll(NOTED, {"batch": BATCH})
         for row in rows:
             await self._caches[row.cache].announce(row.key, row.version, row.timeline)
             metrics.CACHE_INVALIDATION_AGE.labels(row.cache).observe(age_seconds(row.created_at))

@@ -24,6 +24,7 @@ from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
 from chassis.data.errors import DRIVER_ERRORS, RowLockedError, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
+from chassis.data.polls import Ages, Polls, Rows
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
@@ -47,7 +48,8 @@ class Database:
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
-        self.listeners: list[Listener] = []
+        self._polls = Polls(self.fetch)
+        self.listeners: list[Listener] = [self._polls.forget]
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
         self._commits: set[asyncio.Future[None]] = set()  # running COMMITs
         self.faults = {activity: SystemicFault(activity) for activity in ACTIVITIES}
@@ -108,6 +110,16 @@ class Database:
             return await access.fetch(statement, parameters or {})
         finally:
             await access.close()
+
+    async def poll(
+        self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, ages: Ages | None = None
+    ) -> Rows:
+        """As `fetch`, for a read that is repeated. While nothing is committed, it returns the previous rows.
+
+        They are as current as those of `fetch`, if they depend only on the content of tables. If the clock can change
+        a result, such as an age, `ages(rows)` must be true for it. Then the statement runs again at the next call.
+        """
+        return await self._polls.rows(statement, parameters or {}, ages)
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:

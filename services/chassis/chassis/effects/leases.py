@@ -15,7 +15,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import TextClause, text
 
-from chassis.data import Query, Transaction
+from chassis.data import Database, Query, Transaction
 from chassis.effects.effect import Attempt, Token
 
 # Statements about given effects also say `id = ANY(..)`. The planner expects few open effects, and would else read all
@@ -33,6 +33,7 @@ LEASE = text("""
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
               causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired
 """)
+ANY_OPEN = text("SELECT true FROM effects WHERE open LIMIT 1")
 FINISH = text("""
     UPDATE effects SET done_at = now(), leased_until = NULL, outcome = row.outcome
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[])) AS row (id, attempt, outcome)
@@ -69,6 +70,11 @@ MAKE_DUE = text("""
           AND due_at <= now() + make_interval(secs => :seconds)
         FOR UPDATE SKIP LOCKED))
 """)
+
+
+async def any_open(database: Database) -> bool:
+    """Whether an effect has no outcome yet. This costs much less than a lease that finds none."""
+    return bool(await database.poll(ANY_OPEN))
 
 
 async def lease(

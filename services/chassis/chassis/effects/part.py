@@ -27,7 +27,7 @@ CALL_SECONDS = 5.0  # for running calls, when the service stops
 
 async def sample(database: Database, kinds: Sequence[str]) -> None:
     """Export the number and age of pending effects. Counters would not do, because all instances share the table."""
-    found = {row.kind: row for row in await database.fetch(WAITING)}
+    found = {row.kind: row for row in await database.poll(WAITING, ages=bool)}
     for kind in kinds:
         metrics.EFFECTS_PENDING.labels(kind).set(found[kind].pending if kind in found else 0)
         metrics.EFFECTS_AGE.labels(kind).set(found[kind].age if kind in found else 0)

@@ -13,7 +13,7 @@ from functools import partial
 from chassis.data import Changes, Database
 from chassis.data.aggregate import Aggregate
 from chassis.effects.calls import Calls
-from chassis.effects.leases import lease, make_due
+from chassis.effects.leases import any_open, lease, make_due
 from chassis.effects.performer import EffectSettings, Performers
 from chassis.effects.requests import HandOver, Requests
 from chassis.effects.results import RETRY_CAP_SECONDS, Results
@@ -79,6 +79,8 @@ class Polling:
 
     async def step(self) -> None:
         await self._make_due()
+        if not self._full and not await any_open(self._database):
+            return
         for guard, kinds in self._kinds.items():
             if not self._stopping and (wanted := [kind for kind in kinds if not self._results.blocks(kind)]):
                 await self._lease(guard, wanted)

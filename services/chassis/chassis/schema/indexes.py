@@ -107,7 +107,6 @@ class Indexes(Looping):
     async def compare(self) -> None:
         """Ask the primary once."""
         asked = {"names": [index.name for index in self._indexes], "revision": self._revision}
-        async with self._database.query("primary") as query:
-            missing = {row.name for row in await query.execute(MISSING, asked)}
+        missing = {row.name for row in await self._database.poll(MISSING, asked)}
         for index in self._indexes:
             metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)

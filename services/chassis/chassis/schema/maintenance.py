@@ -82,7 +82,9 @@ class Maintenance(Looping):
         return time.monotonic() - self._answered < self.away_seconds
 
     async def _sample(self) -> None:
-        [sample] = await self._database.fetch(SAMPLE, {"retried": NEEDS_NO_PERSON})
+        [sample] = await self._database.poll(
+            SAMPLE, {"retried": NEEDS_NO_PERSON}, ages=lambda rows: rows[0].outbox_pending > 0
+        )
         metrics.OUTBOX_PENDING.set(sample.outbox_pending)
         metrics.OUTBOX_AGE.set(sample.outbox_age)
         metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)

@@ -26,6 +26,7 @@ BATCH = 100
 Key = tuple[UUID, str]  # a row's id, and a kind
 Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awaitable[None]]]]
 
+ANY = text("SELECT true FROM timers LIMIT 1")
 DUE = text("""
     SELECT due.aggregate_id, wanted.kind FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
         SELECT aggregate_id, next_attempt_at FROM timers WHERE timers.kind = wanted.kind AND next_attempt_at <= now()
@@ -68,6 +69,8 @@ class Firing:
 
     async def step(self, database: Database) -> bool:
         """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used."""
+        if not await database.poll(ANY):
+            return False
         due = [(id_, kind) for id_, kind in await database.fetch(DUE, {"kinds": [*self._handlers], "batch": BATCH})]
         ours = True
 

@@ -19,7 +19,9 @@ SAMPLE_SECONDS = 2.0
 
 EXISTS = text("SELECT to_regclass(CAST(:table AS text)) IS NOT NULL")
 # Of all kinds, so that a timer shows for which no instance has a handler.
-OVERDUE = text("SELECT greatest(0, extract(epoch FROM now() - min(due_at))) FROM timers")
+OVERDUE = text("""
+    SELECT greatest(0, extract(epoch FROM now() - min(due_at))) FROM timers HAVING min(due_at) IS NOT NULL
+""")
 
 TimerT = TypeVar("TimerT", bound=Timer)
 Handler = Callable[[TimerT, AggregateT, Transaction], Awaitable[None]]
@@ -76,5 +78,5 @@ class Timers(Looping, Generic[AggregateT]):
             raise SystemExit("this service has timers, but no table for them: quicksand new-migration SERVICE timers")
 
     async def _sample(self) -> None:
-        [[seconds]] = await self._database.fetch(OVERDUE)
-        metrics.TIMERS_OVERDUE.set(seconds)
+        rows = await self._database.poll(OVERDUE, ages=bool)
+        metrics.TIMERS_OVERDUE.set(rows[0][0] if rows else 0)

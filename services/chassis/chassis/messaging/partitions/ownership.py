@@ -92,7 +92,7 @@ async def beat(database: Database, name: str, *, available: bool) -> None:
 
 
 async def read(database: Database) -> View:
-    rows = await database.fetch(READ, {"grace": GRACE_SECONDS})
+    rows = await database.poll(READ, {"grace": GRACE_SECONDS}, ages=lambda found: any(row.name for row in found))
     members = [row for row in rows if row.name is not None]
     return View(
         live={row.name for row in members},

@@ -72,8 +72,10 @@ FLAG_HANDED_OVER = text("""
     FROM set_config('synchronous_commit', 'off', true)
     WHERE id = ANY(CAST(:ids AS uuid[]))
 """)
+# It returns no row if all events are published.
 OVERDUE = text("""
     SELECT EXISTS (SELECT FROM outbox WHERE published_at IS NULL AND created_at <= now() - make_interval(secs => :age))
+    WHERE EXISTS (SELECT FROM outbox WHERE published_at IS NULL)
 """)
 # A subject is not blocked if another relay has published its events meanwhile.
 # The exponent is bounded, because 2 ^ 1024 overflows: a subject that stays blocked gets there within a day.
@@ -186,8 +188,8 @@ class Relay:
         return self._recovery if self._recovery and self._recovery.active else None
 
     async def _poll(self) -> float:
-        [[overdue]] = await self._database.fetch(OVERDUE, {"age": self.handover.seconds})
-        filled = (await self.publish(claimable_only=True))[1] if overdue else 0
+        found = await self._database.poll(OVERDUE, {"age": self.handover.seconds}, ages=bool)
+        filled = (await self.publish(claimable_only=True))[1] if any(overdue for [overdue] in found) else 0
         self._fault.end()
         if filled < 1:
             self._poll_at = ticks.due(self.loop.interval_seconds, time.monotonic())
