@@ -49,6 +49,7 @@ scrape_configs:
     port: 8404
     refresh_interval: 5s
 - job_name: prometheus
+  scrape_interval: 15s
   static_configs:
   - targets: ['127.0.0.1:9090']
     labels: {instance: prometheus}
@@ -102,6 +103,7 @@ scrape_configs:
   - targets: ['redis-exporter:9121']
     labels: {instance: redis}
 - job_name: alertmanager
+  scrape_interval: 15s
   static_configs:
   - targets: ['alertmanager:9093']
     labels: {instance: alertmanager}

@@ -1,8 +1,12 @@
 """infra/compose/health: one check of the engine runs its command many times, and ends when there is a change."""
 
+import base64
 import os
+import shutil
 import socket
 import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
@@ -64,6 +68,74 @@ def test_the_probe_gives_up_on_a_server_that_accepts_no_connection():
     with socket.create_server(("127.0.0.1", 0), backlog=0) as frozen, socket.create_connection(frozen.getsockname()):
         url = f"http://127.0.0.1:{frozen.getsockname()[1]}/"
         assert subprocess.run(["bash", INFRA / "compose" / "probe", url], check=False, timeout=60).returncode == 124
+
+
+class Responses(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.server.logins.append(self.headers["Authorization"])
+        status = self.server.respond(len(self.server.logins))
+        self.send_response(status)
+        self.end_headers()
+        self.wfile.write(b"one line\nand another\n")
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture
+def server():
+    with HTTPServer(("127.0.0.1", 0), Responses) as server:
+        server.logins, server.url = [], f"http://127.0.0.1:{server.server_port}/ready"
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def probe(*arguments, **variables):
+    command = [shutil.which("bash"), INFRA / "compose" / "probe", *arguments]
+    done = subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, check=False, timeout=60)
+    return done.returncode, done.stdout.strip()
+
+
+REPEATING = {"HEALTH_REPEAT_EVERY": "0.01", "HEALTH_REPEAT_FOR": "50"}
+
+
+def test_the_probe_repeats_without_any_program_until_the_first_failure(server):
+    server.respond = lambda number: 200 if number < 20 else 503
+    status, said = probe("--repeat", server.url, PATH="", **REPEATING)
+    assert (status, said, len(server.logins)) == (1, f"{server.url} answered 503: one line and another", 20)
+
+
+def test_the_probe_repeats_only_if_both_its_caller_and_the_check_ask_for_it(server):
+    server.respond = lambda _: 200
+    assert [probe(server.url, **REPEATING), probe("--repeat", server.url), len(server.logins)] == [(0, ""), (0, ""), 2]
+
+
+def test_a_repeating_probe_ends_with_success_when_its_time_is_over(server):
+    server.respond = lambda _: 200
+    assert probe("--repeat", server.url, **REPEATING | {"HEALTH_REPEAT_FOR": "2"}) == (0, "")
+    assert len(server.logins) > 1
+
+
+def test_a_repeating_probe_takes_a_new_password(server, tmp_path):
+    file = tmp_path / "password"
+    file.write_bytes(b"old \\ one\r\nignored\n")
+
+    def respond(number):
+        file.write_text("new")
+        return 200 if number == 1 else 401
+
+    server.respond = respond
+    assert probe("--repeat", server.url, "monitor", file, **REPEATING)[0] == 1
+    logins = [base64.b64decode(login.removeprefix("Basic ")) for login in server.logins]
+    assert logins == [b"monitor:old \\ one", b"monitor:new"]
+
+
+def test_the_probe_fails_where_nobody_listens():
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{closed.getsockname()[1]}/"
+        assert probe(url) == (1, f"{url} did not respond")
 
 
 def test_the_engine_starts_no_check_for_each_run_of_a_command():

@@ -24,7 +24,7 @@ services:
     ports: ["127.0.0.1:${MAIL_PORT}:8025", "127.0.0.1:${MAIL_SMTP_PORT}:1025"]
     # Mailpit's image has wget, the sink's has bash.
     healthcheck:
-      test: [CMD, sh, /health, "10", sh, -c, "wget -q -T 3 -t 1 -O /dev/null http://127.0.0.1:8025/readyz 2> /dev/null || bash /probe http://127.0.0.1:8025/readyz"]
+      test: [CMD, sh, /health, "10", sh, -c, "wget -q -T 3 -t 1 -O /dev/null http://127.0.0.1:8025/readyz 2> /dev/null || bash /probe --repeat http://127.0.0.1:8025/readyz"]
       retries: 5
       start_period: 30s
     stop_grace_period: 30s
