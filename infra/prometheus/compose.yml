@@ -34,6 +34,7 @@ scrape_configs:
     static_configs: [{targets: ["edge:8404"], labels: {instance: edge}}]
 
   - job_name: prometheus
+    scrape_interval: 15s
     static_configs: [{targets: ["127.0.0.1:9090"], labels: {instance: prometheus}}]
 
   # generated: simulators, from services/*/simulator.toml by `quicksand generate`
@@ -73,6 +74,7 @@ scrape_configs:
     static_configs: [{targets: ["redis-exporter:9121"], labels: {instance: redis}}]
 
   - job_name: alertmanager
+    scrape_interval: 15s
     static_configs: [{targets: ["alertmanager:9093"], labels: {instance: alertmanager}}]
 
   # generated: own, from config/scrape.yml by `quicksand generate`

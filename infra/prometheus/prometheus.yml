@@ -59,10 +59,13 @@ scrape_configs:
     scrape_timeout: 1s
     file_sd_configs: [{files: [targets/load.json]}]
 
+  # Less often, because no alert could report the failure of one of these two.
   - job_name: prometheus
+    scrape_interval: 15s
     file_sd_configs: [{files: [targets/prometheus.json]}]
 
   - job_name: alertmanager
+    scrape_interval: 15s
     file_sd_configs: [{files: [targets/alertmanager.json]}]
 
   # generated: own, from config/scrape.yml by `quicksand generate`

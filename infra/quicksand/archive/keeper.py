@@ -109,7 +109,7 @@ def _serve(keeper: Keeper, listen: str) -> None:
     logged = ""
     while True:
         try:
-            HTTPServer((host, int(port)), Handler).serve_forever()
+            HTTPServer((host, int(port)), Handler).serve_forever(poll_interval=DAY_SECONDS)  # nobody shuts it down
         except OSError as error:  # the keeper before this one has the port until it sees that its Patroni is gone
             if str(error) != logged:
                 print(f"backups: no metrics at {listen} yet: {error}", file=sys.stderr, flush=True)

@@ -3,7 +3,7 @@
 Two sources for the queues, because neither is enough. A passive declaration over AMQP counts what is ready now, if the
 queue's leader answers (`count`), but not what a consumer holds unacknowledged. The management API counts both, but from
 statistics that are up to `STATISTICS_AGE_SECONDS` old (RabbitMQ's defaults: collected every 5 s; our broker counts
-quorum queues every second).
+quorum queues every 2 s).
 """
 
 import asyncio

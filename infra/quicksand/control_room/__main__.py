@@ -1,8 +1,11 @@
 """Serves the control room at ROOM_HOST and ROOM_PORT; the edge leads to it. Refuses to start in production."""
 
+import asyncio
 import os
 import sys
 import threading
+from contextlib import suppress
+from types import FrameType
 
 import uvicorn
 
@@ -13,6 +16,23 @@ from quicksand.control_room.room import Room
 from quicksand.ops.doctor import drift
 
 STOP_SECONDS = 2  # pages that are open would hold it up for ever
+STARTUP_FAILURE = 3  # the exit status of uvicorn's own command
+
+
+class Server(uvicorn.Server):
+    """Wakes once a second. uvicorn's own loop wakes ten times as often, to see whether a signal has come."""
+
+    _signalled: asyncio.Future[None] | None = None
+
+    async def main_loop(self) -> None:
+        self._signalled = asyncio.get_running_loop().create_future()
+        while not await self.on_tick(0):
+            await asyncio.wait([self._signalled], timeout=1)
+
+    def handle_exit(self, sig: int, frame: FrameType | None) -> None:
+        super().handle_exit(sig, frame)
+        if self._signalled is not None:
+            self._signalled.get_loop().call_soon_threadsafe(self._signalled.cancel)
 
 
 def main() -> None:
@@ -26,7 +46,7 @@ def main() -> None:
     if gateway := os.environ.get("PUSHGATEWAY_URL"):  # nothing else that always runs may look at the broker
         watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
         threading.Thread(target=drift.export, args=watched, name="broker drift", daemon=True).start()
-    uvicorn.run(
+    config = uvicorn.Config(
         create_app(room),
         host=os.environ.get("ROOM_HOST", "127.0.0.1"),
         port=int(os.environ["ROOM_PORT"]),
@@ -35,6 +55,11 @@ def main() -> None:
         server_header=False,
         timeout_graceful_shutdown=STOP_SECONDS,
     )
+    server = Server(config)
+    with suppress(KeyboardInterrupt):
+        server.run()
+    if not server.started:
+        sys.exit(STARTUP_FAILURE)
 
 
 if __name__ == "__main__":

@@ -148,7 +148,7 @@ class Visitors:
         while True:
             if self.per_second and not self._closed and len(self._starting) < MOST_AT_ONCE:
                 self._visit(self.options)
-            due = max(due + 1 / (self.per_second or 5), time.monotonic())
+            due = max(due + 1 / (self.per_second or 2), time.monotonic())
             await asyncio.sleep(due - time.monotonic())
 
     @asynccontextmanager

@@ -183,8 +183,16 @@ def files() -> dict[str, str]:
     """The text of each file of rules."""
     groups = {"slos": [group for slo in OBJECTIVES for group in _recorded(slo)]}
     for name, kinds in ALERTS.items():
-        groups[name] = [{"name": name, "rules": [_alert(slo, *alert) for slo in OBJECTIVES for alert in kinds]}]
+        groups[name] = [_alerting(name, labels, burns) for labels, burns in kinds]
     return {name: alerts.rule_file(group, "services/*/slos.yml") for name, group in groups.items()}
+
+
+def _alerting(name: str, labels: dict[str, str], burns: Burns) -> dict[str, object]:
+    """A group with one alert for each SLO. If it has only long windows, it is evaluated as seldom as they are."""
+    rules = [_alert(slo, labels, burns) for slo in OBJECTIVES]
+    if all(short in LONG_WINDOWS for _, short, _ in burns):
+        return {"name": f"{name}-long", "interval": f"{LONG_INTERVAL_SECONDS}s", "rules": rules}
+    return {"name": name, "rules": rules}
 
 
 def _recorded(slo: Objective) -> list[dict[str, object]]:

@@ -10,7 +10,7 @@ import urllib.error
 import urllib.request
 from collections.abc import Callable
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 REQUEST_TIMEOUT_SECONDS = 60.0  # importing a few dozen quorum queues takes seconds on a small machine
 POLL_SECONDS = 0.25
@@ -32,9 +32,9 @@ class Management:
         trusting = [urllib.request.HTTPSHandler(context=tls)] if tls else []
         self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *trusting)
 
-    def get(self, *path: str) -> Any:
-        """A resource; path segments are escaped here. Raises `ManagementError`."""
-        answer = self._request("GET", path)
+    def get(self, *path: str, **query: str) -> Any:
+        """A resource; path segments and the query are escaped here. Raises `ManagementError`."""
+        answer = self._request("GET", path, query=urlencode(query))
         try:
             return json.loads(answer)
         except ValueError:
@@ -49,8 +49,9 @@ class Management:
     def put(self, *path: str, body: object) -> None:
         self._request("PUT", path, body)
 
-    def _request(self, method: str, path: tuple[str, ...], body: object = None) -> bytes:
+    def _request(self, method: str, path: tuple[str, ...], body: object = None, query: str = "") -> bytes:
         target = "/".join([self.url.rstrip("/"), "api", *(quote(segment, safe="") for segment in path)])
+        target += query and f"?{query}"
         try:
             data = json.dumps(body).encode() if body is not None else None
             request = urllib.request.Request(target, data, self._headers, method=method)  # noqa: S310  the broker's

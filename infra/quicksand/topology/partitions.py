@@ -32,7 +32,8 @@ def extended(definitions: Definitions, partitions: int) -> Definitions:
 
 def as_grown(definitions: Definitions, management: Management) -> Definitions:
     """The definitions with the partitions that the broker has. Raises `ManagementError`."""
-    own = [row for row in management.get("queues") if row["vhost"] in vhosts_of(definitions)]
+    queues = management.get("queues", columns="vhost,name", disable_stats="true")
+    own = [row for row in queues if row["vhost"] in vhosts_of(definitions)]
     there = {name.partition(".")[2] for name in _names(own)}
     return extended(definitions, next(n for n in count(declared(definitions)) if f"p{n:02d}" not in there))
 

@@ -116,7 +116,7 @@ class UsualWay:
         return own | {name: used for name, used in self._stack.cpu_seconds().items() if name.startswith(SERVERS)}
 
     def _waiting(self) -> bool:
-        """Whether there are messages in its queues, by statistics that are a second old."""
+        """Whether there are messages in its queues, by statistics that may be seconds old."""
         try:
             queues = workspace.management(self._stack).get("queues", workspace.VHOST)
         except ManagementError:  # the broker is not back yet

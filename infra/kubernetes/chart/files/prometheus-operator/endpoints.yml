@@ -64,7 +64,7 @@ podMetricsEndpoints:
     targetLabel: instance
   - {targetLabel: job, replacement: edge}
 - port: http
-  interval: 5s
+  interval: 15s
   scrapeTimeout: 4s
   relabelings:
   - action: keep
@@ -177,7 +177,7 @@ podMetricsEndpoints:
     targetLabel: instance
   - {targetLabel: job, replacement: redis}
 - port: http
-  interval: 5s
+  interval: 15s
   scrapeTimeout: 4s
   relabelings:
   - action: keep

@@ -320,16 +320,6 @@ groups:
     annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
         }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
-  - alert: AvailabilityBurning
-    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-availability"})
-      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[1d:1m])) / 1440 > 1.4
-      * 0.001) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 0.98 * 0.001 and
-      max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[3d:1m]))
-      / 4320 > 0.98 * 0.001)
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
-        }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
-        $externalLabels.grafana_url }}/d/slo'}
   - alert: OrdersLatencyBurning
     expr: ((max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
       * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[1h:1m])) / 60 > 13.44
@@ -338,16 +328,6 @@ groups:
       / 360 > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{namespace="${NAMESPACE}",resource="cpu"}[5m]))
       > 0.5 and sum(rate(process_cpu_seconds_total{namespace="${NAMESPACE}",job="services"}[5m])) < 0.5)
     labels: {severity: page, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
-        allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
-        }}/d/slo'}
-  - alert: OrdersLatencyBurning
-    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
-      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[1d:1m])) / 1440 >
-      1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 0.98 * 0.01
-      and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[3d:1m]))
-      / 4320 > 0.98 * 0.01)
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
         allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -360,6 +340,29 @@ groups:
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
         which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/slo'}
+- name: burn-rates-long
+  interval: 30s
+  rules:
+  - alert: AvailabilityBurning
+    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-availability"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[1d:1m])) / 1440 > 1.4
+      * 0.001) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 0.98 * 0.001 and
+      max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[3d:1m]))
+      / 4320 > 0.98 * 0.001)
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few requests are answered at the edge without an error of ours (5xx): {{ $value | humanizePercentage
+        }} miss the SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
+        $externalLabels.grafana_url }}/d/slo'}
+  - alert: OrdersLatencyBurning
+    expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
+      * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[1d:1m])) / 1440 >
+      1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 0.98 * 0.01
+      and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[3d:1m]))
+      / 4320 > 0.98 * 0.01)
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
+        allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate2h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})

@@ -96,6 +96,7 @@ scrape_configs:
   - source_labels: [__meta_kubernetes_pod_name]
     target_label: instance
 - job_name: prometheus
+  scrape_interval: 15s
   kubernetes_sd_configs:
   - role: pod
     namespaces: {own_namespace: true}
@@ -252,6 +253,7 @@ scrape_configs:
   - source_labels: [__meta_kubernetes_pod_label_app_kubernetes_io_name]
     target_label: instance
 - job_name: alertmanager
+  scrape_interval: 15s
   kubernetes_sd_configs:
   - role: pod
     namespaces: {own_namespace: true}
