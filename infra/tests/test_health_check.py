@@ -5,6 +5,7 @@ import os
 import shutil
 import socket
 import subprocess
+import sys
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -129,6 +130,25 @@ def test_a_repeating_probe_takes_a_new_password(server, tmp_path):
     assert probe("--repeat", server.url, "monitor", file, **REPEATING)[0] == 1
     logins = [base64.b64decode(login.removeprefix("Basic ")) for login in server.logins]
     assert logins == [b"monitor:old \\ one", b"monitor:new"]
+
+
+ADOPTING = """
+import ctypes, os, subprocess, sys
+assert ctypes.CDLL(None).prctl(36, 1) == 0  # PR_SET_CHILD_SUBREAPER
+os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])  # so that the probe can end before its subshell
+for _ in range(50):
+    subprocess.run(sys.argv[1:], stdout=subprocess.DEVNULL)
+try:
+    sys.exit(f"an orphan: {os.wait()}")
+except ChildProcessError:
+    pass
+"""
+
+
+def test_the_probe_leaves_no_orphan_to_a_first_process_that_reaps_none(server):
+    server.respond = lambda number: 200 if number % 2 else 503
+    subprocess.run([sys.executable, "-c", ADOPTING, "bash", INFRA / "compose" / "probe", server.url], check=True)
+    assert len(server.logins) == 50
 
 
 def test_the_probe_fails_where_nobody_listens():

@@ -1,4 +1,4 @@
-"""`Database.poll` returns what `fetch` would, and runs no statement of its own while nothing is committed."""
+"""`Database.poll` returns what `fetch` would, and runs no statement of its own while nobody writes."""
 
 import asyncio
 
@@ -55,8 +55,17 @@ async def test_it_sees_a_transaction_that_commits_after_a_later_one(lone, lone_s
     async with connected(lone_settings) as slow, slow.transaction():
         await slow.execute(COPY)
         await lone_sql.execute("SELECT pg_current_xact_id()")
-        await settle(lambda: lone.poll(COUNT))
+        assert [await lone.poll(COUNT) for _ in range(3)] == [[(1,)]] * 3
     assert await lone.poll(COUNT) == [(2,)]
+
+
+async def test_a_poll_waits_for_a_locked_table_as_any_read_does(lone, lone_sql, lone_settings):
+    await settle(lambda: lone.poll(COUNT))
+    async with connected(lone_settings) as locking, locking.transaction():
+        await locking.execute("LOCK TABLE things")
+        polling = asyncio.create_task(lone.poll(COUNT))
+        await eventually(lambda: lone_sql.fetchval("SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)"))
+    assert await polling == [(1,)]
 
 
 async def test_after_a_commit_of_its_own_it_needs_no_check(lone):
@@ -89,14 +98,14 @@ class Held:
     """Polls whose next response to one statement is held back, after the server has sent it."""
 
     def __init__(self, database):
-        self._database, self._statement = database, None
+        self._database, self.statement = database, None
         self.polls = polls.Polls(self._fetch)
         self.answered, self.released = asyncio.Event(), asyncio.Event()
 
     async def _fetch(self, statement, parameters):
         rows = await self._database.fetch(statement, parameters)
-        if statement is self._statement:
-            self._statement = None
+        if statement is self.statement:
+            self.statement = None
             self.answered.set()
             await self.released.wait()
         return rows
@@ -108,7 +117,7 @@ class Held:
         return self.polls.rows(ABOVE, {"least": 0}, None)
 
     async def hold(self, statement):
-        self._statement = statement
+        self.statement = statement
         polling = asyncio.create_task(self.count())
         await self.answered.wait()
         return polling
@@ -134,6 +143,17 @@ async def test_rows_that_were_read_before_a_commit_are_not_kept_after_it(lone, l
     await held.other()
     held.released.set()
     assert [await first, await held.count()] == [[(1,)], [(2,)]]
+
+
+async def test_a_check_that_hangs_holds_up_no_other_poll(lone, lone_sql):
+    held = Held(lone)
+    await settle(held.count)
+    await lone_sql.execute(COPY)
+    held.statement = polls.SNAPSHOT
+    first, second = (asyncio.create_task(held.count()) for _ in range(2))
+    assert (await asyncio.wait_for(second, 30), first.done()) == ([(2,)], False)
+    held.released.set()
+    assert await first == [(2,)]
 
 
 async def test_if_the_poll_that_checks_is_cancelled_the_others_read_for_themselves(lone, lone_sql):

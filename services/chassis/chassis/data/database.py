@@ -114,7 +114,7 @@ class Database:
     async def poll(
         self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, ages: Ages | None = None
     ) -> Rows:
-        """As `fetch`, for a read that is repeated. While nothing is committed, it returns the previous rows.
+        """As `fetch`, for a read that is repeated. While nobody writes, it returns the previous rows.
 
         They are as current as those of `fetch`, if they depend only on the content of tables. If the clock can change
         a result, such as an age, `ages(rows)` must be true for it. Then the statement runs again at the next call.

@@ -1,7 +1,8 @@
-"""Periodic reads that are skipped while nothing is committed, so that an idle service costs little.
+"""Periodic reads that are skipped while nobody writes, so that an idle service costs little.
 
-Postgres' snapshot names the transactions that have ended. While it stays the same, so does all data. The polls that are
-due at the same time read it together, in one round trip. If it has not changed, each returns its previous rows.
+A Postgres transaction gets a number when it first writes, or locks a table against readers. While no new number is
+given out, and all earlier ones have ended, the data stays the same. The polls that are due at the same time check that
+together, in one round trip. If it holds, each returns its previous rows.
 """
 
 import asyncio
@@ -14,8 +15,13 @@ from chassis.data.compiled import Statement
 
 GATHER_SECONDS = 0.002  # the timers of one tick (`runtime.ticks`) fire within this time
 MAX_RESULTS = 100  # more are not kept, in case a poll's parameters change with each call
-# After a failover or a restore, another server may give the same numbers to other transactions.
-SNAPSHOT = text("SELECT concat(pg_postmaster_start_time(), ' ', pg_current_snapshot())")
+WAIT_SECONDS = 0.25  # for the check of another poll, whose connection may hang
+# The next number, or NULL while a transaction has one. After a failover or a restore, another server may give the same
+# numbers to other transactions.
+SNAPSHOT = text("""
+    SELECT CASE WHEN age(CAST(oldest AS xid)) = 0 THEN concat(pg_postmaster_start_time(), ' ', oldest) END
+    FROM pg_snapshot_xmin(pg_current_snapshot()) AS oldest
+""")
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
 Ages = Callable[[Rows], bool]
@@ -50,7 +56,11 @@ class Polls:
     async def _check(self) -> None:
         """Drop all results unless a snapshot that is taken after this call is the same as before."""
         if self._next_check is not None:
-            await self._next_check.wait()
+            try:
+                async with asyncio.timeout(WAIT_SECONDS):
+                    await self._next_check.wait()
+            except TimeoutError:
+                self.forget()
             return
         ended = self._next_check = asyncio.Event()
         snapshot = None

@@ -140,5 +140,5 @@ class PartitionDepths(Looping):
         self._partitions = shared.get(Partitions)
 
     async def _sample(self) -> None:
-        found = {row[0]: row[1] for row in await self._database.poll(self._unfinished, ages=bool)}
+        found = {row[0]: row[1] for row in await self._database.fetch(self._unfinished)}
         self._partitions.depths[:] = [found.get(partition, 0) for partition in range(self._partitions.count)]
