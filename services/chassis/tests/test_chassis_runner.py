@@ -249,17 +249,17 @@ async def test_stopping_gives_back_what_a_poll_was_leasing(database: Database, s
     call = Call(timeout_seconds=5)
     call.answers = [asyncio.Event()]
     async with start(database, call, settings()) as runner:
+        await sql.execute(
+            "INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, due_at)"
+            " SELECT id, 'call', id, id, '{}', 0, id, 'infinity' FROM (SELECT gen_random_uuid() AS id) AS row"
+        )
         async with sql.transaction():
-            await sql.execute("LOCK TABLE effects IN EXCLUSIVE MODE")
-            await sql.execute(
-                "INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id)"
-                " SELECT id, 'call', id, id, '{}', 0, id FROM (SELECT gen_random_uuid() AS id) AS row"
-            )
+            await sql.execute("LOCK TABLE effects IN EXCLUSIVE MODE; UPDATE effects SET due_at = '-infinity'")
             await eventually(lambda: _lease_waits(sql))
             stopping = asyncio.create_task(runner.stop(0.1))
             await asyncio.wait([stopping], timeout=0.2)
         await stopping
-    assert await sql.fetchval("SELECT leased_until FROM effects") is None
+    assert tuple(await sql.fetchrow("SELECT attempt, leased_until FROM effects")) == (1, None)
 
 
 async def _lease_waits(sql: Sql) -> bool:
