@@ -1,6 +1,7 @@
 """A full disk or memory is what `up` says, whoever is the first to stumble over it."""
 
 import os
+import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -10,9 +11,12 @@ import pytest
 from outside.privileges import require_root
 from quicksand.base.checkout import PYTHON
 from quicksand.base.waiting import until
+from quicksand.ops.doctor.broker import troubles
 from quicksand.runtimes.native import Stack, StackError, lifecycle, patroni, rabbitmq
 from quicksand.runtimes.native.layout import Layout
 from quicksand.stack import READY_SECONDS
+from quicksand.stack.alarms import alarm_of
+from quicksand.topology.management import Management
 
 NO_DISK, DISK = ("set_disk_free_limit", "1000000GB"), ("set_disk_free_limit", "512MiB")
 
@@ -42,6 +46,24 @@ def test_an_alarm_of_the_broker_is_named(broker: Stack, words: tuple[str, ...], 
     with pytest.raises(StackError, match=sentence):
         lifecycle.up(broker.layout, broker.plan, print)
     assert broker.pid("rabbitmq") == pid  # consumers may still empty it
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("words", "undone", "resource"), [(NO_DISK, DISK, "disk"), (rabbitmq.NO_MEMORY, rabbitmq.MEMORY, "memory")]
+)
+def test_doctor_sees_an_alarm_and_its_end_as_early_as_the_health_check(broker, words, undone, resource):
+    management = Management(broker.url("rabbitmq"), "topology", broker.secret("topology"))
+    broker.control("rabbitmq", *words)
+    assert until(lambda: not broker.is_ready("rabbitmq"), READY_SECONDS)
+    assert f"takes no messages, because its {resource} is full" in str(troubles(management))
+
+    assert until(lambda: f"its {resource} is" in alarm_of(management.get("nodes")), READY_SECONDS)
+    assert re.search(r"is full: .*\d+ MB", str(troubles(management)))
+
+    broker.control("rabbitmq", *undone)
+    assert until(broker.check("rabbitmq"), READY_SECONDS)
+    assert troubles(management) == []
 
 
 @pytest.mark.slow

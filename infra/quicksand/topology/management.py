@@ -14,6 +14,7 @@ from urllib.parse import quote, urlencode
 
 REQUEST_TIMEOUT_SECONDS = 60.0  # importing a few dozen quorum queues takes seconds on a small machine
 POLL_SECONDS = 0.25
+CHECK_FAILED = 503  # the status of a health check that has found something
 
 
 class ManagementError(Exception):
@@ -34,11 +35,20 @@ class Management:
 
     def get(self, *path: str, **query: str) -> Any:
         """A resource; path segments and the query are escaped here. Raises `ManagementError`."""
-        answer = self._request("GET", path, query=urlencode(query))
-        try:
-            return json.loads(answer)
-        except ValueError:
-            raise ManagementError("the server there is not RabbitMQ's management API") from None
+        return _parsed(self._request("GET", path, query=urlencode(query)))
+
+    def alarms(self) -> set[str]:
+        """The resources that any node has an alarm for now, such as "disk space" and "memory".
+
+        The flags in `get("nodes")` are sampled, so they are several seconds late. Raises `ManagementError`.
+        """
+        check = _parsed(self._request("GET", ("health", "checks", "alarms"), accepted_error=CHECK_FAILED))
+        match check:
+            case {"status": "ok"}:
+                return set()
+            case {"alarms": [*alarms]}:
+                return {alarm["resource"] for alarm in alarms}
+        raise ManagementError("its health check has an unknown response")
 
     def post(self, *path: str, body: object) -> None:
         self._request("POST", path, body)
@@ -49,7 +59,9 @@ class Management:
     def put(self, *path: str, body: object) -> None:
         self._request("PUT", path, body)
 
-    def _request(self, method: str, path: tuple[str, ...], body: object = None, query: str = "") -> bytes:
+    def _request(
+        self, method: str, path: tuple[str, ...], body: object = None, query: str = "", accepted_error: int = 0
+    ) -> bytes:
         target = "/".join([self.url.rstrip("/"), "api", *(quote(segment, safe="") for segment in path)])
         target += query and f"?{query}"
         try:
@@ -59,6 +71,8 @@ class Management:
                 answer: bytes = response.read()
                 return answer
         except urllib.error.HTTPError as error:
+            if error.code == accepted_error:
+                return error.read()
             if error.code == 401:
                 raise ManagementError(f"it rejects user '{self.user}' with this password") from None
             raise ManagementError(f"{method} {target} was rejected with {error.code}: {reason(error.read())}") from None
@@ -84,6 +98,13 @@ class Management:
                 print(f"waiting up to {seconds:g} s for the broker at {self.url}: {fault}", file=sys.stderr)
                 told = True
             time.sleep(POLL_SECONDS)
+
+
+def _parsed(answer: bytes) -> Any:
+    try:
+        return json.loads(answer)
+    except ValueError:
+        raise ManagementError("the server there is not RabbitMQ's management API") from None
 
 
 def reason(answer: bytes) -> str:

@@ -10,11 +10,12 @@ from quicksand.stack.alarms import alarm_of
 from quicksand.topology.management import Management, ManagementError
 
 NAMED = 3  # differences
+BLOCKING = {"disk space": "disk", "memory": "memory"}  # the alarms that block publishers
 
 
 def troubles(management: Management, vhosts: Mapping[str, str] | None = None) -> list[Finding]:
     """Raises `ManagementError`."""
-    alarm = alarm_of(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
+    alarm = _alarm(management)
     lines = drift.differences(management, vhosts)
     if lines and not management.get("queues"):
         repair = drift.IMPORT if vhosts else "run quicksand up"
@@ -23,6 +24,19 @@ def troubles(management: Management, vhosts: Mapping[str, str] | None = None) ->
         lines[NAMED:] = [f"{len(lines) - NAMED} more differences from its topology definition"]
     alarms = [broken("rabbitmq", alarm, "BrokerAlarm")] if alarm else []
     return alarms + [broken("rabbitmq", line, "BrokerDrift") for line in lines]
+
+
+def _alarm(management: Management) -> str:
+    """Why the broker blocks publishers, if it does. The amounts are added once its statistics show the alarm, too."""
+    sampled = alarm_of(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
+    try:
+        full = [BLOCKING[resource] for resource in sorted(management.alarms() & BLOCKING.keys())]
+    except ManagementError:  # a proxy may replace the body of a 503
+        return sampled
+    if not full:
+        return ""
+    now = f"takes no messages, because its {full[0]} is full"
+    return sampled if sampled.startswith(now) else now
 
 
 def empty_queues(addresses: Addresses) -> set[tuple[str, str]]:
