@@ -59,6 +59,7 @@ class Load:
         self._least: int | None = None  # how many to send, once it was told to stop
         self.accepted: dict[UUID, Wish] = {}
         self.answers: Counter[Status] = Counter()
+        self.failures: Counter[str] = Counter()  # why attempts have failed, for a test's message
 
     async def run(self, orders: int, per_second: float, tokens: Mapping[str, int] = TOKENS) -> None:
         """Send so many, at this rate, or until `stop`; returns when every customer has an answer or has given up.
@@ -110,8 +111,11 @@ class Load:
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 answer = await self._shop.place(wish.customer, wish.items, token=wish.token, key=wish.key)
-        except (aiohttp.ClientError, OSError):  # a time-out is an OSError
+        except (aiohttp.ClientError, OSError) as error:  # a time-out is an OSError
+            self.failures[type(error).__name__] += 1
             return "timeout", None
+        if answer.status >= 500:
+            self.failures[answer.text] += 1
         return answer.status, UUID(answer.json()["id"]) if answer.status == 202 else None
 
     async def _come_back(self, wish: Wish, order_id: UUID) -> None:

@@ -29,7 +29,7 @@ async def test_stopping_every_replica_in_turn_fails_no_request_and_repeats_no_ev
         await asyncio.gather(*(rolled(system, service) for service in SERVICES))
         load.stop()
 
-    assert set(load.answers) == {202}
+    assert set(load.answers) == {202}, load.failures
     verdict = await system.verified()
     assert verdict.counts("terminal")["accepted"] == len(load.accepted)
     assert verdict.counts("deliveries")["repeated"] == 0
