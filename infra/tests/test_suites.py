@@ -9,6 +9,8 @@ from xml.etree import ElementTree
 import pytest
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.dev.stacks import alone
+from quicksand.runtimes.native import NativeStack, free_base
 
 SKIPPED = {
     "a test": "import pytest\ndef test_it(): pytest.skip('no server')\n",
@@ -64,3 +66,16 @@ def test_durations_are_reported_on_request(run, tmp_path):
     assert "slowest 15 durations" in run("", TEST_REPORTS=str(tmp_path / "reports")).stdout
     [report] = (tmp_path / "reports").iterdir()
     assert [case.get("name") for case in ElementTree.parse(report).iter("testcase")] == ["test_core"]  # noqa: S314  ours
+
+
+@pytest.mark.long
+def test_a_stack_whose_fixture_fails_is_stopped():
+    stack = NativeStack("abandoned", base_port=free_base())
+    try:
+        with pytest.raises(ZeroDivisionError), alone(stack, "TEST_STACK"):
+            stack.up(patroni=False)
+            raise ZeroDivisionError
+        assert not stack.running
+        assert stack.layout.log("order").exists()
+    finally:
+        stack.down(volumes=True)

@@ -1,5 +1,6 @@
 """A stack of the incidents' own, as people start it: with Patroni, and with the default settings."""
 
+import asyncio
 import os
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
@@ -32,10 +33,14 @@ def oncall_stack() -> Iterator[Stack]:
 
 @pytest.fixture
 async def system(oncall_stack: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[System]:
-    """It with its outside world, and with products on the shelf."""
+    """It with its outside world, and with products on the shelf. After a failed test, the next gets a new stack."""
+    failed = request.session.testsfailed
     async with aiohttp.ClientSession() as session, open_books(oncall_stack) as books:
         system = System(oncall_stack, session, books, ORDERS_A_SECOND)
         system.recorded(tmp_path / "told.jsonl", request.node.name)
         for sku in SKUS:
             await system.shop.stock_up(STOCKED, sku=sku)
         yield system
+    if request.session.testsfailed > failed and "KEEP_STACK" not in os.environ:  # its incident may not be repaired
+        await asyncio.to_thread(oncall_stack.down, volumes=True)
+        await asyncio.to_thread(Stack(oncall_stack.name, base_port=free_base()).up)

@@ -17,7 +17,10 @@ DRAIN_SECONDS = 60
 
 @contextmanager
 def alone(stack: NativeStack, variable: str) -> Iterator[None]:
-    """Holds a lock on the stack's name. If another run has it, the run ends with a sentence that names the variable."""
+    """Holds a lock on the stack's name. If another run has it, the run ends with a sentence that names the variable.
+
+    If the block raises, as after a failed `up`, the stack is stopped so that it cannot slow later tests. Its logs stay.
+    """
     states = stack.layout.root.parent
     states.mkdir(parents=True, exist_ok=True)
     with (states / f".{stack.name}.suite").open("w") as lock:
@@ -27,7 +30,12 @@ def alone(stack: NativeStack, variable: str) -> Iterator[None]:
             pytest.exit(
                 f"another test run uses the stack '{stack.name}': wait for it, or set {variable} to another name"
             )
-        yield
+        try:
+            yield
+        except BaseException:
+            if "KEEP_STACK" not in os.environ and stack.running:
+                stack.down()
+            raise
 
 
 @contextmanager
