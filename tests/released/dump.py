@@ -14,6 +14,7 @@ import aio_pika
 from quicksand.base.checkout import INFRA
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.topology.files import is_marker
+from released.asynchronous import leave_payments
 from released.orders import DATABASES, SETTINGS, Customer, finish_orders, leave_orders
 
 STORES = {"provider": "ledger", "mailsink": "mailbox"}
@@ -76,6 +77,7 @@ def main() -> None:
     stack.up(replicas=1, patroni=False, settings=SETTINGS)
     customer = Customer(stack)
     finish_orders(stack, customer)
+    leave_payments(stack, customer)
     leave_orders(stack, customer)
     messages = asyncio.run(waiting_messages(stack))
     stack.stop("rabbitmq")

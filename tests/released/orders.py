@@ -97,7 +97,6 @@ def leave_orders(stack: Stack, customer: Customer) -> None:
     stack.sql("ALTER TABLE payments ADD CONSTRAINT no CHECK (customer <> 'parked') NOT VALID", "payments")
     customer.place("parked")
     until(stack, "payment", "SELECT count(*) FROM parked", "1")
-    stack.sql("ALTER TABLE payments DROP CONSTRAINT no", "payments")
     stack.freeze("mailsink")
     stack.freeze("provider")
     customer.place("charging")
@@ -108,6 +107,7 @@ def leave_orders(stack: Stack, customer: Customer) -> None:
     until(stack, "payment", "SELECT count(*) FROM effects WHERE kind IN ('void', 'refund') AND done_at IS NULL", "2")
     until(stack, "notification", "SELECT count(*) > 1 FROM effects WHERE kind = 'mail' AND done_at IS NULL")
     stack.stop("payment")
+    stack.sql("ALTER TABLE payments DROP CONSTRAINT no", "payments")  # only now, or a retry would succeed
     customer.place("unheard")
     place_overdue(stack, customer)
     until(stack, "order", "SELECT count(*) FROM outbox WHERE published_at IS NULL", "0")

@@ -13,7 +13,7 @@ from released.dump import STORES
 from released.orders import DATABASES
 
 # As if it had been stopped a moment ago: idempotency keys are kept for a week.
-REFRESH = "UPDATE public.idempotency SET created_at = now()"
+REFRESH = "UPDATE public.idempotency SET created_at = now() WHERE isfinite(created_at)"
 
 
 def restore(stack: Stack, directory: Path) -> None:

@@ -15,6 +15,7 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.stacks import alone
 from quicksand.runtimes.native import Stack, StackError, free_base, services
+from released import asynchronous
 from released.orders import DATABASES, ENDS
 from released.restore import restore, send
 
@@ -90,9 +91,13 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
         key = {"Idempotency-Key": asked["key"]}
         answer = await shop.ask("POST", "/orders", customer=asked["customer"], body=asked["body"], headers=key)
         assert (answer.status, answer.json()["id"]) == (202, asked["id"]), "a request that is repeated"
+    expected = ENDS
+    if "authenticating" in requests:
+        asynchronous.confirm_at_the_bank(own_stack, "authenticating")
+        expected = ENDS | asynchronous.ENDS
     command(own_stack, "quicksand.verify", "--wait", str(WAIT_SECONDS), "--stack", own_stack.name)
     ends = own_stack.sql("SELECT customer, status, reason FROM orders", "orders").split()
-    assert set(ends) == ENDS
+    assert set(ends) == expected
 
 
 @pytest.mark.parametrize("missing", ["COPY public.orders", "ALTER TABLE ONLY public.suspects", "GRANT SELECT ON TABLE"])
