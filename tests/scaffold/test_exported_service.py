@@ -100,7 +100,8 @@ def test_it_knows_no_other_service(repository: Path) -> None:
 
 def test_it_depends_on_the_chassis_and_has_no_copy_of_it(repository: Path) -> None:
     project = tomllib.loads((repository / "services" / "payment" / "pyproject.toml").read_text())["project"]
-    assert project["dependencies"] == [f"quicksand-chassis[service,cache,tracing] @ {dependency.address()}"]
+    chassis = f"quicksand-chassis[service,cache,tracing] @ {dependency.address()}"
+    assert project["dependencies"] == [chassis, "stripe"]
     assert [file.name for file in (repository / "wheels").iterdir()] == [
         f"quicksand_chassis-{VERSION}-py3-none-any.whl"
     ]

@@ -21,6 +21,7 @@ REMARK = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
 ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # with the remarks above it
 MOUNTED = re.compile(r"^ +- (\.[^:]+):.*\n", re.MULTILINE)
+FRONTENDS = re.compile(r'^ +volumes: \["(\.[^:]+):/sources/.*\n', re.MULTILINE)  # the job `secrets` checks them
 INCLUDED = re.compile(r"^ +- (\S+\.yml)\b.*\n", re.MULTILINE)
 EXTENDED = re.compile(r"extends: .*service: (\w+)")
 
@@ -41,6 +42,7 @@ def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
     for path, text in ours.items():
         left = keeping(REMARK.sub("", text), services=kept, networks=networks, volumes=volumes)
         if path not in unused and ENTRY.search(left):
+            left = without_missing(FRONTENDS, left, out / directory_of(path))
             files[path] = without_missing(MOUNTED, left, out / directory_of(path))
         else:
             (out / path).unlink(missing_ok=True)
