@@ -105,6 +105,8 @@ def test_its_stack_finishes_the_orders_that_were_half_way_and_restores_its_backu
     )
     if has_backups:
         assert taken[-1] in typed("quicksand backup --list")
-        typed(f"quicksand restore --to '{moment}' --in-place --confirm {own_stack.name}")
+        restore = f"quicksand restore --to '{moment}' --in-place"
+        assert "a migration of order, payment came after that time" in typed(f"! {restore} < /dev/null 2>&1")
+        typed(f"{restore} --migrate --confirm {own_stack.name}")
         assert rows(ORDERS) == finished
         typed("quicksand backup")

@@ -25,6 +25,11 @@ MANY = 1_000_000
 CARDS: Mapping[str, int] = {"tok_ok": 9, "tok_declined": 1}
 NOW = "SELECT clock_timestamp()"
 REST_SECONDS = 180
+# This migration changes no table, so the running instances do without it. One that starts waits for it.
+BEFORE_AN_UPGRADE = """
+    DELETE FROM applied_migrations WHERE revision = '0002';
+    UPDATE alembic_version SET version_num = '0001' WHERE version_num = '0002'
+"""
 
 
 @dataclass(frozen=True)
@@ -76,6 +81,7 @@ async def deleted_and_restored(scene: Scene) -> None:
     await shop.ended("regretting", regretted)
     record_fault(scene.told, "restore")
     load = Load(shop, scene.told, [sku], "restore")
+    await asyncio.to_thread(scene.stack.sql, BEFORE_AN_UPGRADE, "notifications")
 
     async with asyncio.TaskGroup() as group:
         group.create_task(load.run(MANY, scene.per_second, CARDS))
@@ -101,7 +107,7 @@ async def deleted_and_restored(scene: Scene) -> None:
         restore = f"quicksand restore --to '{moment}' --in-place"
         assert "nothing was changed" in (await scene.typed(restore, 1)).said
     await eventually(lambda: scene.sql(expired), "t".__eq__, seconds=REST_SECONDS, poll_seconds=1)
-    await scene.typed(f"{restore} --confirm {scene.stack.name}")
+    assert "not migrated" not in (await scene.typed(f"{restore} --migrate --confirm {scene.stack.name}")).said
 
     kept = await scene.orders()
     lost = load.accepted.keys() - kept

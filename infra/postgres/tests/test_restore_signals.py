@@ -67,6 +67,9 @@ class Shop:
         self.step()
         self.stopped.discard(node)
 
+    def migrate(self, service):
+        self.step()
+
     def control(self, server, *_):
         self.step()
         self.emptied |= server == "redis"
@@ -78,7 +81,7 @@ def outcomes(trouble):
     for at in count(1):
         shop, message = Shop(at, trouble), ""
         try:
-            restore.in_place(shop, restore.Target(None), lambda _: None)
+            restore.in_place(shop, restore.Target(None), lambda _: None, migrate=True)
         except StackError as error:
             message = str(error)
         if shop.steps < at:

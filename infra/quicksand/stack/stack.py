@@ -342,6 +342,13 @@ class Stack(Protocol):
         _at_once(self.stop, [name for service in SERVICES for name in self.instances(service)])
         return reopen
 
+    def migrate(self, service: str) -> None:
+        """Run the service's migration job again; natively that is the checkout's code.
+
+        On Swarm it does not wait for the job, but a service that starts does. Raises `StackError`.
+        """
+        raise StackError(f"the migrations of {service} cannot be started from here")
+
     def stop_node(self, node: str) -> None:
         """Stop a Postgres node gracefully."""
         self.stop(node)

@@ -100,6 +100,12 @@ apiVersion: v1
 kind: PodTemplate
 {{ include "quicksand.metadata" (dict "root" $ "name" (print "check-" $name)) }}
 template: {{- include "quicksand.checkPod" $it | nindent 2 }}
+---
+# `quicksand restore` starts a pod from this.
+apiVersion: v1
+kind: PodTemplate
+{{ include "quicksand.metadata" (dict "root" $ "name" (print "migrate-" $name)) }}
+template: {{- include "quicksand.migrationPod" $it | nindent 2 }}
 {{- end }}
 {{- if .Values.rabbitmq.enabled }}
 {{- include "quicksand.job" (dict "root" $ "name" "topology" "template" (include "quicksand.topologyPod" .)) }}

@@ -60,6 +60,7 @@ def _parser() -> Parser:
     where = back.add_mutually_exclusive_group()
     where.add_argument("--into", metavar="NAME", help="restore into a new database-only stack (STACK-restored)")
     where.add_argument("--in-place", action="store_true", help="replace the stack's databases; asks for confirmation")
+    back.add_argument("--migrate", action="store_true", help="with --in-place: migrate the restored databases")
     back.add_argument("--confirm", metavar="STACK", help="confirm with the stack's name, without a prompt")
     return root
 
@@ -108,10 +109,17 @@ def _restore(arguments: argparse.Namespace) -> None:
     moment, stack = parse_moment(arguments.to), _stack(arguments)
     target = restore.Target(moment, arguments.cluster)
     when = f"at {shown(moment)}" if moment else "at the end of the archived WAL"
+    if arguments.migrate and not arguments.in_place:
+        raise StackError("--migrate needs --in-place: a copy has no services")
     if arguments.in_place:
+        if moment and not arguments.migrate and (later := restore.migrated_since(stack, moment)):
+            _say(
+                f"warning: a migration of {', '.join(later)} came after that time, and the services do not start"
+                " without it: add --migrate, or deploy the earlier version after the restore"
+            )
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()
-        restore.in_place(stack, target, _say)
+        restore.in_place(stack, target, _say, migrate=arguments.migrate)
         _say(f"'{stack.name}' is as it was {when}, after {time.monotonic() - began:.0f} s")
         advice = "see quicksand reconcile" if PROJECT.module("reconcile") else "compare their records with yours"
         _say(f"third parties know what happened since: {advice}")

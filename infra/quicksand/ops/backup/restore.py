@@ -53,6 +53,7 @@ SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
     \connect postgres
 \endif
 """
+MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM applied_migrations"
 UNCHANGED = "the databases are as they were"
 RESUME = "start the Postgres nodes that quicksand status shows as stopped, and repeat the restore"
 
@@ -88,8 +89,20 @@ def _reject_existing(copy: Stack, delete: str) -> None:
         raise StackError(f"there is a stack '{copy.name}': choose another name with --into, or delete it: {delete}")
 
 
-def in_place(stack: Stack, target: Target, report: Report) -> None:
+def migrated_since(stack: Stack, moment: datetime) -> list[str]:
+    """The services whose live database has had a migration after this moment, as far as it can be read."""
+    found = []
+    for name, service in SERVICES.items():
+        with suppress(StackError):
+            if stack.sql(MIGRATED_SINCE.format(moment=moment.isoformat()), service.database).strip() == "t":
+                found.append(name)
+    return found
+
+
+def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = False) -> None:
     """Stop the services, put the databases back to the target, and start the services.
+
+    `migrate` runs the migration jobs before that start. It is no default: the restore may be meant to undo a migration.
 
     Until the backup is recovered, an error or a signal starts the services on the unchanged databases. After that,
     signals are deferred. Raises `StackError` that says what state the stack is in. Call it in the main thread.
@@ -113,6 +126,8 @@ def in_place(stack: Stack, target: Target, report: Report) -> None:
                 raise StackError(
                     f"{error}; the services are stopped, and the databases may be partly replaced: {RESUME}"
                 ) from None
+            if migrate:
+                _migrate(stack, signals, report)
             _open(reopen, "the databases are restored", signals, report)
     except Cancelled:
         raise StackError(f"interrupted; {UNCHANGED}") from None
@@ -131,6 +146,16 @@ def _recover_closed(
         state = f"{str(error) or 'interrupted'}; {UNCHANGED}"
         _open(reopen, state, signals, report)
         raise StackError(f"{state}, and the services are up again") from None
+
+
+def _migrate(stack: Stack, signals: Signals, report: Report) -> None:
+    """A failure is only a warning: that service may need no migration, and the others must start in any case."""
+    report("migrating the databases")
+    for service in SERVICES:
+        try:
+            signals.complete(stack.migrate, service)
+        except (StackError, OSError) as error:
+            report(f"warning: {service} was not migrated: {error}")
 
 
 def _open(reopen: Callable[[], None], state: str, signals: Signals, report: Report) -> None:

@@ -229,6 +229,9 @@ class ComposeStack(container_stack.ContainerStack):
             return (first, second) if self.primary == first else (second, first)
         return first, second
 
+    def migrate(self, service: str) -> None:
+        containers.run_again(self.name, f"migrate-{service}")
+
     def up_from(self, cluster: IO[bytes]) -> None:
         local = self.environment() | {backup_settings.VARIABLE: backup_settings.DEFAULT}  # a copy stays out of a bucket
         compose = partial(docker.show, "compose", "--progress=quiet", *self.image_set.options, environment=local)

@@ -19,6 +19,7 @@ from quicksand.stack.probes import Waiting, waiting_in
 Row = dict[str, Any]
 
 TAIL_LINES = 8
+JOB_SECONDS = 3600.0  # a migration may rewrite a large table
 JOBS = ("secrets", "topology", "tools", *(f"migrate-{service}" for service in SERVICES))
 LABEL = "com.docker.compose"
 CPU = "cat /sys/fs/cgroup/cpu.stat 2> /dev/null || cat /sys/fs/cgroup/cpuacct/cpuacct.usage"  # of version 2, of 1
@@ -143,6 +144,13 @@ def remove_idle(project: str) -> None:
     ]
     if idle:
         docker.run("rm", *idle)
+
+
+def run_again(project: str, job: str) -> None:
+    """Run a job's container once more, with the image and secrets that it had. Raises `StackError` if it fails."""
+    if not (found := [one for one in _all(project) if one.service == job]):
+        raise StackError(f"the container of {job} was removed: quicksand up creates it")
+    docker.run("start", "--attach", found[0].id, timeout_seconds=JOB_SECONDS)
 
 
 def in_production(project: str) -> bool:

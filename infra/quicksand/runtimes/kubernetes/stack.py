@@ -15,7 +15,7 @@ from quicksand.base import addresses, passwords
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker import container_stack, engine, production
-from quicksand.runtimes.kubernetes import forwarder, lab, readiness, rotation, secret, target
+from quicksand.runtimes.kubernetes import forwarder, lab, one_off, readiness, rotation, secret, target
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.lab.layout import CONTROL
@@ -382,6 +382,10 @@ class KubernetesStack(stack.Stack):
         reopen = self.reopening()
         self.scale(dict.fromkeys(SERVICES, 0))
         return reopen
+
+    def migrate(self, service: str) -> None:
+        if one_off.run(self.cluster, f"migrate-{service}", ["python", "-m", "chassis", "migrate", service]):
+            raise StackError("its migration has failed: see above")
 
     # -- scaling
 

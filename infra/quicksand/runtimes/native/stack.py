@@ -31,6 +31,7 @@ from quicksand.runtimes.native import (
     processes,
     rabbitmq,
     redis,
+    services,
     tokens,
     usage,
 )
@@ -303,6 +304,9 @@ class NativeStack(stack.Stack):
         if not self.plan.patroni:
             raise StackError(f"'{self.name}' has a plain pair of Postgres nodes, which keep no backups")
         return patroni.archive(self.layout, self.plan, node, command)
+
+    def migrate(self, service: str) -> None:
+        services.migrate(self.layout, self.plan, service)
 
     def up_from(self, cluster: IO[bytes]) -> None:
         with lifecycle.alone(self.layout):

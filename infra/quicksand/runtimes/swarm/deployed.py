@@ -71,6 +71,10 @@ class DeployedStack(container_stack.ContainerStack):
         self._scale(dict.fromkeys(SERVICES, 0))
         return reopen
 
+    def migrate(self, service: str) -> None:
+        update = ("service", "update", "--force", "--detach", f"{self.name}_migrate-{service}")
+        _insist(partial(docker.run, *self.manager, *update), ASK_SECONDS)
+
     def stop_node(self, node: str) -> None:
         self._scale({node: 0})
 
