@@ -73,6 +73,7 @@ class Load:
             for number in range(orders):
                 await asyncio.sleep(started + number / per_second - clock())
                 if self._least is not None and number >= self._least:
+                    self._least = None  # it can run again
                     return
                 group.create_task(self._order(self._wish(tokens)))
 

@@ -24,6 +24,7 @@ PER_SECOND = 20
 MANY = 1_000_000
 CARDS: Mapping[str, int] = {"tok_ok": 9, "tok_declined": 1}
 NOW = "SELECT clock_timestamp()"
+PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
 REST_SECONDS = 180
 # This migration changes no table, so the running instances do without it. One that starts waits for it.
 BEFORE_AN_UPGRADE = """
@@ -84,13 +85,18 @@ async def deleted_and_restored(scene: Scene) -> None:
     await asyncio.to_thread(scene.stack.sql, BEFORE_AN_UPGRADE, "notifications")
 
     async with asyncio.TaskGroup() as group:
-        group.create_task(load.run(MANY, scene.per_second, CARDS))
+        flowing = group.create_task(load.run(MANY, scene.per_second, CARDS))
         await scene.typed("quicksand backup")
         await more(load, 40)
+        # Freezing can take seconds. Under load, orders would be shed from then until payment resumes.
+        load.stop()
+        await flowing
+        await eventually(lambda: scene.sql(PENDING), "0".__eq__, seconds=REST_SECONDS, poll_seconds=1)
         with scene.stack.frozen("payment"):  # these exist at the restored second, and are charged after it
-            # All at once: after some seconds without payment, new orders are shed.
             placed = await asyncio.gather(*(shop.insist("unlucky", {sku: 1}) for _ in range(5)))
             charged_later = [UUID(response.json()["id"]) for response in placed]
+            group.create_task(load.run(MANY, scene.per_second, CARDS))
+            await more(load, 5)
             before = {*load.accepted}
             moment = datetime.fromisoformat(await scene.sql(NOW))
             assert [await provider.ledger(order) for order in charged_later] == [[]] * 5
