@@ -1,7 +1,8 @@
 """`DELETE FROM orders` while orders flow, and the way back, as docs/how-to/backups.md tells it. For any runtime."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
@@ -31,6 +32,20 @@ BEFORE_AN_UPGRADE = """
     DELETE FROM applied_migrations WHERE revision = '0002';
     UPDATE alembic_version SET version_num = '0001' WHERE version_num = '0002'
 """
+REJECT_MIGRATIONS = """
+    CREATE FUNCTION reject() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'rejected by a test'; END $$;
+    CREATE EVENT TRIGGER reject ON ddl_command_start WHEN TAG IN ('CREATE TABLE') EXECUTE FUNCTION reject()
+"""
+
+
+@contextmanager
+def failing_migrations(stack: Stack) -> Iterator[None]:
+    """The migration job of the notification service fails inside the block."""
+    stack.sql(REJECT_MIGRATIONS, "notifications")
+    try:
+        yield
+    finally:
+        stack.sql("DROP FUNCTION reject CASCADE", "notifications")
 
 
 @dataclass(frozen=True)

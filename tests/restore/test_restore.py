@@ -15,7 +15,7 @@ from quicksand.ops.backup.catalog import survey
 from quicksand.runtimes.native import Stack, postgres
 from restore.bucket import lines
 from restore.signalled import restoring
-from restore.story import NOW, Scene, deleted_and_restored, restored_beside
+from restore.story import NOW, Scene, deleted_and_restored, failing_migrations, restored_beside
 
 PATIENCE_SECONDS = 180
 UNARCHIVED = "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
@@ -73,6 +73,19 @@ async def test_a_restore_that_fails_opens_the_shop_as_it_was(scene: Scene, resto
     assert "pgbackrest has failed" in done.said
     assert await scene.orders() == orders
     await eventually(lambda: scene.shop.stock_up(1), bool)
+
+
+async def test_a_migration_that_fails_is_named_and_the_services_start(scene: Scene) -> None:
+    with failing_migrations(scene.stack):
+        moment, orders = await mistake(scene)
+        restore = f"quicksand restore --to '{moment}' --migrate"
+        assert "--migrate needs --in-place" in (await scene.typed(restore, 1)).said
+
+        done = await scene.typed(f"{restore} --in-place --confirm {scene.stack.name}")
+
+    assert re.findall(r"(\w+) was not migrated", done.said) == ["notification"]
+    assert await scene.orders() == orders
+    await order(scene)
 
 
 @pytest.mark.parametrize(("step", "number"), [("stopping the services", signal.SIGHUP), ("recovering", signal.SIGINT)])

@@ -343,10 +343,7 @@ class Stack(Protocol):
         return reopen
 
     def migrate(self, service: str) -> None:
-        """Run the service's migration job again; natively that is the checkout's code.
-
-        On Swarm it does not wait for the job, but a service that starts does. Raises `StackError`.
-        """
+        """Run the service's migration job again, natively with the checkout's code. Raises `StackError` if it fails."""
         raise StackError(f"the migrations of {service} cannot be started from here")
 
     def stop_node(self, node: str) -> None:

@@ -18,6 +18,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker import container_stack
 from quicksand.runtimes.docker.container_stack import CLIENT_SECONDS
 from quicksand.runtimes.docker.containers import Container
+from quicksand.runtimes.swarm import jobs
 from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.tasks import JOBS
 from quicksand.stack import StackError, rotation
@@ -72,8 +73,10 @@ class DeployedStack(container_stack.ContainerStack):
         return reopen
 
     def migrate(self, service: str) -> None:
-        update = ("service", "update", "--force", "--detach", f"{self.name}_migrate-{service}")
-        _insist(partial(docker.run, *self.manager, *update), ASK_SECONDS)
+        job = f"{self.name}_migrate-{service}"
+        earlier = [*jobs.tasks(self.manager, job)]
+        _insist(partial(docker.run, *self.manager, "service", "update", "--force", "--detach", job), ASK_SECONDS)
+        jobs.wait(self.manager, job, earlier)
 
     def stop_node(self, node: str) -> None:
         self._scale({node: 0})
