@@ -1,5 +1,7 @@
 """Recovery and S3 on a Postgres node without a stack. The quicker ones are in infra/postgres/tests/test_archive.py."""
 
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -83,6 +85,27 @@ def test_a_backup_that_a_restore_has_undone_is_not_the_base_for_a_later_time(sto
         node.ask("flush")
 
         assert [node.recover(at, ROWS)[1] for at in (later, None, undone)] == ["11", "11", "2"]
+
+
+def test_of_two_first_backups_at_once_only_one_is_full():
+    with lone_node() as node, ThreadPoolExecutor() as pool:
+        list(pool.map(node.ask, ["take", "take"]))
+
+        assert [backup.row["kind"] for backup in survey(node).backups] == ["full", "diff"]
+
+
+@pytest.mark.parametrize("store", ["local", "s3"])
+def test_backups_go_on_after_a_full_one_was_interrupted(store, s3):
+    with lone_node(*lines(s3 | {"repo1-path": "/interrupted"} if store == "s3" else {})) as node:
+        node.ask("take")
+        (first,) = survey(node).backups
+        partial = f"backup/{first.row['stanza']}/{node.now():%Y%m%d-%H%M%S}F/pg_data/PG_VERSION"
+        subprocess.run(node.words("pgbackrest", "repo-put", "--raw", partial), input=b"15", check=True)
+
+        node.ask("take")
+        node.ask("take")
+
+        assert [backup.row["kind"] for backup in survey(node).backups][::2] == ["full", "diff"]
 
 
 @pytest.mark.parametrize(

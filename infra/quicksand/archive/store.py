@@ -8,6 +8,7 @@ import json
 import os
 import re
 import time
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from typing import Any
 
@@ -22,6 +23,9 @@ COMMIT = "SET synchronous_commit = local; SELECT pg_current_xact_id()"
 # `pgbackrest info` exits with 0 if it cannot read the repository. Its JSON has this status then, and this stanza if it
 # could not even list the stanzas.
 FAILED, NO_STANZA = 99, "[invalid]"
+# Some object stores, such as SeaweedFS, keep listing the folder of a full backup that was interrupted and deleted.
+# pgBackRest then rejects every differential backup of an earlier full one with these words.
+LATER_LABEL = "is not later than latest backup label"
 BRANCH = re.compile(r"^(\d+)\s+(\w+/\w+)", re.MULTILINE)  # a line of a history file: an ancestor, and where it was left
 
 
@@ -107,17 +111,24 @@ def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
 
 def prepare(leading: Leading) -> None:
     """Make the stanza, unless it is there. Until then Postgres keeps its log."""
-    _pgbackrest(leading, "stanza-create")
+    with _exclusive():
+        _pgbackrest(leading, "stanza-create")
 
 
 def take(*, full: bool = False) -> None:
     """Take a base backup, and delete what has expired with it. Waits for one that is under way."""
-    if (leading := node.leading()) is None:
-        raise ArchiveError("this node does not lead, and only the leading one takes backups: try again")
-    fulls = [backup for backup in of(leading) if backup.kind == "full"]
-    due = full or not fulls or time.time() - fulls[-1].ended > FULL_SECONDS
-    prepare(leading)
-    _pgbackrest(leading, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
+    with _exclusive():  # before the kind is chosen: the backup under way may be a full one
+        if (leading := node.leading()) is None:
+            raise ArchiveError("this node is not the primary, which takes the backups: try again")
+        fulls = [backup for backup in of(leading) if backup.kind == "full"]
+        due = full or not fulls or time.time() - fulls[-1].ended > FULL_SECONDS
+        _pgbackrest(leading, "stanza-create")
+        try:
+            _pgbackrest(leading, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
+        except ArchiveError as error:
+            if due or LATER_LABEL not in str(error):
+                raise
+            _pgbackrest(leading, "--type=full", *_retention(), "backup")
 
 
 def flush() -> None:
@@ -125,7 +136,8 @@ def flush() -> None:
     if leading := node.leading():
         node.sql(COMMIT)
         prepare(leading)
-        _pgbackrest(leading, "check")
+        with _exclusive():
+            _pgbackrest(leading, "check")
 
 
 def _retention() -> list[str]:
@@ -173,7 +185,10 @@ def _archived(info: dict[str, Any]) -> int:
     return max(times)
 
 
+def _exclusive() -> AbstractContextManager[None]:
+    """One command at a time: pgBackRest itself would reject the second."""
+    return node.locked("backup")
+
+
 def _pgbackrest(leading: Leading, *words: str) -> None:
-    """One at a time: pgBackRest itself would reject the second."""
-    with node.locked("backup"):
-        pgbackrest.run(f"--stanza={stanza(leading.cluster)}", f"--pg1-path={node.live()}", *words)
+    pgbackrest.run(f"--stanza={stanza(leading.cluster)}", f"--pg1-path={node.live()}", *words)
