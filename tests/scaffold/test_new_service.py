@@ -203,14 +203,15 @@ def test_other_words_and_events_make_a_service_that_works(tmp_path: Path, option
 def test_it_is_made_like_the_real_ones(copy: Path) -> None:
     """The template is a simpler payment service: what both have is the same, so neither can change alone."""
     real, made = (copy / "services" / name for name in ("payment", "shipping"))
-    assert (
-        tomllib.loads((made / "pyproject.toml").read_text())["project"]["dependencies"]
-        == (tomllib.loads((real / "pyproject.toml").read_text())["project"]["dependencies"])
-    )
+    assert [*dependencies(made), "stripe"] == dependencies(real)
     of_the_page = {example.file.removeprefix("shipping/") for example in examples.of_page() if example.is_new}
     assert names(made) - names(real) - of_the_page == {"client.py", "panels.yml", ".copier-answers.yml"}
     assert parts(made) == [part for part in parts(real) if part in parts(made)]
     assert comments(made) == comments(real)
+
+
+def dependencies(service: Path) -> list[str]:
+    return tomllib.loads((service / "pyproject.toml").read_text())["project"]["dependencies"]
 
 
 def names(service: Path) -> set[str]:
