@@ -4,13 +4,12 @@ A container's secrets never change, so whoever reads them is replaced. Services 
 only one member is away at a time, and the leading Postgres node hands over first.
 """
 
-import time
 from abc import abstractmethod
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from quicksand.base import passwords
 from quicksand.base.services import SERVICES
@@ -20,18 +19,14 @@ from quicksand.runtimes.docker.container_stack import CLIENT_SECONDS
 from quicksand.runtimes.docker.containers import Container
 from quicksand.runtimes.swarm import jobs
 from quicksand.runtimes.swarm.clusters import MEMBERS
+from quicksand.runtimes.swarm.retries import ASK_SECONDS, insist
 from quicksand.runtimes.swarm.tasks import JOBS
 from quicksand.stack import StackError, rotation
 
 if TYPE_CHECKING:
     from quicksand.runtimes.swarm.handover import Handover
 
-T = TypeVar("T")
-
 BROKERS = tuple(f"rabbitmq-{member}" for member in MEMBERS)
-STEP_SECONDS = 600.0  # a broker's start, or all instances of the services, on machines that do much else
-ASK_SECONDS = 20.0  # managers refuse an update where they have just written something else about the service
-POLL_SECONDS = 2.0
 STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
 FOLLOWERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 REPLICAS = ("service", "inspect", "--format", "{{.Spec.Mode.Replicated.Replicas}}")
@@ -73,10 +68,7 @@ class DeployedStack(container_stack.ContainerStack):
         return reopen
 
     def migrate(self, service: str) -> None:
-        job = f"{self.name}_migrate-{service}"
-        earlier = [*jobs.tasks(self.manager, job)]
-        _insist(partial(docker.run, *self.manager, "service", "update", "--force", "--detach", job), ASK_SECONDS)
-        jobs.wait(self.manager, job, earlier)
+        jobs.run_again(self.manager, f"{self.name}_migrate-{service}")
 
     def stop_node(self, node: str) -> None:
         self._scale({node: 0})
@@ -87,14 +79,14 @@ class DeployedStack(container_stack.ContainerStack):
     def _scale(self, wanted: Mapping[str, int]) -> None:
         """Return when each of these services has so many containers that run and are ready, and no others."""
         counts = [f"{self.name}_{service}={count}" for service, count in wanted.items()]
-        _insist(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), ASK_SECONDS)
+        insist(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), ASK_SECONDS)
 
         def refuse_others() -> None:
             there = [one for one in self.containers.values() if one.service in wanted and one.runs]
             if Counter(one.service for one in there) != +Counter(wanted) or not all(one.ready for one in there):
                 raise StackError(f"Swarm has not scaled {', '.join(wanted)}: see docker stack ps {self.name}")
 
-        _insist(refuse_others)
+        insist(refuse_others)
 
     def _refuse_rotation(self) -> None:
         states = docker.run(*self.manager, "node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
@@ -132,9 +124,9 @@ class DeployedStack(container_stack.ContainerStack):
         if outdated := [service for service in services if handover.outdated(service)]:
             self._report(f"replacing {', '.join(outdated)}")
         for service in outdated:
-            _insist(partial(handover.begin, service), ASK_SECONDS)
+            insist(partial(handover.begin, service), ASK_SECONDS)
         for service in services:
-            if not service.startswith(JOBS) and not _insist(partial(handover.succeeded, service)):
+            if not service.startswith(JOBS) and not insist(partial(handover.succeeded, service)):
                 raise StackError(
                     f"{service} did not become healthy with its new secrets, and Swarm rolled back: see docker service"
                     f" logs {self.name}_{service}, then repeat the command"
@@ -142,12 +134,12 @@ class DeployedStack(container_stack.ContainerStack):
 
     def _replace_postgres(self, handover: "Handover") -> None:
         """First a node that an interruption has left behind, and the leader last."""
-        leader, followers = _insist(lambda: (self.primary, self._followers()))
+        leader, followers = insist(lambda: (self.primary, self._followers()))
         for node in sorted(self.postgres, key=lambda node: (node == leader, node in followers)):
-            _insist(partial(self._relieve, node))
+            insist(partial(self._relieve, node))
             self._replace(handover, node)
-            _insist(partial(self._refuse_behind, node))
-        _insist(lambda: self.nodes)
+            insist(partial(self._refuse_behind, node))
+        insist(lambda: self.nodes)
 
     def _followers(self) -> list[str]:
         return self.sql(FOLLOWERS).split()
@@ -164,9 +156,9 @@ class DeployedStack(container_stack.ContainerStack):
         """First a member that is away. Each comes back with a new cookie, so the others are told to expect that."""
         there = self._brokers()
         for member in sorted(BROKERS, key=lambda member: member in there):
-            _insist(partial(self._expect, member, handover.cookie))
+            insist(partial(self._expect, member, handover.cookie))
             self._replace(handover, member)
-            _insist(partial(self._refuse_away, member))
+            insist(partial(self._refuse_away, member))
 
     def _brokers(self) -> dict[str, Container]:
         """The members that serve."""
@@ -191,13 +183,3 @@ class DeployedStack(container_stack.ContainerStack):
     def _refuse_away(self, member: str) -> None:
         if member not in self._brokers():
             raise StackError(f"{member} has not joined the cluster: see docker service logs {self.name}_{member}")
-
-
-def _insist(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:
-    """Repeat a step until it raises no `StackError`, so long at the most."""
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
-        with suppress(StackError):
-            return step()
-        time.sleep(POLL_SECONDS)
-    return step()

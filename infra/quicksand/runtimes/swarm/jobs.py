@@ -1,32 +1,59 @@
 """The stack's jobs. A stack file has no such kind: they are services whose task is restarted until it succeeds."""
 
 import json
+import time
 from collections.abc import Sequence
+from functools import partial
+from typing import NamedTuple
 from urllib.parse import quote
 
-from quicksand.base.waiting import until
+from quicksand.runtimes import docker
 from quicksand.runtimes.docker.containers import JOB_SECONDS
 from quicksand.runtimes.swarm import api
+from quicksand.runtimes.swarm.retries import ASK_SECONDS, POLL_SECONDS, insist
 from quicksand.stack import StackError
 
-ATTEMPTS = 3  # the first may fail because a server has just restarted; Swarm remembers five tasks
-POLL_SECONDS = 2.0
+ATTEMPTS = 3  # the first may fail because a server has just restarted
+START_SECONDS = 300.0
+FAILED = {"failed", "rejected"}
 
 
-def tasks(manager: Sequence[str], job: str) -> dict[str, str]:
-    """The state of each task that Swarm remembers of this service, by id. Raises `StackError`."""
-    rows = api.ask(manager, f"/tasks?filters={quote(json.dumps({'service': [job]}))}")
-    return {row["ID"]: row["Status"]["State"] for row in rows}
+class Task(NamedTuple):
+    state: str
+    error: str
+    has_ended: bool
 
 
-def wait(manager: Sequence[str], job: str, earlier: Sequence[str]) -> None:
-    """Return when a task that is not among `earlier` has succeeded. Raises `StackError` after `ATTEMPTS` failures."""
+def run_again(manager: Sequence[str], job: str) -> None:
+    """Start the job, unless it is under way, and return when it has succeeded.
 
-    def has_succeeded() -> bool:
-        states = [state for task, state in tasks(manager, job).items() if task not in earlier]
-        if "complete" not in states and states.count("failed") + states.count("rejected") >= ATTEMPTS:
-            raise StackError(f"its job has failed, and Swarm repeats it: see docker service logs {job}")
-        return "complete" in states
+    Raises `StackError` after `ATTEMPTS` failures, if no node takes it, or if no manager responds.
+    """
+    look = partial(insist, partial(_tasks, manager, job), ASK_SECONDS)
+    before = look()
+    earlier = {id_ for id_, task in before.items() if task.has_ended}
+    if earlier == before.keys():  # an update would stop a task that runs
+        insist(partial(docker.run, *manager, "service", "update", "--force", "--detach", job), ASK_SECONDS)
+    began = time.monotonic()
+    seen: dict[str, Task] = {}  # Swarm forgets all but the last few
+    while True:
+        seen |= {id_: task for id_, task in look().items() if id_ not in earlier}
+        states = [task.state for task in seen.values()]
+        if "complete" in states:
+            return
+        errors = "; ".join(sorted({task.error for task in seen.values() if task.error})) or "no error is known"
+        if sum(state in FAILED for state in states) >= ATTEMPTS:
+            raise StackError(f"its job has failed ({errors}), and Swarm repeats it: see docker service logs {job}")
+        seconds = JOB_SECONDS if {"running", *FAILED} & {*states} else START_SECONDS
+        if time.monotonic() - began > seconds:
+            raise StackError(f"its job is not done after {seconds:.0f} s ({errors}): see docker service ps {job}")
+        time.sleep(POLL_SECONDS)
 
-    if not until(has_succeeded, JOB_SECONDS, poll_seconds=POLL_SECONDS):
-        raise StackError(f"its job has not ended after {JOB_SECONDS:.0f} s: see docker service ps {job}")
+
+def _tasks(manager: Sequence[str], job: str) -> dict[str, Task]:
+    found = {}
+    for row in api.ask(manager, f"/tasks?filters={quote(json.dumps({'service': [job]}))}"):
+        state = row["Status"]["State"]
+        has_ended = state in {"complete", *FAILED} or row["DesiredState"] not in {"ready", "running"}
+        found[row["ID"]] = Task(state, row["Status"].get("Err", ""), has_ended)
+    return found
