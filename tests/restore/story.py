@@ -26,6 +26,7 @@ MANY = 1_000_000
 CARDS: Mapping[str, int] = {"tok_ok": 9, "tok_declined": 1}
 NOW = "SELECT clock_timestamp()"
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
+LAST_EXPIRY = "SELECT max(expires_at) FROM orders"
 REST_SECONDS = 180
 # This migration changes no table, so the running instances do without it. One that starts waits for it.
 BEFORE_AN_UPGRADE = """
@@ -110,6 +111,7 @@ async def deleted_and_restored(scene: Scene) -> None:
         with scene.stack.frozen("payment"):  # these exist at the restored second, and are charged after it
             placed = await asyncio.gather(*(shop.insist("unlucky", {sku: 1}) for _ in range(5)))
             charged_later = [UUID(response.json()["id"]) for response in placed]
+            expired = f"SELECT now() > '{await scene.sql(LAST_EXPIRY)}'"
             group.create_task(load.run(MANY, scene.per_second, CARDS))
             await more(load, 5)
             before = {*load.accepted}
@@ -117,8 +119,9 @@ async def deleted_and_restored(scene: Scene) -> None:
             assert [await provider.ledger(order) for order in charged_later] == [[]] * 5
         for order in charged_later:
             await provider.ledger_says(order, "capture")
-        expired = f"SELECT now() > '{(await shop.order('unlucky', max(charged_later)))['expires_at']}'"
-        await shop.cancelled("regretting", regretted)
+        # The backlog of the freeze may still make the edge shed requests.
+        cancelled = await eventually(lambda: shop.cancel("regretting", regretted), lambda answer: answer.status != 503)
+        assert cancelled.status == 200, cancelled.text
         await provider.ledger_says(regretted, "capture", "refund")
         await more(load, 40)
         await scene.sql("DELETE FROM orders")
