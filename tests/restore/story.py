@@ -34,7 +34,9 @@ BEFORE_AN_UPGRADE = """
     UPDATE alembic_version SET version_num = '0001' WHERE version_num = '0002'
 """
 REJECT_MIGRATIONS = """
-    CREATE FUNCTION reject() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'rejected by a test'; END $$;
+    CREATE FUNCTION reject() RETURNS event_trigger LANGUAGE plpgsql AS $$
+        BEGIN IF session_user <> 'postgres' THEN RAISE 'rejected by a test'; END IF; END
+    $$;
     CREATE EVENT TRIGGER reject ON ddl_command_start WHEN TAG IN ('CREATE TABLE') EXECUTE FUNCTION reject()
 """
 
