@@ -79,11 +79,11 @@ class Proxy:
 
         self._faults.append((ending, fault))
 
-    def reject(self, ending: str) -> None:
-        """A 400, and the provider does not act."""
+    def reject(self, ending: str, status: int = 400) -> None:
+        """An error, and the provider does not act."""
 
         async def fault(*_: object) -> web.Response:
-            return error(400)
+            return error(status)
 
         self._faults.append((ending, fault))
 

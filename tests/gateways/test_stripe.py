@@ -259,6 +259,18 @@ async def test_a_wrong_key_is_no_decline_and_is_never_logged(order_with, party, 
     assert key not in f"{tracebacks} {caplog.text} {account}"
 
 
+async def test_reconciles_refund_waits_for_the_rate_limit(order_with, party, proxy):
+    order = await order_with("pays")
+    await order.charge()
+    for _ in range(2):
+        proxy.reject("/refunds", 429)
+
+    await StripeAccount(proxy.url, party.api_key()).refund(party.session, order.id)
+
+    assert [each.body for each in proxy.posts("/refunds")] == [f"payment_intent={order.id}"] * 3
+    assert await order.moves() == (1, 1)
+
+
 @pytest.mark.parametrize("status", [200, 404, 502])
 async def test_a_page_that_is_not_stripes_is_no_outcome(order_with, proxy, status):
     order = await order_with("pays")

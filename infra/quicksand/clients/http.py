@@ -1,7 +1,7 @@
 """Requests to the management API and to simulators: JSON, or an error message."""
 
 import ssl
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
 
@@ -14,13 +14,19 @@ TIMEOUT_SECONDS = 60.0  # a page of ten thousand rows on a busy machine
 
 @asynccontextmanager
 async def session(
-    user: str = "", password: str = "", tls: ssl.SSLContext | None = None
+    user: str = "",
+    password: str = "",
+    tls: ssl.SSLContext | None = None,
+    *,
+    middlewares: Sequence[aiohttp.ClientMiddlewareType] = (),
 ) -> AsyncIterator[aiohttp.ClientSession]:
     """A client, with basic authentication if a user is named. Without `tls` it trusts whom the system does."""
     headers = {"Authorization": aiohttp.encode_basic_auth(user, password)} if user else {}
     timeout = aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)
     connector = aiohttp.TCPConnector(ssl=tls or True)
-    async with aiohttp.ClientSession(connector=connector, headers=headers, timeout=timeout) as client:
+    async with aiohttp.ClientSession(
+        connector=connector, headers=headers, timeout=timeout, middlewares=middlewares
+    ) as client:
         yield client
 
 

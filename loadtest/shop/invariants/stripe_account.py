@@ -17,6 +17,7 @@ from quicksand.base import text
 from quicksand.base.errors import StackError
 from quicksand.clients.database import Connection
 from quicksand.clients.http import NotThereError
+from quicksand.clients.retries import retry_shed
 from quicksand.verify.report import Result
 
 KEY = "STRIPE_LEDGER_KEY"
@@ -38,7 +39,7 @@ Document = dict[str, Any]
 
 @dataclass(frozen=True)
 class StripeAccount:
-    """Its methods raise `StackError`."""
+    """Its methods wait for Stripe's rate limit, and raise `StackError`."""
 
     url: str
     key: str = field(repr=False)
@@ -82,7 +83,9 @@ class StripeAccount:
     async def _request(self, client: aiohttp.ClientSession, method: str, path: str, **options: Any) -> Any:
         url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}"}
         try:
-            async with client.request(method, url, headers=headers, allow_redirects=False, **options) as response:
+            async with client.request(
+                method, url, headers=headers, allow_redirects=False, middlewares=[retry_shed], **options
+            ) as response:
                 if response.status in (401, 403):  # the body quotes a part of the key
                     raise StackError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")
                 if response.status != 200:

@@ -1,7 +1,7 @@
 """`quicksand reconcile`: after a restore, list the orders on which external systems and the databases disagree.
 
 With --apply, charges without a confirmed order are refunded, and lost cancellations are repeated. Both are idempotent,
-and safe under load.
+and safe under load. A request that is shed or rate-limited is retried for 30 seconds.
 
 Exit status 1 while repairs are outstanding, 2 if the stack cannot be queried.
 """
@@ -19,6 +19,7 @@ from quicksand.clients.client import UNANSWERED, Client
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.http import session
 from quicksand.clients.primary import primary
+from quicksand.clients.retries import retry_shed
 from quicksand.clients.tokens import Tokens
 from quicksand.verify.spool import Spool, spooling
 from shop.history import client_record
@@ -47,10 +48,10 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
                 else:
                     await _cancel(case, Client(client, addresses.edge, tokens))
         except (StackError, *UNANSWERED) as error:
-            return f"{TO_DO[case.remedy]}: {error or 'no answer'}"
+            return f"{TO_DO[case.remedy]}: {str(error) or 'no response'}"
         return DONE[case.remedy]
 
-    async with session() as client:
+    async with session(middlewares=[retry_shed]) as client:
         async with primary(addresses) as node:
             stripe = await account_of(node["payment"], client, to_refund=apply)
         providers = Providers(client, addresses.simulators["provider"], stripe)
@@ -64,6 +65,8 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
     left = sum(counts[words] for words in TO_DO.values())
     summary = "".join(f", {count:,} {words}" for words, count in sorted(counts.items()))
     advice = "; --apply does that" if left and not apply else "; repeat the command" if left else ""
+    if failure := next((outcome for outcome in outcomes if ":" in outcome), None):
+        print(f"the first repair that has failed is still {failure}", file=sys.stderr)  # stdout is usually a file
     print(f"{len(cases):,} of {compared:,} orders differ{summary}{advice}", file=sys.stderr)
     return left
 
