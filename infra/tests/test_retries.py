@@ -22,7 +22,7 @@ async def rejecting(times, status, headers):
             web.json_response({}, status=status, headers=headers) if len(bodies) <= times else web.json_response("ok")
         )
 
-    async with RawTestServer(handle) as server, session(middlewares=[retries.retry_shed]) as client:
+    async with RawTestServer(handle) as server, session(middlewares=[retries.RetryShed()]) as client:
         yield lambda: ask(client, "POST", str(server.make_url("/")), {"a": 1}), bodies
 
 
@@ -46,9 +46,26 @@ async def test_other_errors_and_a_long_wait_are_reported_at_once(status, headers
     assert len(bodies) == 1
 
 
-async def test_the_retries_end(monkeypatch):
+async def test_an_outage_uses_up_the_retries_of_one_request_only(monkeypatch):
     monkeypatch.setattr(retries, "RETRY_SECONDS", 1)
     async with rejecting(100, 429, {}) as (send, bodies):
         with pytest.raises(StackError, match="429"):
             await send()
-    assert len(bodies) <= 4
+        assert len(bodies) <= 4
+        bodies.clear()
+        for _ in range(20):
+            with pytest.raises(StackError, match="429"):
+                await send()
+        assert len(bodies) == 20
+
+
+async def test_a_server_that_has_recovered_gets_retries_again(monkeypatch):
+    async with rejecting(1, 429, {}) as (send, bodies):
+        monkeypatch.setattr(retries, "RETRY_SECONDS", 0)
+        with pytest.raises(StackError, match="429"):
+            await send()
+        monkeypatch.undo()
+        assert await send() == "ok"
+        bodies.clear()
+        assert await send() == "ok"
+    assert len(bodies) == 2

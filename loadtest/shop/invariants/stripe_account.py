@@ -17,7 +17,7 @@ from quicksand.base import text
 from quicksand.base.errors import StackError
 from quicksand.clients.database import Connection
 from quicksand.clients.http import NotThereError
-from quicksand.clients.retries import retry_shed
+from quicksand.clients.retries import RetryShed
 from quicksand.verify.report import Result
 
 KEY = "STRIPE_LEDGER_KEY"
@@ -43,6 +43,7 @@ class StripeAccount:
 
     url: str
     key: str = field(repr=False)
+    retry: RetryShed = field(default_factory=RetryShed, repr=False, compare=False)
 
     @classmethod
     def load(cls, given: Mapping[str, str] = os.environ) -> Self | None:
@@ -84,7 +85,7 @@ class StripeAccount:
         url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}"}
         try:
             async with client.request(
-                method, url, headers=headers, allow_redirects=False, middlewares=[retry_shed], **options
+                method, url, headers=headers, allow_redirects=False, middlewares=[self.retry], **options
             ) as response:
                 if response.status in (401, 403):  # the body quotes a part of the key
                     raise StackError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")

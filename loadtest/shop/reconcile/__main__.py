@@ -1,7 +1,7 @@
 """`quicksand reconcile`: after a restore, list the orders on which external systems and the databases disagree.
 
 With --apply, charges without a confirmed order are refunded, and lost cancellations are repeated. Both are idempotent,
-and safe under load. A request that is shed or rate-limited is retried for 30 seconds.
+and safe under load. A request that is shed or rate-limited is retried for up to 30 seconds.
 
 Exit status 1 while repairs are outstanding, 2 if the stack cannot be queried.
 """
@@ -19,7 +19,7 @@ from quicksand.clients.client import UNANSWERED, Client
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.http import session
 from quicksand.clients.primary import primary
-from quicksand.clients.retries import retry_shed
+from quicksand.clients.retries import RetryShed
 from quicksand.clients.tokens import Tokens
 from quicksand.verify.spool import Spool, spooling
 from shop.history import client_record
@@ -51,7 +51,7 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
             return f"{TO_DO[case.remedy]}: {str(error) or 'no response'}"
         return DONE[case.remedy]
 
-    async with session(middlewares=[retry_shed]) as client:
+    async with session(middlewares=[RetryShed()]) as client:
         async with primary(addresses) as node:
             stripe = await account_of(node["payment"], client, to_refund=apply)
         providers = Providers(client, addresses.simulators["provider"], stripe)
