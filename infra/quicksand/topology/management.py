@@ -9,16 +9,24 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 from typing import Any
 from urllib.parse import quote, urlencode
 
 REQUEST_TIMEOUT_SECONDS = 60.0  # importing a few dozen quorum queues takes seconds on a small machine
 POLL_SECONDS = 0.25
 CHECK_FAILED = 503  # the status of a health check that has found something
+CRASHED = 500  # a list with statistics can get this status while its connections or queues come and go
+READ_BACKOFF_SECONDS = (0.25, 0.5, 1.0)
 
 
 class ManagementError(Exception):
     """The API did not answer, or refused; the message says which and why."""
+
+
+class _CrashedError(ManagementError):
+    """The request's handler in the broker has crashed."""
 
 
 class Management:
@@ -34,8 +42,13 @@ class Management:
         self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *trusting)
 
     def get(self, *path: str, **query: str) -> Any:
-        """A resource; path segments and the query are escaped here. Raises `ManagementError`."""
-        return _parsed(self._request("GET", path, query=urlencode(query)))
+        """A resource; path segments and the query are escaped here. A 500 is retried. Raises `ManagementError`."""
+        read = partial(self._request, "GET", path, query=urlencode(query))
+        for seconds in READ_BACKOFF_SECONDS:
+            with suppress(_CrashedError):
+                return _parsed(read())
+            time.sleep(seconds)
+        return _parsed(read())
 
     def alarms(self) -> set[str]:
         """The resources that any node has an alarm for now, such as "disk space" and "memory".
@@ -75,7 +88,8 @@ class Management:
                 return error.read()
             if error.code == 401:
                 raise ManagementError(f"it rejects user '{self.user}' with this password") from None
-            raise ManagementError(f"{method} {target} was rejected with {error.code}: {reason(error.read())}") from None
+            kind = _CrashedError if error.code == CRASHED else ManagementError
+            raise kind(f"{method} {target} was rejected with {error.code}: {reason(error.read())}") from None
         except (OSError, ValueError, http.client.HTTPException) as error:
             raise ManagementError(f"it does not respond ({getattr(error, 'reason', error)})") from None
 
