@@ -27,7 +27,7 @@ endif
 .PHONY: help up down status logs demo verify partitions bench contrast replication two-phase load compare capacity doctor token secrets kill lose freeze resume restart stop start failover swarm swarm-down swarm-update swarm-replace swarm-deploy test-swarm test-swarm-all test test-faults test-faults-all test-compose test-compose-all test-compose-oldest test-installed test-installed-all
 .PHONY: screenshots drill drills drills-all drill-list fault chaos new-service debug remove-service retire-service export-service test-front test-surge test-upgrade dashboards test-dashboards test-oncall test-grafana lint types compatibility generate lock tools dev axe grafana-components
 .PHONY: test-room test-room-drills test-room-parts test-room-soak test-oncall-short test-restore test-managed test-login test-gateways test-kubernetes test-lab
-.PHONY: test-slow test-long test-all test-scaffold test-first-use test-project test-project-all test-bare test-bare-all test-conda test-conda-all coverage docs test-docs
+.PHONY: test-slow test-long test-scale test-all test-scaffold test-first-use test-project test-project-all test-bare test-bare-all test-conda test-conda-all coverage docs test-docs
 
 help:  ## list the targets for contributors; everything else is in `.venv/bin/quicksand help`
 	@awk -F ':.*## ' '/^[a-z].*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -96,6 +96,8 @@ test-slow: dev  # the tests that stop servers or wait for timeouts; CI runs them
 	@tests/run slow
 test-long: dev  # the tests that are too slow for CI, and in no other suite
 	@tests/run long
+test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
+	@$(PY) -m pytest -s -m long loadtest/tests/test_verify_scale.py
 test-all:  ## run every suite (hours); resumes after an interruption
 	@.ci/run --all
 test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout

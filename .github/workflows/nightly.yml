@@ -17,6 +17,7 @@ jobs:
         part:
           - test-conda-all
           - test-long
+          - test-scale
           - coverage
           - test-scaffold
           - test-faults

@@ -53,6 +53,7 @@ async def test_ten_times_the_orders_need_no_more_memory(copies, monkeypatch):
 
 
 @pytest.mark.long
+@pytest.mark.timeout(9000)  # an hour on a slow, busy machine
 def test_a_million_orders_need_300_megabytes_and_ten_times_the_cpu_of_a_tenth(copies):
     few, many = costs(copies, 100_000), costs(copies, 1_000_000)
     for tool in few:
