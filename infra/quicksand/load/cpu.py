@@ -26,12 +26,18 @@ def by_component(figures: Mapping[str, float]) -> dict[str, float]:
     return dict(together)
 
 
-def sample(components: Mapping[str, float]) -> Mapping[str, float]:
-    """CPU seconds used so far, from a stack's `cpu_seconds`."""
+def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
+    """A stack's `cpu_seconds`, summed into the rows of a report."""
     used: defaultdict[str, float] = defaultdict(float)
     for name, seconds in by_component(components).items():
         component = ALSO_CALLED.get(name, name)
         used[component if component in SHOWN else REST] += seconds
+    return used
+
+
+def sample(components: Mapping[str, float]) -> Mapping[str, float]:
+    """CPU seconds used so far, from a stack's `cpu_seconds`."""
+    used = as_shown(components)
     used[GENERATOR] = sum(os.times()[:2])
     if components:  # a stack that is known by its addresses alone is a part of the others
         used[ELSEWHERE] = _machine_seconds() - sum(used.values())

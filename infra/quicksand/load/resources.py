@@ -1,8 +1,9 @@
 """What the system used, looked at before and after a run: CPU, memory and disk by component, the databases' books."""
 
 import asyncio
+import os
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
@@ -22,7 +23,10 @@ EVENTS = "SELECT count(*)::float8, coalesce(sum(length(data::text)), 0)::float8 
 
 
 class Sample(NamedTuple):
-    """One look. CPU in seconds; bytes; counters since the server's start; `connections` now."""
+    """One look. CPU in seconds; bytes; counters since the server's start; `connections` now.
+
+    `instances` has the counters `cpu` and `written` of each instance, because each can restart on its own.
+    """
 
     at: float
     cpu: dict[str, float]
@@ -33,6 +37,7 @@ class Sample(NamedTuple):
     database_bytes: float
     commits: float
     connections: float
+    instances: dict[str, dict[str, float]] = {}  # noqa: RUF012  a field's default, which nothing changes
 
 
 class System(Reading):
@@ -42,16 +47,18 @@ class System(Reading):
         return self._connections[DATABASES[0]]
 
     async def sample(self) -> Sample:
-        memory, written = map(cpu.by_component, await asyncio.to_thread(self._stack.footprint))
+        memory, written = await asyncio.to_thread(self._stack.footprint)
         flushes = None
         with suppress(asyncpg.UndefinedColumnError):  # PostgreSQL 18 counts them elsewhere
             flushes = await self.primary.fetchval(FLUSHES)
         (figures,) = await self.primary.fetch(FIGURES, DATABASES)
+        at, seconds = time.time(), await asyncio.to_thread(self._stack.cpu_seconds)
         return Sample(
-            at=time.time(),
-            cpu=dict(cpu.sample(await asyncio.to_thread(self._stack.cpu_seconds))),
-            memory=memory,
-            written=written,
+            at=at,
+            cpu=dict(cpu.sample(seconds)),
+            memory=cpu.by_component(memory),
+            written=cpu.by_component(written),
+            instances={"cpu": seconds, "written": written},
             flushes=flushes,
             **dict(figures),
         )
@@ -63,5 +70,44 @@ class System(Reading):
 
 
 def used(before: Mapping[str, float], after: Mapping[str, float]) -> dict[str, float]:
-    """What was used between two samples; what has restarted meanwhile counts from its start."""
+    """By how much each counter has grown between two samples; 0 if it was reset."""
     return {name: max(0.0, value - before.get(name, 0.0)) for name, value in after.items()}
+
+
+def increase(samples: Sequence[Mapping[str, float]]) -> dict[str, float]:
+    """By how much each counter has grown over these samples, without the intervals in which it was reset.
+
+    A counter that a sample lacks, as that of a frozen container, keeps its value.
+    """
+    last, total = dict(samples[0]), dict.fromkeys(samples[0], 0.0)
+    for sample in samples[1:]:
+        total |= {name: total.get(name, 0.0) + grown for name, grown in used(last, sample).items()}
+        last |= sample
+    return total
+
+
+def consumption(samples: Sequence[Sample]) -> dict[str, Any]:
+    """The field `system` of a run's results. Call it when the generator's process has ended."""
+    before, after = samples[0], samples[-1]
+    spent = cpu.as_shown(increase([sample.instances["cpu"] for sample in samples]))
+    generator = os.times().children_user + os.times().children_system  # 0 on Windows
+    if cpu.ELSEWHERE in after.cpu:
+        own = after.cpu[cpu.GENERATOR] - before.cpu[cpu.GENERATOR]
+        machine = sum(after.cpu.values()) - sum(before.cpu.values())
+        spent[cpu.ELSEWHERE] = max(0.0, machine - sum(spent.values()) - own - generator)
+    spent[cpu.GENERATOR] = generator
+    # A crash of the primary resets these, and after a failover they are another node's.
+    database = increase([{"commits": sample.commits, "flushes": sample.flushes or 0.0} for sample in samples])
+    return {
+        "seconds": after.at - before.at,
+        "cores": os.cpu_count(),
+        "cpu": {name: spent[name] for name in (*cpu.SHOWN, cpu.REST, cpu.ELSEWHERE) if name in spent},
+        "memory": after.memory,
+        "written": cpu.by_component(increase([sample.instances["written"] for sample in samples])),
+        "wal_bytes": after.wal_bytes - before.wal_bytes,
+        "flushes": None if after.flushes is None else database["flushes"],
+        "database_bytes": after.database_bytes - before.database_bytes,
+        "commits": database["commits"],
+        "connections": max(sample.connections for sample in samples),
+        "samples": [sample._asdict() for sample in samples],
+    }

@@ -16,7 +16,7 @@ from quicksand.base import killed
 from quicksand.base.failures import Failures
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Recorder, stream
-from quicksand.load import calibrate, cpu, record, resources, results, sagas, series
+from quicksand.load import calibrate, record, resources, results, sagas, series
 from quicksand.load.direct import set_up
 from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
@@ -88,7 +88,7 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
         events, content = await looks.events(since)
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
-    found["system"] = _used(before, [before, *samples, after])
+    found["system"] = resources.consumption([before, *samples, after])
     found["beside"] = [vars(check) for check in checks]
     seconds = found["seconds"] + (backlog or 0)
     lines = await asyncio.to_thread(_keep_series, target, directory, started, seconds, panels)
@@ -193,27 +193,6 @@ async def _verify(target: Target, directory: Path, gates: Gates) -> dict[str, An
         return None
     _write(directory, "verify.json", report.document)
     return report.document
-
-
-def _used(before: Sample, samples: list[Sample]) -> dict[str, Any]:
-    after = samples[-1]
-    generator = os.times().children_user + os.times().children_system  # 0 on Windows
-    spent = cpu.difference(before.cpu, after.cpu)
-    spent |= {cpu.GENERATOR: generator, cpu.ELSEWHERE: max(0.0, spent[cpu.ELSEWHERE] - generator)}
-    flushes = None if before.flushes is None or after.flushes is None else after.flushes - before.flushes
-    return {
-        "seconds": after.at - before.at,
-        "cores": os.cpu_count(),
-        "cpu": {name: seconds for name, seconds in spent.items() if name in after.cpu},
-        "memory": after.memory,
-        "written": resources.used(before.written, after.written),
-        "wal_bytes": after.wal_bytes - before.wal_bytes,
-        "flushes": flushes,
-        "database_bytes": after.database_bytes - before.database_bytes,
-        "commits": after.commits - before.commits,
-        "connections": max(sample.connections for sample in samples),
-        "samples": [sample._asdict() for sample in samples],
-    }
 
 
 def _keep_series(
