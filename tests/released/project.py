@@ -1,5 +1,6 @@
 """A user's clone of a release, with what that release's tools and docs lead to, and its documented upgrade."""
 
+import re
 from pathlib import Path
 
 from outside import examples, one_more_event
@@ -7,6 +8,7 @@ from outside.checkout import run, with_environment
 from quicksand.base.checkout import CHECKOUT
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
+UPGRADING = CHECKOUT / "docs" / "how-to" / "upgrading.md"
 FIRST = "f96d57c"  # its page on services has prose where later ones have examples
 # What that prose has offered.
 HELPERS = '''"""Helpers of a user."""
@@ -55,12 +57,15 @@ def make(clone: Path, commit: str) -> None:
 def upgrade(clone: Path) -> None:
     """Merge what is committed here. Where both sides have edited `notification`, the user's edit is made again."""
     today = run(CHECKOUT, "git", "rev-parse", "HEAD").strip()
-    run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *GIT, "merge", "--no-ff", "--no-commit", today)
+    (options,) = re.findall(r"^git merge (.*)v\d", UPGRADING.read_text(), re.MULTILINE)
+    merge = (*GIT, "merge", *options.split(), "--no-ff", "--no-commit", today)
+    run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *merge)
     unmerged = run(clone, "git", "diff", "--name-only", "--diff-filter=U").split()
     if own := [name for name in unmerged if name.startswith(f"{one_more_event.SERVICE}/")]:
         run(clone, "git", "checkout", "--theirs", *own)
         one_more_event.follow(clone, clone / "docs" / "tutorials" / "first-service.md", only=own)
     run(clone, "make", "generate")
+    assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)
 
 
