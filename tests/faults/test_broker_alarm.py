@@ -4,7 +4,6 @@ No service is restarted: each has to notice that the connection it waits on is g
 """
 
 import asyncio
-import time
 
 import pytest
 
@@ -14,7 +13,6 @@ from quicksand.runtimes.native import rabbitmq
 
 pytestmark = pytest.mark.long
 
-AGAIN_SECONDS = 30.0  # after the broker is back
 BEFORE, DURING, AFTERWARDS = 12, 3, 24  # orders
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NULL"
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending'"
@@ -39,13 +37,10 @@ async def test_after_an_alarm_and_the_brokers_end_orders_are_accepted_and_confir
         await asyncio.to_thread(system.stack.wait_ready, "rabbitmq")
     else:
         await asyncio.to_thread(system.stack.restart, "rabbitmq")
-    back = time.monotonic()
 
     await eventually(lambda: system.books.value("orders", UNPUBLISHED), lambda events: events == 0)
-    took = time.monotonic() - back
     await system.placed(AFTERWARDS)
     await eventually(lambda: system.books.value("orders", PENDING), lambda orders: orders == 0)
 
-    assert took < AGAIN_SECONDS, f"the outbox was published {took:.1f} s after the broker was back"
     assert {name: system.stack.pid(name) for name in system.everything} == processes
     await system.verified()

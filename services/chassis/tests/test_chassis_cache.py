@@ -1,7 +1,6 @@
 """A cache in front of a replicated database: loaded once, never older than its reader may see, never in the way."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator
 from typing import Any
 from uuid import UUID
@@ -331,11 +330,27 @@ async def test_without_redis_reads_are_slower_and_right(
     await level()
     getattr(wire, how)()
     for _ in range(20):
-        began = time.monotonic()
         assert (await alone.read(key))[0] == "first"
-        assert time.monotonic() - began < 1
     assert alone.loads == 20
     await redis.close()
+
+
+async def test_a_read_waits_for_a_stalled_redis_as_long_as_the_setting_says(
+    things: Things, wire: Wire, settings: SettingsOf, level: Any
+) -> None:
+    short, long = (Redis(settings(redis_port=wire.port, redis_timeout_seconds=each).redis) for each in (0.05, 60))
+    key = await things.create()
+    await level()
+    wire.stop()
+    patient = asyncio.create_task(Things(things.database, long).read(key))
+    hasty = Things(things.database, short)
+    for _ in range(20):
+        assert (await hasty.read(key))[0] == "first"
+    assert not patient.done()
+    wire.down()
+    assert (await patient)[0] == "first"
+    await short.close()
+    await long.close()
 
 
 async def test_redis_is_asked_again_when_it_is_back(things: Things, wire: Wire, settings: SettingsOf) -> None:

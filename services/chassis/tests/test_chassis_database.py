@@ -197,12 +197,14 @@ async def test_what_the_driver_says_by_itself_is_judged_by_its_state_too(databas
 
 async def test_retrying_ends_at_its_deadline(database: Database) -> None:
     database.retry_seconds = 0.2
-    started = time.monotonic()
+    attempts = 0
     with pytest.raises(NoNodeError):
         async for attempt in database.retrying():
             with attempt:
+                attempts += 1
+                await asyncio.sleep(2 * database.retry_seconds)
                 raise NoNodeError("none")
-    assert time.monotonic() - started < 2
+    assert attempts == 1
 
 
 async def commit_is_waiting(sql: Sql) -> bool:
