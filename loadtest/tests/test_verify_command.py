@@ -9,6 +9,7 @@ import subprocess
 import sys
 from contextlib import suppress
 from dataclasses import replace
+from itertools import chain, repeat
 from pathlib import Path
 
 import pytest
@@ -71,14 +72,22 @@ def test_red_is_status_1_and_json_names_everybody(world: World) -> None:
     assert [name.partition(":")[0] for name in finding["names"]] == ["concert-floor"]
 
 
-async def test_an_edge_without_an_instance_of_the_order_service_is_a_closed_shop() -> None:
-    async def answer(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        writer.write(b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n")
+@pytest.mark.parametrize(
+    ("statuses", "reason"),
+    [([503], "the edge responds 503 to an order"), ([503, 503, 401], "")],
+    ids=["no instance", "load shedding"],
+)
+async def test_the_shop_is_down_only_if_every_attempt_gets_503(statuses: list[int], reason: str) -> None:
+    responses = chain(statuses, repeat(statuses[-1]))
+
+    async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        await reader.readuntil(b"\r\n\r\n")
+        writer.write(b"HTTP/1.1 %d -\r\nConnection: close\r\nContent-Length: 0\r\n\r\n" % next(responses))
         writer.close()
 
     async with await asyncio.start_server(answer, "127.0.0.1", 0) as edge:
         port = edge.sockets[0].getsockname()[1]
-        assert await closed.reason(f"http://127.0.0.1:{port}") == "the edge responds 503 to an order"
+        assert await closed.reason(f"http://127.0.0.1:{port}") == reason
 
 
 async def test_a_closed_shop_is_said_even_if_every_invariant_holds(world: World) -> None:

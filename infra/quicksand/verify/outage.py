@@ -1,5 +1,6 @@
 """Whether the system serves now: every invariant may hold while it is down."""
 
+import asyncio
 from dataclasses import replace
 
 import aiohttp
@@ -9,6 +10,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.verify.report import Report
 
 TIMEOUT = aiohttp.ClientTimeout(total=10.0)
+ATTEMPTS, PAUSE_SECONDS = 5, 0.2  # one 503 may be load shedding
 
 
 async def conclude(report: Report, addresses: Addresses) -> Report:
@@ -25,7 +27,18 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
 async def reason(edge: str, method: str, path: str, request: str) -> str:
     """Why this request does not get through to its service; empty if it does. `request` is what to call it."""
     try:
-        async with aiohttp.ClientSession(timeout=TIMEOUT) as client, client.request(method, edge + path) as response:
-            return f"the edge responds {response.status} to {request}" if response.status >= 500 else ""
+        status = await _status(method, edge + path)
     except (aiohttp.ClientError, TimeoutError):
         return f"nothing responds at {edge}"
+    return f"the edge responds {status} to {request}" if status >= 500 else ""
+
+
+async def _status(method: str, url: str) -> int:
+    async with aiohttp.ClientSession(timeout=TIMEOUT) as client:
+        for attempt in range(ATTEMPTS):
+            if attempt:
+                await asyncio.sleep(PAUSE_SECONDS)
+            async with client.request(method, url) as response:
+                if response.status != 503:
+                    return response.status
+    return 503
