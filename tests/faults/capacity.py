@@ -16,13 +16,13 @@ LEAST_PER_SECOND, MOST_PER_SECOND = 8.0, 60.0
 MAILED = "SELECT count(DISTINCT order_id) FROM notifications WHERE order_id = ANY($1) AND status = 'sent'"
 
 
-async def per_second(shop: Shop, books: Books, *, least: float = LEAST_PER_SECOND) -> float:
-    """A third of the orders a second that go all the way to their mail; `least` where that is fewer."""
+async def per_second(shop: Shop, books: Books, *, share: float = SHARE, least: float = LEAST_PER_SECOND) -> float:
+    """`share` of the closed-loop throughput, in orders/s from request to email; at least `least`."""
     await shop.opened()
     sku = await shop.stock_up(10 * ORDERS)
     await _sagas_per_second(shop, books, sku, ORDERS // 4)  # to warm up
     capacity = await _sagas_per_second(shop, books, sku, ORDERS)
-    return min(max(capacity * SHARE, least), MOST_PER_SECOND)
+    return min(max(capacity * share, least), MOST_PER_SECOND)
 
 
 async def _sagas_per_second(shop: Shop, books: Books, sku: str, orders: int) -> float:

@@ -5,9 +5,11 @@ import asyncio
 import pytest
 
 from outside.shop import fresh
-from quicksand.runtimes.swarm import Stack
+from outside.waiting import eventually
+from quicksand.runtimes.swarm import Stack, lab, services
 from quicksand.stack import StackError
 from swarm.conftest import EveryEdge, quorum_queues
+from swarm.watched import HEALED_SECONDS, LOOK_SECONDS
 
 MEMBERS = 3
 
@@ -17,6 +19,21 @@ async def test_every_edge_takes_an_order(swarm: Stack, shop: EveryEdge) -> None:
     for _ in swarm.edges:
         customer = fresh("customer")
         assert (await shop.ended(customer, await shop.placed(customer, {sku: 1})))["status"] == "confirmed"
+
+
+@pytest.mark.long
+async def test_an_edge_has_a_route_only_while_it_has_an_instance(swarm: Stack) -> None:
+    assert swarm.unrouted == []
+    replicas = len(swarm.instances("order"))
+    await asyncio.to_thread(services.scale, swarm.name, "order", 0)
+    try:
+        every = [machine.name for machine in lab.MACHINES]
+        await eventually(lambda: asyncio.to_thread(lambda: swarm.unrouted), lambda names: names == every)
+    finally:
+        await asyncio.to_thread(services.scale, swarm.name, "order", replicas)
+    await eventually(
+        lambda: asyncio.to_thread(swarm.lacking), lambda gap: not gap, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS
+    )
 
 
 def test_every_quorum_queue_has_three_members_and_the_leaders_are_spread(swarm: Stack) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from containers.live.conftest import say
-from outside.rotated import admitted, other_than_overload, passwords, reasons, rotate_by_hand
+from outside.rotated import admitted, passwords, rotate_by_hand
 from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
@@ -49,17 +49,16 @@ async def test_secrets_are_replaced_while_orders_flow(
     swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     old = passwords(swarm)
-    async with under_load(swarm, shop, told, request) as watched:
-        refused = reasons(shop)
-        async with watched.fault("all secrets are replaced", unnoticed=True):
-            with pytest.raises(InterruptedError):
-                await asyncio.to_thread(rotate, Stack(swarm.name, report=interrupt), ["rabbitmq"])
-            done = await asyncio.to_thread(rotate_by_hand, swarm, "all", *MANAGERS)
-            say(request, done.stdout)
-            assert done.returncode == 0, done.stderr
-            shop.tokens = Tokens.load(swarm.name)
-        say(request, f"refused: {dict(refused)}")
-    assert other_than_overload(refused) == set()
+    async with (
+        under_load(swarm, shop, told, request) as watched,
+        watched.fault("all secrets are replaced", unnoticed=True),
+    ):
+        with pytest.raises(InterruptedError):
+            await asyncio.to_thread(rotate, Stack(swarm.name, report=interrupt), ["rabbitmq"])
+        done = await asyncio.to_thread(rotate_by_hand, swarm, "all", *MANAGERS)
+        say(request, done.stdout)
+        assert done.returncode == 0, done.stderr
+        shop.tokens = Tokens.load(swarm.name)
     assert await admitted(swarm, old) == set()
     assert await admitted(swarm, passwords(swarm)) == old.keys()
 

@@ -14,6 +14,7 @@ from faults import capacity
 from faults.load import Load
 from faults.verdict import verify
 from outside.books import open_books
+from outside.rotated import other_than_overload, reasons
 from outside.waiting import eventually
 from quicksand.clients.history import record_fault, unknown
 from quicksand.runtimes.swarm import Stack
@@ -23,6 +24,9 @@ from swarm.conftest import EveryEdge
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
 LEAST_PER_SECOND = 1.0  # three of everything share this machine's processors
+# Of the closed-loop throughput, which large batches inflate. At a third the backlog of a fault never drains: two cores
+# also run the clients' retries and three Docker engines, and load shedding would hide what the next fault does.
+SHARE = 1 / 8
 PAUSE_SECONDS = 15.0  # customers who asked again sooner would need more of the processors than the stack
 LEARNT = 10  # orders that show that the shop sells again
 HEALED_SECONDS = 600.0  # a machine that is half as fast as another needs twice the time
@@ -35,8 +39,9 @@ REST_SECONDS = 600.0
 class Watched:
     """A stack under load: what its customers notice of a fault is printed, as it goes."""
 
-    def __init__(self, stack: Stack, load: Load, told: Path, request: pytest.FixtureRequest) -> None:
+    def __init__(self, stack: Stack, shop: EveryEdge, load: Load, told: Path, request: pytest.FixtureRequest) -> None:
         self.stack = stack
+        self._shop = shop
         self._load = load
         self._told = told
         self._request = request
@@ -45,9 +50,10 @@ class Watched:
     async def fault(self, words: str, *, unnoticed: bool = False) -> AsyncIterator[None]:
         """Inside, something is broken and healed. Returns when nothing is lacking and orders flow.
 
+        If `unnoticed`, no request may fail, and only overload may be the reason for a 503.
         The downtime is only reported: it includes the start of a node's containers on a host that is shared.
         """
-        began = time.time()
+        began, rejections = time.time(), reasons(self._shop)
         yield
         await eventually(self._lacking, lambda lacking: not lacking, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS)
         await self.ordered()
@@ -56,7 +62,10 @@ class Watched:
         answers = f"{refused} requests refused, {failed} failed"
         without = " and ".join(f"{pause:.1f}" for pause in pauses)
         say(self._request, f"{words:<46}{without} s without an order, {answers}, over in {took:.0f} s")
-        assert not (failed and unnoticed)
+        say(self._request, f"rejected: {dict(rejections)}")
+        if unnoticed:
+            assert not failed
+            assert other_than_overload(rejections) == set()
 
     async def ordered(self) -> None:
         """Wait until some more orders have been accepted."""
@@ -90,15 +99,15 @@ class Watched:
 async def under_load(
     stack: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> AsyncIterator[Watched]:
-    """Orders flow inside, at a third of what the stack carries. Afterwards `verify` must find nothing wrong."""
+    """Orders flow inside, at a share of the measured throughput. Afterwards `verify` must find nothing wrong."""
     async with open_books(stack) as books:
-        pace = await capacity.per_second(shop, books, least=LEAST_PER_SECOND)
+        pace = await capacity.per_second(shop, books, share=SHARE, least=LEAST_PER_SECOND)
     for sku in SKUS:
         await shop.stock_up(MANY, sku=sku)
     record_fault(told, "machines lost, cut off, drained and replaced")
     load = Load(shop, told, SKUS, "swarm", longest_pause_seconds=PAUSE_SECONDS)
-    watched = Watched(stack, load, told, request)
-    say(request, f"{pace:.1f} orders a second, a third of what the stack carries now")
+    watched = Watched(stack, shop, load, told, request)
+    say(request, f"offering {pace:.1f} orders/s")
 
     async with asyncio.TaskGroup() as group:
         group.create_task(load.run(MANY, pace))

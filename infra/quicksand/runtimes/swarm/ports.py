@@ -43,5 +43,14 @@ def edges(tasks: Iterable[Task]) -> list[str]:
     return sorted(f"{task.machine.address}:{task.ports[8080]}" for task in tasks if task.service == EDGE and task.ports)
 
 
+def edge_metrics(tasks: Iterable[Task]) -> dict[str, str]:
+    """The address of each edge's metrics and probes, by the name of its machine."""
+    _, inside = INSIDE["edge-metrics"]
+    found = sorted(
+        (task for task in tasks if task.service == EDGE and task.ports), key=lambda task: task.machine.number
+    )
+    return {task.machine.name: f"{task.machine.address}:{task.ports[inside]}" for task in found}
+
+
 def _members(service: str) -> tuple[str, ...]:
     return tuple(f"rabbitmq-{member}" for member in MEMBERS) if service == "rabbitmq" else (service,)

@@ -2,10 +2,10 @@
 
 import os
 import time
-import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from http.client import HTTPException
 from typing import NoReturn
 
 from quicksand.base.services import SERVICES
@@ -23,10 +23,10 @@ from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
 
-NO_INSTANCE = b"no instance of the service is ready"  # infra/edge/haproxy.cfg
 OWNER = HOME / "stack"  # whose data the lab has: `down` for another name must not delete it
 START_SECONDS = 420.0  # three brokers and three databases, on two cores that do much else
 STOP_SECONDS = 120.0
+PROBE_SECONDS = 2.0
 POLL_SECONDS = 3.0  # each look asks three engines for all of their containers
 
 
@@ -145,12 +145,17 @@ class SwarmStack(deployed.DeployedStack):
             if absent := members.missing(len(MEMBERS), self._management):
                 return f"RabbitMQ: {absent}"
             _, standby = self.nodes
-            closed = [edge for edge in self.edges if not _routes(edge)]
+            unrouted = self.unrouted
         except (StackError, ManagementError) as error:
             return str(error)
         if not standby or len(self.edges) < len(lab.MACHINES):
             return "an edge is missing"
-        return f"no route to the services at {', '.join(closed)}" if closed else ""
+        return f"no route to the services on {', '.join(unrouted)}" if unrouted else ""
+
+    @property
+    def unrouted(self) -> list[str]:
+        """The machines whose edge does not respond, or has no ready instance of the first service."""
+        return [name for name, address in ports.edge_metrics(self.containers.values()).items() if not _routes(address)]
 
     @property
     def _management(self) -> Management:
@@ -295,18 +300,10 @@ class SwarmStack(deployed.DeployedStack):
             docker.show(*one.engine, "logs", *options, one.id)
 
 
-def _routes(edge: str) -> bool:
-    """Whether a request comes through to the first service, if only to be rejected by it.
-
-    A request that is shed counts: the edge sheds only what a service that it reaches cannot take.
-    """
-    path = next((one.paths[0] for one in SERVICES.values() if one.paths), "/openapi.json")
+def _routes(metrics_address: str) -> bool:
+    """Whether the edge has a ready instance of the first service. Its public port cannot tell that from overload."""
     try:
-        with urllib.request.urlopen(f"http://{edge}{path}", timeout=2):
+        with urllib.request.urlopen(f"http://{metrics_address}/routes", timeout=PROBE_SECONDS):
             return True
-    except urllib.error.HTTPError as error:
-        with error, suppress(OSError):
-            return error.code < 500 or (error.code == 503 and NO_INSTANCE not in error.read())
-        return False
-    except OSError:
+    except (OSError, HTTPException):
         return False
