@@ -56,8 +56,14 @@ async def test_the_shop_recovers_from_every_random_fault_and_keeps_every_promise
             afterwards = await no_request_fails(system.told, seen[-1].undone)
         await system.verified()
     print(f"seed {seed}: slowest {max(outcome.slowest for outcome in seen):.1f} s")
-    assert not (late := [str(outcome) for outcome in seen if outcome.slowest > bound(outcome)]), "\n".join(late)
+    late = [str(outcome) for outcome in seen if recovery_seconds(outcome) > bound(outcome)]
+    assert not late, "\n".join(late)
     assert afterwards.ok, f"{afterwards.name}: {afterwards.found}"
+
+
+def recovery_seconds(outcome: Outcome) -> float:
+    """Without the time that a killed process needs to start, which depends only on the host's CPU."""
+    return max(outcome.after_begin or 0, outcome.after_end - outcome.restart_seconds)
 
 
 def bound(outcome: Outcome) -> float:

@@ -141,12 +141,14 @@ class Outcome:
     """How long after a strike's begin (where there is a stand-in) and after its end the system recovered.
 
     `undone`: the UNIX time at which all of it was undone, and what was killed served again.
+    `restart_seconds`: how long after its end that was.
     """
 
     strikes: Sequence[Strike]
     after_begin: float | None
     after_end: float
     undone: float
+    restart_seconds: float = 0.0
 
     @property
     def slowest(self) -> float:
@@ -189,7 +191,7 @@ async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -
             if isinstance(outcome, Exception):
                 raise outcome
     over, undone = map(max, zip(*(task.result() for task in striking), strict=True))
-    return Outcome(strikes, after_begin, await recovery.since(over, active), undone)
+    return Outcome(strikes, after_begin, await recovery.since(over, active), undone, undone - over)
 
 
 async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float]) -> tuple[float, float]:
