@@ -79,11 +79,11 @@ def challenged(shop, customer, place):
 
 
 async def run(*words, **variables):
-    """The exit status and the output of a module."""
-    output = {"stdout": asyncio.subprocess.PIPE, "stderr": asyncio.subprocess.STDOUT}
+    """The exit status of a module, and its stdout followed by its stderr."""
+    output = {"stdout": asyncio.subprocess.PIPE, "stderr": asyncio.subprocess.PIPE}
     process = await asyncio.create_subprocess_exec(PYTHON, "-m", *words, env=os.environ | variables, **output)
-    said, _ = await process.communicate()
-    return process.returncode, said.decode()
+    stdout, stderr = await process.communicate()
+    return process.returncode, (stdout + stderr).decode()
 
 
 async def quicksand(stack, *words, **variables):
@@ -137,7 +137,8 @@ async def test_orders_that_are_cancelled_during_their_charge_keep_no_money(shop,
 async def test_verify_reads_stripes_ledger_and_says_what_it_cannot_check(stripe_stack, shop, customer, place):
     await shop.ended(customer, await place("pays"))
     status, said = await quicksand(stripe_stack, "verify", "--wait", "60", "--json")
-    invariants = {each["name"]: each for each in json.loads(said)["invariants"]}
+    report, _ = json.JSONDecoder().raw_decode(said)  # progress on stderr may follow
+    invariants = {each["name"]: each for each in report["invariants"]}
 
     assert status == 0, said
     assert invariants["money"]["counts"]["captured"] > 0

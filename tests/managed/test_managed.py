@@ -185,7 +185,7 @@ def test_what_is_not_named_is_said_to_be_unseen(managed: Managed, tmp_path: Path
         (tmp_path / file).symlink_to(Path(managed.operator["OWN_SERVERS"], file))
 
     status, said = quicksand(variables, "verify", "--json")
-    report = json.loads(said)
+    report, _ = json.JSONDecoder().raw_decode(said)  # progress on stderr may follow
     assert status == 0
     assert {5, 8} <= {result["number"] for result in report["invariants"] if not result["checked"]}
     causes = ("QS_DATABASE_HOSTS", "MANAGEMENT_URL", "MAILSINK_URL")
