@@ -1,12 +1,17 @@
-"""The edge reads a changed configuration, and nobody who asks it meanwhile notices."""
+"""The native edge: a reload fails no request, and `up` can tell when it routes to every service."""
 
 import http.client
 import threading
 from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
 from quicksand.base.ports import HOST, free_base
+from quicksand.base.services import SERVICES
+from quicksand.base.waiting import until
 from quicksand.runtimes.native import Stack, edge, launching, tokens
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
@@ -86,3 +91,33 @@ def test_a_configuration_that_is_wrong_leaves_it_as_it_is(layout: Layout, plan: 
     with pytest.raises(StackError, match="edge-check failed"):
         launching.start(layout, program, GOES_ON)
     assert probes.http_ok(plan.ports["edge"], PATH)
+
+
+class Shedding(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200 if self.path == "/readyz" else 503)
+        self.end_headers()
+
+
+@contextmanager
+def shedding(plan, service):
+    """An instance that is ready, and rejects every request."""
+    name = plan.instances(service)[0]
+    with ExitStack() as servers:
+        for port in (plan.ports[name], plan.ports.internal(name)):
+            server = servers.enter_context(ThreadingHTTPServer((HOST, port), Shedding))
+            threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+            servers.callback(server.shutdown)
+        yield
+
+
+@pytest.mark.usefixtures("program")
+def test_a_service_that_sheds_load_has_a_route_and_one_without_an_instance_has_none(plan, monkeypatch):
+    with shedding(plan, "order"), shedding(plan, "payment"):
+        with shedding(plan, "notification"):
+            assert until(lambda: edge.routes(plan), 30)
+            assert probes.http_status(plan.ports["edge"], "/orders") == 503
+            assert probes.http_ok(plan.ports["edge-metrics"], "/routes"), "which Swarm and Kubernetes ask"
+        assert until(lambda: not edge.routes(plan), 30)
+        monkeypatch.setitem(SERVICES, "notification", replace(SERVICES["notification"], paths=[]))
+        assert until(lambda: edge.routes(plan), 30), "a service without paths needs no route"

@@ -206,9 +206,3 @@ def test_declared_instances_that_have_no_ports_are_rejected(monkeypatch, replica
     monkeypatch.setitem(SERVICES, "order", replace(SERVICES["order"], replicas=replicas))
     with pytest.raises(StackError, match=f"order/service.toml has replicas = {replicas}"):
         edge.backend(Plan(), "order")
-
-
-def test_a_service_without_paths_is_not_waited_for_at_the_edge(monkeypatch):
-    monkeypatch.setitem(SERVICES, "order", replace(SERVICES["order"], paths=[]))
-    monkeypatch.setattr(edge.probes, "http_status", lambda _port, _path: 401)
-    assert edge.routes(Plan())

@@ -1,6 +1,7 @@
 """HAProxy, the edge: infra/edge/haproxy.cfg and front.cfg, and where the instances of this stack are."""
 
 import os
+import re
 import signal
 
 from quicksand.base.checkout import INFRA
@@ -17,6 +18,7 @@ from quicksand.runtimes.native.reaper import children_of
 from quicksand.stack import StackError, probes
 
 LEAVING_SECONDS = 15.0  # a worker that has been replaced has 5: hard-stop-after
+ROUTED = re.compile(r'^haproxy_backend_active_servers\{proxy="([^"]+)"\} [1-9]', re.MULTILINE)
 
 # What the pages lead to, by the variables that .env has for Compose.
 LINKED = {
@@ -70,9 +72,10 @@ def _replace_worker(master: int) -> None:
 
 
 def routes(plan: Plan) -> bool:
-    """Whether a request comes through to each service, if only to be refused by it."""
-    answers = [probes.http_status(plan.ports["edge"], each.paths[0]) for each in SERVICES.values() if each.paths]
-    return not {None, 503} & set(answers)
+    """Whether the edge has a ready instance of each service with paths. A 503 could also mean load shedding."""
+    _, metrics = probes.http_answer(plan.ports["edge-metrics"], "/metrics?scope=backend") or (None, b"")
+    routed = ROUTED.findall(metrics.decode())
+    return all(name in routed for name, service in SERVICES.items() if service.paths)
 
 
 def configure(layout: Layout, plan: Plan) -> None:
