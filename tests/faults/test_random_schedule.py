@@ -68,5 +68,4 @@ def recovery_seconds(outcome: Outcome) -> float:
 
 def bound(outcome: Outcome) -> float:
     """How many seconds the shop may take, where every time is shortened as in these tests."""
-    led = any("leader" in strike.kind.components for strike in outcome.strikes)
-    return LEADER_RECOVERED_SECONDS if led else RECOVERED_SECONDS
+    return LEADER_RECOVERED_SECONDS if any(strike.hits_primary for strike in outcome.strikes) else RECOVERED_SECONDS

@@ -66,6 +66,10 @@ class Strike:
     kind: Kind
     fault: Broken | Locked | Buggy
 
+    @property
+    def hits_primary(self) -> bool:
+        return "leader" in self.kind.components
+
     def __str__(self) -> str:
         return f"{self.fault} for {self.fault.seconds:.0f} s" if self.fault.seconds else str(self.fault)
 
@@ -141,7 +145,8 @@ class Outcome:
     """How long after a strike's begin (where there is a stand-in) and after its end the system recovered.
 
     `undone`: the UNIX time at which all of it was undone, and what was killed served again.
-    `restart_seconds`: how long after its end that was.
+    `restart_seconds`: how long after its end the killed processes needed to start, except for the primary: its start
+    includes an election.
     """
 
     strikes: Sequence[Strike]
@@ -191,7 +196,8 @@ async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -
             if isinstance(outcome, Exception):
                 raise outcome
     over, undone = map(max, zip(*(task.result() for task in striking), strict=True))
-    return Outcome(strikes, after_begin, await recovery.since(over, active), undone, undone - over)
+    starts = [task.result()[1] for strike, task in zip(strikes, striking, strict=True) if not strike.hits_primary]
+    return Outcome(strikes, after_begin, await recovery.since(over, active), undone, max([over, *starts]) - over)
 
 
 async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float]) -> tuple[float, float]:
