@@ -15,7 +15,7 @@ from chassis.data.connect import Connector, NoNodeError
 from chassis.messaging.link import BrokerSettings, Link
 from chassis.runtime.settings import SecretFile
 from faults.clustered import clustered
-from outside.rotated import other_than_overload, reasons
+from outside.rotated import BUSY, reasons
 from outside.waiting import eventually
 from quicksand.base.passwords import FILES
 from quicksand.base.ports import HOST
@@ -93,7 +93,7 @@ async def test_secrets_are_replaced_while_orders_flow_and_nobody_is_locked_out(t
             await asyncio.to_thread(stack.sql, "CREATE TEMPORARY TABLE audited ()")
             logged = stack.layout.log(stack.primary).read_text()
             assert ("audited" in logged, stack.secret("order_app") in logged) == (True, False)
-            assert other_than_overload(refused) == set()
+            assert refused.keys() <= BUSY
             assert system.services() == services
 
             # The servers start with the new passwords, too, and so does whoever hands over the lead.

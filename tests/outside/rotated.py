@@ -58,7 +58,7 @@ def rotate_by_hand(stack: Stack, *words: str, **variables: str) -> subprocess.Co
 
 
 def other_than_overload(rejections: Iterable[str]) -> set[str]:
-    """The reasons that are not explained by a shortage of CPU on the host."""
+    """The reasons that are not explained by the nodes of a cluster sharing the CPUs of one host."""
     return {reason for reason in rejections if reason not in BUSY and LOCKED not in reason}
 
 

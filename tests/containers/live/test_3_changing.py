@@ -13,7 +13,7 @@ from containers.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
 from outside.recording import RecordingShop
-from outside.rotated import other_than_overload, reasons
+from outside.rotated import BUSY, reasons
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.compose import Stack
@@ -67,7 +67,7 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     print(f"{load.answers}, refused: {refused}")
     assert load.accepted
     assert set(load.answers) <= {202, 503}
-    assert other_than_overload(refused) == set()  # a slow machine sheds load while it builds
+    assert refused.keys() <= BUSY  # a slow machine sheds load while it builds; a closed shop gives another reason
 
 
 def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project: Stack) -> None:

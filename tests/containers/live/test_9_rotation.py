@@ -12,7 +12,7 @@ import pytest
 
 from faults.load import Load
 from outside.recording import RecordingShop
-from outside.rotated import admitted, other_than_overload, passwords, reasons, rotate_by_hand
+from outside.rotated import BUSY, admitted, passwords, reasons, rotate_by_hand
 from outside.shop import fresh
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.compose import Stack
@@ -58,7 +58,7 @@ async def test_secrets_are_replaced_while_orders_flow(
     print(f"{load.answers}, refused: {refused}")
     assert load.accepted
     assert set(load.answers) <= {202, 503}
-    assert other_than_overload(refused) == set()
+    assert refused.keys() <= BUSY
     assert {name: project.find(name).started for name in started} == started
     assert await admitted(project, old) == set()
     assert await admitted(project, passwords(project)) == old.keys()
