@@ -86,7 +86,7 @@ test-swarm-all: dev  # every node is killed, partitioned, drained, updated and r
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
 test-kubernetes: dev  # the rendered chart, and a release in the lab: helm test, an upgrade, a killed node (as root)
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes
-test-lab: dev  # the lab itself, and every node fault, rollback, rotation and restore at 20 orders/s (as root)
+test-lab: dev  # the lab itself, and every node fault, rollback, rotation and restore under load (as root; RATE= sets the orders/s)
 	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
 failover:  # switch over to the Postgres standby, while orders flow
 	@$(Q) failover

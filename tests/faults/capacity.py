@@ -5,13 +5,17 @@ import time
 from collections.abc import Iterator
 from uuid import UUID
 
-from outside.books import Books
+from outside.books import Books, open_books
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
+from quicksand.stack import Stack
 
 ORDERS = 200
 CLIENTS = 32
 SHARE = 1 / 3
+# Large batches inflate the closed-loop throughput. On a cluster, a fault's backlog never drains at a third of it: the
+# host also runs the clients' retries and every node, and load shedding would hide what the next fault does.
+CLUSTER_SHARE = 1 / 8
 LEAST_PER_SECOND, MOST_PER_SECOND = 8.0, 60.0
 MAILED = "SELECT count(DISTINCT order_id) FROM notifications WHERE order_id = ANY($1) AND status = 'sent'"
 
@@ -23,6 +27,12 @@ async def per_second(shop: Shop, books: Books, *, share: float = SHARE, least: f
     await _sagas_per_second(shop, books, sku, ORDERS // 4)  # to warm up
     capacity = await _sagas_per_second(shop, books, sku, ORDERS)
     return min(max(capacity * share, least), MOST_PER_SECOND)
+
+
+async def of_cluster(stack: Stack, shop: Shop) -> float:
+    """The orders/s to offer a cluster whose nodes share this host."""
+    async with open_books(stack) as books:
+        return await per_second(shop, books, share=CLUSTER_SHARE, least=1.0)
 
 
 async def _sagas_per_second(shop: Shop, books: Books, sku: str, orders: int) -> float:

@@ -8,8 +8,10 @@ import aiohttp
 import pytest
 
 from containers.live.conftest import have_images, say
+from faults import capacity
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
+from outside.shop import Shop
 from quicksand.base.ports import free_base
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.kubernetes import lab, target
@@ -51,6 +53,16 @@ def stack(request: pytest.FixtureRequest, cluster: None) -> Iterator[KubernetesS
                 lab.up()  # a failed test may have left a node down
                 found.down(volumes=True)
                 remembered.deleted(NAME, named=True)
+
+
+@pytest.fixture(scope="session")
+async def rate(request: pytest.FixtureRequest, stack: KubernetesStack) -> float:
+    """The orders/s of the long tests: RATE, or a share of the release's measured throughput."""
+    async with aiohttp.ClientSession() as session:
+        shop = Shop(session, stack.url("edge"), Tokens.load(stack.name))
+        found = float(os.environ.get("RATE") or await capacity.of_cluster(stack, shop))
+    say(request, f"offering {found:.1f} orders/s")
+    return found
 
 
 @pytest.fixture(scope="session")

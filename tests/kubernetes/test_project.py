@@ -4,12 +4,13 @@ This test comes before those of the fixture `stack`: two releases do not fit on 
 """
 
 import json
+import os
 
 import pytest
 
 from containers.live.conftest import say
 from kubernetes.conftest import NAME
-from kubernetes.watched import RATE
+from kubernetes.watched import LOW_RATE
 from outside.checkout import run
 from outside.project import made
 from quicksand.base.ports import free_base
@@ -32,7 +33,7 @@ def test_the_starter_project_takes_bookings(tmp_path, request):
         assert "every invariant holds" in quicksand("demo")
         (project / "loadtest").mkdir(exist_ok=True)
         (project / "loadtest" / "profiles.yml").write_text(PROFILE)
-        say(request, quicksand("load", "brief", "--id=brief", f"--rate={RATE:g}"))
+        say(request, quicksand("load", "brief", "--id=brief", f"--rate={os.environ.get('RATE') or LOW_RATE}"))
     finally:
         quicksand("down", "--volumes")
     results = json.loads((project / "loadtest" / "runs" / "brief" / "results.json").read_text())

@@ -1,4 +1,4 @@
-"""What an operator does to a release, and what happens to it, each under load. RATE is the orders per second."""
+"""What an operator does to a release, and what happens to it, each under load."""
 
 import asyncio
 import time
@@ -6,7 +6,7 @@ import time
 import aiohttp
 import pytest
 
-from kubernetes.watched import LOW_RATE, RATE, RECOVERY_SECONDS, under_load
+from kubernetes.watched import LOW_RATE, RECOVERY_SECONDS, under_load
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
@@ -21,8 +21,8 @@ PAGES = 'ALERTS{alertstate="firing",severity="page"}'
 
 
 @pytest.fixture
-def loaded(stack, shop, told, request):
-    return under_load(stack, shop, told, request, RATE)
+def loaded(stack, shop, told, request, rate):
+    return under_load(stack, shop, told, request, rate)
 
 
 @pytest.mark.parametrize("node", lab.NODES)
@@ -150,7 +150,7 @@ async def test_all_secrets_are_rotated(stack, loaded):
     assert not {*before.values()} & {*passwords(stack).values()}
 
 
-async def test_deleted_orders_are_restored(stack, tmp_path):
+async def test_deleted_orders_are_restored(stack, tmp_path, rate):
     """Last, because it loses orders."""
     async with aiohttp.ClientSession() as session:
-        await deleted_and_restored(Scene(stack, session, tmp_path, RATE))
+        await deleted_and_restored(Scene(stack, session, tmp_path, rate))

@@ -1,7 +1,6 @@
 """A release under load, and what its clients notice of a fault."""
 
 import asyncio
-import os
 import time
 from collections import Counter
 from collections.abc import AsyncIterator
@@ -25,8 +24,7 @@ from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import StackError
 from shop.history.client_record import read
 
-RATE = float(os.environ.get("RATE", "20"))  # orders/s, of the long tests
-LOW_RATE = 2.0  # which two cores sustain while pods start
+LOW_RATE = 2.0  # orders/s, which two cores sustain while pods start
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
 SIMULATORS_NODE = "node-3"  # infra/kubernetes/lab/values.yaml

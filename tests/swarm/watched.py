@@ -13,7 +13,6 @@ from containers.live.conftest import say
 from faults import capacity
 from faults.load import Load
 from faults.verdict import verify
-from outside.books import open_books
 from outside.rotated import other_than_overload, reasons
 from outside.waiting import eventually
 from quicksand.clients.history import record_fault, unknown
@@ -23,10 +22,6 @@ from swarm.conftest import EveryEdge
 
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
-LEAST_PER_SECOND = 1.0  # three of everything share this machine's processors
-# Of the closed-loop throughput, which large batches inflate. At a third the backlog of a fault never drains: two cores
-# also run the clients' retries and three Docker engines, and load shedding would hide what the next fault does.
-SHARE = 1 / 8
 PAUSE_SECONDS = 15.0  # customers who asked again sooner would need more of the processors than the stack
 LEARNT = 10  # orders that show that the shop sells again
 HEALED_SECONDS = 600.0  # a machine that is half as fast as another needs twice the time
@@ -100,8 +95,7 @@ async def under_load(
     stack: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> AsyncIterator[Watched]:
     """Orders flow inside, at a share of the measured throughput. Afterwards `verify` must find nothing wrong."""
-    async with open_books(stack) as books:
-        pace = await capacity.per_second(shop, books, share=SHARE, least=LEAST_PER_SECOND)
+    pace = await capacity.of_cluster(stack, shop)
     for sku in SKUS:
         await shop.stock_up(MANY, sku=sku)
     record_fault(told, "machines lost, cut off, drained and replaced")
