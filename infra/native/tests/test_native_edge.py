@@ -113,11 +113,15 @@ def shedding(plan, service):
 
 @pytest.mark.usefixtures("program")
 def test_a_service_that_sheds_load_has_a_route_and_one_without_an_instance_has_none(plan, monkeypatch):
+    def responds(port, path, status):
+        return until(lambda: probes.http_status(plan.ports[port], path) == status, 30)
+
+    assert responds("edge-metrics", "/routes", 503), "until its first health check, HAProxy takes an instance for ready"
     with shedding(plan, "order"), shedding(plan, "payment"):
         with shedding(plan, "notification"):
             assert until(lambda: edge.routes(plan), 30)
-            assert probes.http_status(plan.ports["edge"], "/orders") == 503
-            assert probes.http_ok(plan.ports["edge-metrics"], "/routes"), "which Swarm and Kubernetes ask"
+            assert responds("edge", "/orders", 503)
+            assert responds("edge-metrics", "/routes", 200), "which Swarm and Kubernetes ask"
         assert until(lambda: not edge.routes(plan), 30)
         monkeypatch.setitem(SERVICES, "notification", replace(SERVICES["notification"], paths=[]))
         assert until(lambda: edge.routes(plan), 30), "a service without paths needs no route"
