@@ -53,11 +53,12 @@ async def test_the_primary_is_deleted(stack, loaded):
 
 async def test_the_api_server_is_frozen(stack, loaded):
     """Patroni's failsafe mode keeps the primary. When the API server is back, Patroni may restart it once."""
-    async with loaded as watched, watched.fault("the API server frozen", unnoticed=True):
+    async with loaded as watched, watched.fault("the API server frozen"):
         stack.freeze("control-plane")
         try:
-            await asyncio.sleep(FROZEN_SECONDS)
-            await watched.ordered()
+            with watched.unnoticed():
+                await asyncio.sleep(FROZEN_SECONDS)
+                await watched.ordered()
         finally:
             watched.repairing()
             stack.resume("control-plane")

@@ -3,8 +3,8 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager, suppress
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
@@ -72,8 +72,19 @@ class Watched:
         say(self.request, f"failed: {dict(Counter(failed))}; rejected: {dict(rejections)}")
         assert 500 not in failed
         if unnoticed:
-            assert not failed
-            assert other_than_overload(rejections) == set()
+            self._assert_unnoticed(began, rejections)
+
+    @contextmanager
+    def unnoticed(self) -> Iterator[None]:
+        """Like `fault`'s option, for a part of a fault."""
+        began, rejections = time.time(), reasons(self.shop)
+        yield
+        self._assert_unnoticed(began, rejections)
+
+    def _assert_unnoticed(self, began: float, rejections: Counter[str]) -> None:
+        statuses = {line.status for line in read(self.told).placed if line.at >= began}
+        assert {status for status in statuses if unknown(status)} <= {503}
+        assert other_than_overload(rejections) == set()
 
     def repairing(self) -> None:
         """Note for the report that the repair begins."""
