@@ -75,6 +75,7 @@ scrape_configs:
     refresh_interval: 5s
 - job_name: postgres
   scrape_interval: 30s
+  scrape_timeout: 20s
   static_configs:
   - targets: ['postgres-exporter-1:9187']
     labels: {instance: postgres-1}

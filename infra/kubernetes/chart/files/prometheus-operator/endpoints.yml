@@ -122,7 +122,7 @@ podMetricsEndpoints:
   - {targetLabel: job, replacement: load}
 - port: metrics
   interval: 30s
-  scrapeTimeout: 4s
+  scrapeTimeout: 20s
   relabelings:
   - action: keep
     sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_name]

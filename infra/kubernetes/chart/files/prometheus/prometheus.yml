@@ -177,6 +177,7 @@ scrape_configs:
     target_label: instance
 - job_name: postgres
   scrape_interval: 30s
+  scrape_timeout: 20s
   kubernetes_sd_configs:
   - role: pod
     namespaces: {own_namespace: true}
