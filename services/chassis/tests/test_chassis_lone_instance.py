@@ -1,6 +1,7 @@
 """An instance that is alone writes no heartbeats, and still neither loses its partitions nor keeps them when dead."""
 
 import pytest
+from prometheus_client import REGISTRY
 from sqlalchemy.exc import DBAPIError
 
 from chassis.data import Database
@@ -37,6 +38,13 @@ async def first(lone: Database, lone_sql):
     assert await run(instance) == [PARTITIONS]
     await lone_sql.execute(EXPIRE)
     return instance
+
+
+async def test_the_wait_before_the_start_does_not_age_the_lease(lone: Database):
+    instance = Sharing(lone, "first", Queues())
+    assert REGISTRY.get_sample_value("partition_lease_age_seconds") == 0
+    await run(instance)
+    assert REGISTRY.get_sample_value("partition_lease_age_seconds") > 0
 
 
 async def test_it_writes_nothing(first, lone_sql):

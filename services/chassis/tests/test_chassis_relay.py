@@ -195,6 +195,19 @@ async def test_a_relay_whose_passes_fail_comes_round_and_one_that_hangs_does_not
         go_on.set()
 
 
+async def test_the_wait_before_the_start_is_no_hang_but_a_first_step_that_does_not_end_is(
+    relay: Relay, publisher: Publisher, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert relay.pass_age_seconds == 0
+    go_on = asyncio.Event()
+    monkeypatch.setattr(publisher, "ready", go_on.wait)
+    async with relaying(relay):
+        try:
+            await eventually(lambda: _older(relay, 0.1))
+        finally:
+            go_on.set()
+
+
 async def _has(passes: list[float], count: int) -> bool:
     return len(passes) >= count
 

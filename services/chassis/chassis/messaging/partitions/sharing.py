@@ -75,8 +75,8 @@ class Sharing:
         self._beating = Loop("heartbeat", self._beat, HEARTBEAT_SECONDS)
         self._looking = Loop("sharing partitions", self._look, HEARTBEAT_SECONDS)
         self.loops = (self._beating, self._looking)
-        self._beat_at = time.monotonic()
-        metrics.LEASE_AGE.set_function(lambda: time.monotonic() - self._beat_at)
+        self._beat_at = math.inf  # until the first heartbeat: the service may wait for minutes before it starts
+        metrics.LEASE_AGE.set_function(lambda: max(0.0, time.monotonic() - self._beat_at))
         for reason in ("free", "given", "lost"):
             metrics.PARTITIONS_TAKEN_TOTAL.labels(reason)
 
@@ -98,6 +98,7 @@ class Sharing:
     async def _beat(self) -> None:
         """Prolong the membership. An instance that has lost the broker for long leaves its partitions to others."""
         began = time.monotonic()
+        self._beat_at = min(self._beat_at, began)
         if self._queues.connected:
             self._connected_at = began
         if self._alone:

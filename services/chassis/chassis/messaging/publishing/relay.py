@@ -113,7 +113,7 @@ class Relay:
         self._fault = database.faults["relay"]
         self._publisher = publisher
         self._sender = Sender(contract, publisher)
-        self._ended = time.monotonic()
+        self._ended = math.inf  # until the first step: the service may wait for minutes before it starts
         self._poll_at = 0.0
         self._unflagged: list[OutboxRow] = []
         self._flag_at = math.inf
@@ -130,8 +130,8 @@ class Relay:
 
     @property
     def pass_age_seconds(self) -> float:
-        """Seconds since the last step ended, successful or not."""
-        return time.monotonic() - self._ended
+        """Seconds since the last step ended, successful or not, or since the first one began. 0 before that."""
+        return max(0.0, time.monotonic() - self._ended)
 
     async def drain(self, seconds: float) -> None:
         """Publish the remaining events for at most so many seconds. The others wait for the next start."""
@@ -147,6 +147,7 @@ class Relay:
             get_logger().warning("the outbox could not be drained", error=repr(error))
 
     async def _step(self) -> float:
+        self._ended = min(self._ended, time.monotonic())
         try:
             return await self._publish_due()
         except Exception as error:
