@@ -11,7 +11,7 @@ UNITS = {"ms": 0.001, "s": 1.0}
 def checks() -> dict[str, float]:
     """The times of `default-server`, in seconds, and its counts."""
     config = (INFRA / "edge" / "haproxy.cfg").read_text()
-    (line,) = re.findall(r"^ *default-server (.*)", config, re.MULTILINE)
+    (line,) = re.findall(r"^ *default-server (.* inter .*)", config, re.MULTILINE)
     return {name: float(number) * UNITS.get(unit, 1) for name, number, unit in re.findall(r"(\w+) (\d+)(m?s)?\b", line)}
 
 

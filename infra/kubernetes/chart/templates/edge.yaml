@@ -2,7 +2,8 @@
 {{- $it := dict "root" . "name" "edge" }}
 {{- $domain := printf "%s.svc.%s" .Release.Namespace .Values.clusterDomain }}
 {{- $env := dict "ENVIRONMENT" .Values.environment "EDGE_BIND" "0.0.0.0:8080" "EDGE_INTERNAL_BIND" "0.0.0.0:8081"
-      "EDGE_METRICS_BIND" "0.0.0.0:8404" "EDGE_DOMAIN" $domain "EDGE_BALANCE" .Values.edge.balance "EDGE_VISITOR_TOKEN" "visitor" }}
+      "EDGE_METRICS_BIND" "0.0.0.0:8404" "EDGE_DOMAIN" $domain "EDGE_BALANCE" .Values.edge.balance "EDGE_VISITOR_TOKEN" "visitor"
+      "EDGE_INIT_STATE" "down" }}
 {{- with .Values.edge.trustedProxies }}{{ $_ := set $env "EDGE_TRUSTED_PROXIES" (join " " .) }}{{ end }}
 {{- if include "quicksand.hasControlRoom" . }}
 {{- $_ := set $env "EDGE_ROOM" (printf "%s.%s:8080 resolvers cluster init-addr none" $project.room $domain) }}
