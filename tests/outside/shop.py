@@ -85,7 +85,7 @@ class Shop(Client):
         key = fresh("key")
         return await eventually(
             lambda: self.place(customer, items, key=key),
-            lambda answer: answer.status not in (408, 503),
+            lambda answer: answer.status not in (408, 502, 503, 504),
             poll_seconds=0.5,
         )
 

@@ -145,8 +145,7 @@ class Outcome:
     """How long after a strike's begin (where there is a stand-in) and after its end the system recovered.
 
     `undone`: the UNIX time at which all of it was undone, and what was killed served again.
-    `restart_seconds`: how long after its end the killed processes needed to start, except for the primary: its start
-    includes an election.
+    `restart_seconds`: how long after its end the killed processes needed to start; 0 if the primary was hit.
     """
 
     strikes: Sequence[Strike]
@@ -196,8 +195,9 @@ async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -
             if isinstance(outcome, Exception):
                 raise outcome
     over, undone = map(max, zip(*(task.result() for task in striking), strict=True))
-    starts = [task.result()[1] for strike, task in zip(strikes, striking, strict=True) if not strike.hits_primary]
-    return Outcome(strikes, after_begin, await recovery.since(over, active), undone, max([over, *starts]) - over)
+    # Whatever starts during an election waits for it, and the election is part of the recovery.
+    restart_seconds = 0.0 if any(strike.hits_primary for strike in strikes) else max(0.0, undone - over)
+    return Outcome(strikes, after_begin, await recovery.since(over, active), undone, restart_seconds)
 
 
 async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float]) -> tuple[float, float]:
