@@ -58,6 +58,8 @@ TargetDown:
     'up{job="services",service="order",workload="order",pod="new",instance="new"}': 0
     'workload_pod_in_transition{workload="order",pod="new"}': "1x24 0+0"
   fires for a pod while the workload exporter is down: {'up{job="services",service="order",workload="order",pod="old",instance="old"}': 0}
+  silent at 2m50s after one failed scrape of a slow job: {'up{job="postgres",instance="postgres-1"}': "1 _x5 1 _x5 1 _x5 1 _x5 0 _x10 1"}
+  fires when a slow job keeps failing: {'up{job="postgres",instance="postgres-1"}': "1 _x5 1 _x5 1 _x5 1 _x5 0 _x5 0 _x5 0 _x5 0 _x5 0"}
 InstanceGone:
   fires:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"
@@ -138,6 +140,13 @@ InstanceGone:
 BackendWithoutServer:
   fires: {'haproxy_backend_active_servers{proxy="order"}': 0}
   silent: {'haproxy_backend_active_servers{proxy="order"}': 1, 'haproxy_backend_active_servers{proxy="order_load"}': 0}
+  silent while the edge falls back on the address of all ready pods:
+    'haproxy_backend_active_servers{proxy="order"}': 0
+    'haproxy_backend_backup_servers{proxy="order"}': 1
+  fires when no pod is ready:
+    'haproxy_backend_active_servers{proxy="order"}': 0
+    'haproxy_backend_backup_servers{proxy="order"}': 0
+    'haproxy_backend_backup_servers{proxy="payment"}': 1
 InstanceFailing:
   fires: {'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': 1}
   silent: {'http_route_failing{service="order",instance="order-2",route="/orders",method="POST"}': 0}

@@ -56,7 +56,7 @@ scrape_configs:
   # Only here: natively nobody runs these.
   - job_name: postgres
     scrape_interval: 30s  # each scrape opens new connections; a node's failure shows in the job patroni
-    scrape_timeout: 20s   # or one slow scrape would leave the target down for long enough to fire TargetDown
+    scrape_timeout: 20s   # a busy host needs seconds; the window in TargetDown depends on both times
     static_configs:
       - {targets: ["postgres-exporter-1:9187"], labels: {instance: postgres-1}}
       - {targets: ["postgres-exporter-2:9187"], labels: {instance: postgres-2}}

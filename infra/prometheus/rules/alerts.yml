@@ -23,9 +23,11 @@ groups:
       # An instance that `autoscale` starts or stops is scraped for a while, too. All others must respond.
       # An instance that waits to start responds to scrapes, but serves nothing.
       # On Kubernetes a pod may start and terminate. The window covers the slowest job's last failed scrape.
+      # One failed scrape of the Postgres exporter stays for up to 50 s: the interval, and the next scrape's duration.
       - alert: TargetDown
         expr: >-
           (up{job!="load"} == 0
+          unless max_over_time(up{job="postgres"}[70s]) == 1
           unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
           and on (service) time() - autoscale_step_timestamp_seconds < 240)
           or startup_waiting > 0)
@@ -70,9 +72,10 @@ groups:
           summary: the instances of {{ $labels.service }} have different values of {{ $labels.setting }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#SettingsDiffer"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      # On Kubernetes, the backup server leads to the ready pods that the cluster's DNS does not list yet.
       - alert: BackendWithoutServer
         # generated: backends, those of services only
-        expr: haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0
+        expr: haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers > 0
         # end of generated
         for: 10s
         labels: {severity: page}

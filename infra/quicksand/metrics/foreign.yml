@@ -15,6 +15,7 @@ edge:
   haproxy_backend_connect_time_average_seconds: Mean time to connect to an instance, over the last 1,024 responses.
   haproxy_backend_response_time_average_seconds: Mean time until an instance responds, over the last 1,024 responses.
   haproxy_backend_active_servers: Instances of a service that the edge sends requests to.
+  haproxy_backend_backup_servers: On Kubernetes, 1 while the edge can fall back on the address of all ready pods.
   haproxy_backend_retry_warnings_total: Requests that the edge has retried.
 RabbitMQ:
   rabbitmq_detailed_queue_messages: Queue depth (consumer lag), including unacknowledged messages.

@@ -24,7 +24,8 @@ def regions() -> dict[str, dict[str, str]]:
             "simulators": _jobs("file_sd_configs: [{{files: [targets/{0.name}.json]}}]")
         },
         "infra/prometheus/rules/alerts.yml": {
-            "backends": f'        expr: haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0\n',
+            "backends": f'        expr: haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0'
+            " unless haproxy_backend_backup_servers > 0\n",
             "subjects": "          summary: "
             f'"{{{{ $labels.service }}}} retries failing events of {{{{ $value }}}} {PROJECT.subjects}"\n',
         },

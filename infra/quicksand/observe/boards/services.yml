@@ -44,7 +44,9 @@ panels:
     normal: All instances of each service. These are the ones that the edge sends requests to. With none, it responds 503.
     unit: none
     kind: state-timeline
-    queries: clamp_max(min by (proxy) (haproxy_backend_active_servers{proxy=~"$BACKENDS",proxy=~"$service"}), 4)
+    queries: >-
+      clamp_max(min by (proxy) (haproxy_backend_active_servers{proxy=~"$BACKENDS",proxy=~"$service"} > 0
+      or haproxy_backend_backup_servers{proxy=~"$BACKENDS",proxy=~"$service"}), 4)
     states: {0: [none, bad], 1: ["1", dark-blue], 2: ["2", good], 3: ["3", light-blue], 4: [4 or more, super-light-blue]}
   - title: Shed requests
     normal: >-

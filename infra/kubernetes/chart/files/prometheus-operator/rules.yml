@@ -14,10 +14,10 @@ groups:
     annotations: {summary: '{{ $labels.service }} sheds {{ $value | humanize }} requests/s ({{ $labels.reason }})', runbook_url: '{{
         $externalURL }}/user/runbooks.html#LoadShed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: TargetDown
-    expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"})
-      >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"} and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"}
-      < 240) or startup_waiting{namespace="${NAMESPACE}"} > 0) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s])
-      > 0
+    expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless max_over_time(up{namespace="${NAMESPACE}",job="postgres"}[70s])
+      == 1 unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"}) >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"}
+      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 240) or startup_waiting{namespace="${NAMESPACE}"}
+      > 0) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s]) > 0
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $labels.instance }} ({{ $labels.job }}) {{ with $labels.dependency }}cannot start: it waits
@@ -43,7 +43,8 @@ groups:
     annotations: {summary: 'the instances of {{ $labels.service }} have different values of {{ $labels.setting }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: BackendWithoutServer
-    expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0
+    expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers{namespace="${NAMESPACE}"}
+      > 0
     for: 10s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the edge has no ready instance of {{ $labels.proxy }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#BackendWithoutServer',
