@@ -3,7 +3,7 @@
 import errno
 import socket
 import sys
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from quicksand.base import simulators
 from quicksand.base.errors import StackError
@@ -92,10 +92,10 @@ def parse_base(text: str | None) -> int | None:
     return int(text) if text else None
 
 
-def refuse_taken(wanted: Iterable[tuple[str, int]]) -> None:
-    """Raises `StackError` naming the first component whose port somebody else has."""
+def refuse_taken(wanted: Iterable[tuple[str, int]], hosts: Collection[str] = tuple(LOOPBACKS)) -> None:
+    """Raises `StackError` naming the first component whose port is in use on one of these loopback addresses."""
     for component, port in wanted:
-        if taken(port):
+        if any(_taken(host, port) for host in hosts):
             raise StackError(
                 f"port {port}, wanted by {component}, is taken by another program: stop that program, "
                 f"or choose another block of {BLOCK} ports, for example: quicksand up --base-port {free_base()}"

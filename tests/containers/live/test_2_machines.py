@@ -59,6 +59,18 @@ def test_an_engine_that_refuses_the_container_localhost_gets_a_warning(
     assert project.find("localhost").ready
 
 
+@pytest.mark.long
+def test_up_starts_a_stopped_component_whose_port_the_container_localhost_holds(project: Stack) -> None:
+    project.add_localhost()
+    assert project.find("localhost").ready
+    project.stop("redis")
+    try:
+        Stack(project.name).up()
+        assert project.find("redis").ready
+    finally:
+        project.start("redis")
+
+
 @pytest.fixture
 def behind_a_proxy(tmp_path: Path) -> str:
     """Docker's client configuration of somebody behind one, who has no exceptions."""

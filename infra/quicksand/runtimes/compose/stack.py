@@ -16,7 +16,7 @@ from quicksand.runtimes.compose.changing import WAITING, Change, NotUpError, rel
 from quicksand.runtimes.compose.extra import Extra
 from quicksand.runtimes.compose.reconfigure import configured
 from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight
-from quicksand.runtimes.docker.containers import Container
+from quicksand.runtimes.docker.containers import LOCALHOST, Container
 from quicksand.runtimes.docker.images import Images
 from quicksand.stack import Settings, StackError
 from quicksand.stack.alarms import alarm
@@ -24,7 +24,7 @@ from quicksand.stack.settings import refuse_production
 
 STOP_SECONDS = 60
 ROUTED = "EDGE_SERVICES"
-LOCALHOST, LOCALHOST_SCALE = "localhost", "LOCALHOST_SCALE"
+LOCALHOST_SCALE = "LOCALHOST_SCALE"
 LOCALHOST_SECONDS = 40
 
 

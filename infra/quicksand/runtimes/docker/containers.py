@@ -21,6 +21,7 @@ Row = dict[str, Any]
 TAIL_LINES = 8
 JOB_SECONDS = 3600.0  # a migration may rewrite a large table
 JOBS = ("secrets", "topology", "tools", *(f"migrate-{service}" for service in SERVICES))
+LOCALHOST = "localhost"  # the container that forwards the published ports from ::1
 LABEL = "com.docker.compose"
 PRODUCTION_MARK = "in-production"  # a volume
 CPU = "cat /sys/fs/cgroup/cpu.stat 2> /dev/null || cat /sys/fs/cgroup/cpuacct/cpuacct.usage"  # of version 2, of 1

@@ -9,7 +9,7 @@ from pathlib import Path
 from quicksand.base import backup_settings, env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.passwords import FILES
-from quicksand.base.ports import refuse_taken
+from quicksand.base.ports import HOST, LOOPBACKS, refuse_taken
 from quicksand.base.secret_files import flaw
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS, SharedSecret
 from quicksand.runtimes import docker
@@ -157,13 +157,16 @@ def refuse_closed_file(file: Path) -> None:
 def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> None:
     """Raises `StackError` naming the first port that somebody else has."""
     wanted = chosen.variables | dict(variables)
-    ours = {port for one in containers.of(project).values() if one.state != "exited" for port in one.ports.values()}
-    refuse_taken(
+    alive = {name: one for name, one in containers.of(project).items() if one.state != "exited"}
+    ours = {port for one in alive.values() for port in one.ports.values()}
+    needed = (
         (f"{service} ({variable})", port)
         for variable, service, _ in ports.PUBLISHED.values()
         if service not in ports.OPTIONAL or service in wanted.get("COMPOSE_PROFILES", "")
         if (port := _port(variable, wanted.get(variable, ""))) not in ours
     )
+    # That container holds every port on ::1, also those of components that are stopped.
+    refuse_taken(needed, [HOST] if containers.LOCALHOST in alive else LOOPBACKS)
 
 
 def _port(variable: str, value: str) -> int:
