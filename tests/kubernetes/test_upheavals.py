@@ -7,6 +7,7 @@ import aiohttp
 import pytest
 
 from kubernetes.watched import LOW_RATE, RECOVERY_SECONDS, under_load
+from outside.probing import REACHED, statuses_during
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
@@ -18,6 +19,7 @@ pytestmark = pytest.mark.long
 
 FROZEN_SECONDS = 35  # longer than the primary's lease
 PAGES = 'ALERTS{alertstate="firing",severity="page"}'
+RETRIES = 'sum({__name__=~"haproxy_backend_(retry|redispatch)_warnings_total",proxy="order"})'
 
 
 @pytest.fixture
@@ -141,6 +143,27 @@ async def test_a_service_is_scaled_from_one_to_three_and_back(stack, loaded):
         for replicas in (1, 3, 1, 2):
             await asyncio.to_thread(stack.scale, {"order": replicas})
             await watched.ordered()
+
+
+async def test_pods_that_are_still_starting_get_no_request(stack):
+    """The edge would retry those requests, and two such pods would use up the retries."""
+    prometheus = Prometheus(stack.url("prometheus"))
+
+    async def retries():
+        now = time.time()
+        scraped = f'min(timestamp(up{{job="edge"}})) > {now}'
+        await eventually(lambda: asyncio.to_thread(prometheus.at, scraped, time.time()), bool, poll_seconds=1)
+        (total,) = prometheus.at(RETRIES, time.time())
+        return total.values[-1]
+
+    await asyncio.to_thread(stack.scale, {"order": 1})
+    try:
+        before = await retries()
+        statuses = await statuses_during(lambda: stack.scale({"order": 3}), stack.url("edge"))
+        assert statuses.keys() == {REACHED}, statuses
+        assert await retries() == before
+    finally:
+        await asyncio.to_thread(stack.scale, {"order": 2})
 
 
 async def test_all_secrets_are_rotated(stack, loaded):

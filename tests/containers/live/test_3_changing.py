@@ -12,6 +12,7 @@ import pytest
 from containers.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
+from outside.probing import REACHED, statuses_during
 from outside.recording import RecordingShop
 from outside.rotated import BUSY, reasons
 from quicksand.base.checkout import CHECKOUT
@@ -68,6 +69,11 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     assert load.accepted
     assert set(load.answers) <= {202, 503}
     assert refused.keys() <= BUSY  # a slow machine sheds load while it builds; a closed shop gives another reason
+
+
+async def test_no_request_fails_while_the_edge_reloads(project: Stack) -> None:
+    statuses = await statuses_during(lambda: [project.restart("edge") for _ in range(10)], project.url("edge"))
+    assert statuses.keys() == {REACHED}, statuses
 
 
 def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project: Stack) -> None:

@@ -210,9 +210,9 @@ components:
     args: [python, -m, quicksand.topology, apply, --wait-seconds, '150', --users, /rendered/users.json]
   edge:
     networks: [edge, visitors]
-    env: {EDGE_BIND: '0.0.0.0:8080', EDGE_INTERNAL_BIND: '0.0.0.0:8081', EDGE_METRICS_BIND: '0.0.0.0:8404', EDGE_INIT_STATE: down,
-      EDGE_VISITOR_TOKEN: visitor, EDGE_SERVICES: 'order,payment,notification', EDGE_PROBE: /orders, EDGE_ROOM: 'room:8080
-        resolvers docker init-addr none', PROVIDER_PORT: '8091', MAIL_PORT: '8092'}
+    env: {EDGE_BIND: '0.0.0.0:8080', EDGE_INTERNAL_BIND: '0.0.0.0:8081', EDGE_METRICS_BIND: '0.0.0.0:8404', EDGE_VISITOR_TOKEN: visitor,
+      EDGE_SERVICES: 'order,payment,notification', EDGE_PROBE: /orders, EDGE_ROOM: 'room:8080 resolvers docker init-addr none',
+      PROVIDER_PORT: '8091', MAIL_PORT: '8092'}
     secrets: {}
     optionalSecrets: {}
     args: [haproxy, -db, -f, /etc/edge/haproxy.cfg, -f, /etc/edge/front.cfg, -f, /etc/edge/compose.cfg]

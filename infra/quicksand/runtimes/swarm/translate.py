@@ -47,10 +47,9 @@ def service(name: str, one: Row, sources: Row) -> Row:
         raise KeyError(f"{name}: say in quicksand.runtimes.swarm.translate what Swarm makes of {', '.join(unknown)}")
     found = {key: one[key] for key in KEPT if key in one}
     found |= _mounts(one, sources)
-    found["environment"] = {**one.get("environment", {}), **BRIEF}
     if name == EDGE:
         found["ports"] = [{"target": 8080, "published": "${EDGE_PORT}", "mode": "host"}]
-        found["environment"].pop("EDGE_INIT_STATE", None)  # Swarm's DNS lists a task only when it is healthy
+    found["environment"] = {**one.get("environment", {}), **BRIEF}
     if not is_job(one):
         found["healthcheck"] = _health(name, one)
     keeps = any("source" in volume for volume in found.get("volumes", []))
