@@ -15,8 +15,12 @@ FROM ${IMAGE_PYTHON} AS declarations
 COPY services /services
 RUN for folder in /services/*; do [ ! -e "$folder/service.toml" ] || rm -rf "${folder:?}/${folder##*/}" || exit; done
 
+# The official image has no bytecode of the standard library, and a read-only container would compile it at every start.
+FROM ${IMAGE_PYTHON} AS runtime
+RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+
 # The control room. It has no code of the services, so that it stays when that changes.
-FROM ${IMAGE_PYTHON} AS room
+FROM runtime AS room
 COPY --from=dependencies /opt/venv /opt/venv
 # As in the checkout, because the code finds its files by their places there.
 COPY --from=declarations /services /opt/quicksand/services

@@ -23,7 +23,11 @@ RUN chmod -R go+rX /opt/service && install -d -o 10001 -g 10001 /data /rendered
 ENV PYTHONPATH=/opt/service PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 PYTHONSAFEPATH=1
 USER 10001:10001
 
-FROM ${IMAGE_PYTHON}
+# The official image has no bytecode of the standard library, and a read-only container would compile it at every start.
+FROM ${IMAGE_PYTHON} AS runtime
+RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+
+FROM runtime
 ARG SERVICE
 RUN install -d -o 10001 -g 10001 /data
 COPY --from=dependencies /opt/venv /opt/venv

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import subprocess
 import time
 
@@ -34,6 +35,14 @@ def test_a_second_up_replaces_nothing(project: Stack) -> None:
     project.up()
     assert starts(project) == before
     assert project.find("localhost").ready
+
+
+@pytest.mark.parametrize(("component", "module"), [("order", "order.app"), ("room", "quicksand.control_room.__main__")])
+def test_a_container_compiles_no_module_when_it_starts(project: Stack, component: str, module: str) -> None:
+    log = inside(project, component, "python", "-v", "-c", f"import {module}").stderr
+    loaded = re.findall(r"^# code object from '?([^'\n]+)", log, re.MULTILINE)
+    assert [file for file in loaded if "/asyncio/" in file]
+    assert [file for file in loaded if not file.endswith(".pyc")] == []
 
 
 def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
