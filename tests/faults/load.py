@@ -5,9 +5,11 @@ does. What became of a request without an answer is not known here: `verify` loo
 """
 
 import asyncio
+import math
 import random
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
@@ -19,6 +21,7 @@ from outside.shop import fresh
 from quicksand.clients.history import Status
 
 TIMEOUT_SECONDS = 15.0  # the edge gives an instance ten
+EDGE_SECONDS = 45.0  # by then the edge has responded, even after its two retries
 PATIENCE_SECONDS = 120.0  # a customer asks again for this long: a lost primary takes a slow machine most of a minute
 PAUSE_SECONDS, LONGEST_PAUSE_SECONDS = 0.3, 2.0
 TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}
@@ -57,6 +60,9 @@ class Load:
         self._skus = skus
         self._random = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
         self._least: int | None = None  # how many to send, once it was told to stop
+        self._customers: set[asyncio.Task[None]] = set()
+        self._max_concurrency = math.inf
+        self._timeout_seconds = TIMEOUT_SECONDS
         self.accepted: dict[UUID, Wish] = {}
         self.answers: Counter[Status] = Counter()
         self.failures: Counter[str] = Counter()  # why attempts have failed, for a test's message
@@ -75,11 +81,26 @@ class Load:
                 if self._least is not None and number >= self._least:
                     self._least = None  # it can run again
                     return
-                group.create_task(self._order(self._wish(tokens)))
+                if len(self._customers) < self._max_concurrency:
+                    customer = group.create_task(self._order(self._wish(tokens)))
+                    self._customers.add(customer)
+                    customer.add_done_callback(self._customers.discard)
 
     def stop(self, *, least: int = 0) -> None:
         """Send no more, once so many were sent."""
         self._least = least
+
+    @contextmanager
+    def closed_loop(self, concurrency: float) -> Iterator[None]:
+        """Inside, no customer arrives while so many wait, and each waits for as long as the edge does.
+
+        A timeout then means that a request was lost, and not that the host is short of CPU.
+        """
+        self._max_concurrency, self._timeout_seconds = concurrency, EDGE_SECONDS
+        try:
+            yield
+        finally:
+            self._max_concurrency, self._timeout_seconds = math.inf, TIMEOUT_SECONDS
 
     def _wish(self, tokens: Mapping[str, int]) -> Wish:
         choose = self._random
@@ -110,7 +131,7 @@ class Load:
 
     async def _ask(self, wish: Wish) -> tuple[Status, UUID | None]:
         try:
-            async with asyncio.timeout(TIMEOUT_SECONDS):
+            async with asyncio.timeout(self._timeout_seconds):
                 answer = await self._shop.place(wish.customer, wish.items, token=wish.token, key=wish.key)
         except (aiohttp.ClientError, OSError) as error:  # a time-out is an OSError
             self.failures[type(error).__name__] += 1

@@ -9,6 +9,7 @@ import pytest
 
 from containers.live.conftest import have_images, say
 from faults import capacity
+from faults.load import EDGE_SECONDS
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
 from outside.shop import Shop
@@ -75,7 +76,7 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 async def shop(stack: KubernetesStack, told: Path) -> AsyncIterator[RecordingShop]:
-    connector, timeout = aiohttp.TCPConnector(limit=500), aiohttp.ClientTimeout(30)
+    connector, timeout = aiohttp.TCPConnector(limit=500), aiohttp.ClientTimeout(EDGE_SECONDS)
     async with aiohttp.ClientSession(connector=connector, timeout=timeout) as session:
         found = RecordingShop(session, stack.url("edge"), Tokens.load(stack.name))
         found.told = told

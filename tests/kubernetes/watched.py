@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager, contextmanager, suppress
+from contextlib import asynccontextmanager, contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
@@ -24,7 +24,7 @@ from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import StackError
 from shop.history.client_record import read
 
-LOW_RATE = 2.0  # orders/s, which two cores sustain while pods start
+LOW_RATE = 2.0  # orders/s
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 MANY = 1_000_000
 SIMULATORS_NODE = "node-3"  # infra/kubernetes/lab/values.yaml
@@ -41,23 +41,28 @@ class Watched:
     shop: RecordingShop
     told: Path
     request: pytest.FixtureRequest
+    per_second: float
     _repair_began: float = 0.0
 
     @asynccontextmanager
     async def fault(self, title: str, *, unnoticed: bool = False) -> AsyncIterator[None]:
         """Inside, something is broken and repaired. Returns when the release is whole, and accepts orders.
 
-        No request may get 500. If `unnoticed`, none may fail, and only overload may be the reason for a 503.
+        No request may get 500. With `unnoticed`, that method's conditions hold, too.
         """
         began, rejections = time.time(), reasons(self.shop)
-        yield
-        await eventually(
-            lambda: asyncio.to_thread(self.stack.lacking),
-            lambda lacking: not lacking,
-            seconds=RECOVERY_SECONDS,
-            poll_seconds=5,
-        )
-        await self.ordered()
+        with self.unnoticed() if unnoticed else nullcontext():
+            yield
+            await eventually(
+                lambda: asyncio.to_thread(self.stack.lacking),
+                lambda lacking: not lacking,
+                seconds=RECOVERY_SECONDS,
+                poll_seconds=5,
+            )
+            await self.ordered()
+            self._report(title, began, rejections)
+
+    def _report(self, title: str, began: float, rejections: Counter[str]) -> None:
         placed = [line for line in read(self.told).placed if line.at >= began]
         times = sorted(line.at - began for line in placed if line.accepted)
         gaps = sorted((after - before, before) for before, after in pairwise([0.0, *times]))
@@ -71,20 +76,21 @@ class Watched:
         say(self.request, f"{time.strftime('%T', time.gmtime(began))} {title}: gap {shown}; {counts}; {whole}")
         say(self.request, f"failed: {dict(Counter(failed))}; rejected: {dict(rejections)}")
         assert 500 not in failed
-        if unnoticed:
-            self._assert_unnoticed(began, rejections)
 
     @contextmanager
     def unnoticed(self) -> Iterator[None]:
-        """Like `fault`'s option, for a part of a fault."""
-        began, rejections = time.time(), reasons(self.shop)
-        yield
-        self._assert_unnoticed(began, rejections)
+        """Inside, no request may fail, and only overload may be the reason for a 503.
 
-    def _assert_unnoticed(self, began: float, rejections: Counter[str]) -> None:
-        statuses = {line.status for line in read(self.told).placed if line.at >= began}
-        assert {status for status in statuses if unknown(status)} <= {503}
-        assert other_than_overload(rejections) == set()
+        The load keeps its rate only while the latency is below a second: on two cores, pods that start can leave an
+        instance beside them so little CPU that one request takes seconds.
+        """
+        began, rejections = time.time(), reasons(self.shop)
+        with self.load.closed_loop(max(2, self.per_second)):
+            yield
+        placed = [line for line in read(self.told).placed if line.at >= began]
+        failed = [line for line in placed if unknown(line.status) and line.status != 503]
+        assert not failed, failed
+        assert not other_than_overload(rejections), rejections
 
     def repairing(self) -> None:
         """Note for the report that the repair begins."""
@@ -143,7 +149,7 @@ async def under_load(
         await shop.stock_up(MANY, sku=sku)
     record_fault(told, "pods replaced, and nodes lost")
     load = Load(shop, told, SKUS, "kubernetes", longest_pause_seconds=PAUSE_SECONDS)
-    watched = Watched(stack, load, shop, told, request)
+    watched = Watched(stack, load, shop, told, request, per_second)
     async with asyncio.TaskGroup() as group:
         group.create_task(load.run(MANY, per_second))
         await watched.ordered()
