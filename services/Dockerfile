@@ -15,17 +15,17 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
     && /installer/bin/python -m pip --python /opt/venv/bin/python install --quiet --disable-pip-version-check \
        --only-binary :all: --no-user --no-deps --require-hashes -r /requirements.txt
 
+# The official image has no bytecode of the standard library, and a read-only container would compile it at every start.
+FROM ${IMAGE_PYTHON} AS runtime
+RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+
 # For the jobs `secrets` and `topology`, whose code is mounted. Compose replaces the servers when this image changes, so it
 # has nothing of a service, and of the chassis one module.
-FROM ${IMAGE_PYTHON} AS jobs
+FROM runtime AS jobs
 COPY services/chassis/chassis/runtime/crash_points.py /opt/service/chassis/runtime/
 RUN chmod -R go+rX /opt/service && install -d -o 10001 -g 10001 /data /rendered
 ENV PYTHONPATH=/opt/service PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 PYTHONSAFEPATH=1
 USER 10001:10001
-
-# The official image has no bytecode of the standard library, and a read-only container would compile it at every start.
-FROM ${IMAGE_PYTHON} AS runtime
-RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 
 FROM runtime
 ARG SERVICE

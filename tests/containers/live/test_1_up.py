@@ -39,8 +39,9 @@ def test_a_second_up_replaces_nothing(project: Stack) -> None:
 
 @pytest.mark.parametrize(("component", "module"), [("order", "order.app"), ("room", "quicksand.control_room.__main__")])
 def test_a_container_compiles_no_module_when_it_starts(project: Stack, component: str, module: str) -> None:
-    log = inside(project, component, "python", "-v", "-c", f"import {module}").stderr
-    loaded = re.findall(r"^# code object from '?([^'\n]+)", log, re.MULTILINE)
+    done = inside(project, component, "python", "-v", "-c", f"import {module}")
+    assert done.returncode == 0, done.stderr[-2000:]
+    loaded = re.findall(r"^# code object from '?([^'\n]+)", done.stderr, re.MULTILINE)
     assert [file for file in loaded if "/asyncio/" in file]
     assert [file for file in loaded if not file.endswith(".pyc")] == []
 
