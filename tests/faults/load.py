@@ -8,8 +8,8 @@ import asyncio
 import math
 import random
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
@@ -60,7 +60,7 @@ class Load:
         self._skus = skus
         self._random = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
         self._least: int | None = None  # how many to send, once it was told to stop
-        self._customers: set[asyncio.Task[None]] = set()
+        self._in_flight: set[asyncio.Event] = set()  # each is set when its request has ended
         self._max_concurrency = math.inf
         self._timeout_seconds = TIMEOUT_SECONDS
         self.accepted: dict[UUID, Wish] = {}
@@ -81,24 +81,24 @@ class Load:
                 if self._least is not None and number >= self._least:
                     self._least = None  # it can run again
                     return
-                if len(self._customers) < self._max_concurrency:
-                    customer = group.create_task(self._order(self._wish(tokens)))
-                    self._customers.add(customer)
-                    customer.add_done_callback(self._customers.discard)
+                if len(self._in_flight) < self._max_concurrency:
+                    group.create_task(self._order(self._wish(tokens)))
 
     def stop(self, *, least: int = 0) -> None:
         """Send no more, once so many were sent."""
         self._least = least
 
-    @contextmanager
-    def closed_loop(self, concurrency: float) -> Iterator[None]:
-        """Inside, no customer arrives while so many wait, and each waits for as long as the edge does.
+    @asynccontextmanager
+    async def closed_loop(self, concurrency: float) -> AsyncIterator[None]:
+        """Inside, no customer arrives while so many orders are in flight, and each waits for as long as the edge does.
 
-        A timeout then means that a request was lost, and not that the host is short of CPU.
+        A timeout then means that a request was lost, and not that the host is short of CPU. When the block has ended,
+        every order that was sent inside is recorded.
         """
         self._max_concurrency, self._timeout_seconds = concurrency, EDGE_SECONDS
         try:
             yield
+            await asyncio.gather(*(ended.wait() for ended in self._in_flight))
         finally:
             self._max_concurrency, self._timeout_seconds = math.inf, TIMEOUT_SECONDS
 
@@ -130,12 +130,16 @@ class Load:
         return None
 
     async def _ask(self, wish: Wish) -> tuple[Status, UUID | None]:
+        self._in_flight.add(ended := asyncio.Event())
         try:
             async with asyncio.timeout(self._timeout_seconds):
                 answer = await self._shop.place(wish.customer, wish.items, token=wish.token, key=wish.key)
         except (aiohttp.ClientError, OSError) as error:  # a time-out is an OSError
             self.failures[type(error).__name__] += 1
             return "timeout", None
+        finally:
+            self._in_flight.remove(ended)
+            ended.set()
         if answer.status >= 500:
             self.failures[answer.text] += 1
         return answer.status, UUID(answer.json()["id"]) if answer.status == 202 else None

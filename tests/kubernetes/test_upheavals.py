@@ -58,7 +58,7 @@ async def test_the_api_server_is_frozen(stack, loaded):
     async with loaded as watched, watched.fault("the API server frozen"):
         stack.freeze("control-plane")
         try:
-            with watched.unnoticed():
+            async with watched.unnoticed():
                 await asyncio.sleep(FROZEN_SECONDS)
                 await watched.ordered()
         finally:

@@ -3,8 +3,8 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager, contextmanager, nullcontext, suppress
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
@@ -51,7 +51,7 @@ class Watched:
         No request may get 500. With `unnoticed`, that method's conditions hold, too.
         """
         began, rejections = time.time(), reasons(self.shop)
-        with self.unnoticed() if unnoticed else nullcontext():
+        async with self.unnoticed() if unnoticed else nullcontext():
             yield
             await eventually(
                 lambda: asyncio.to_thread(self.stack.lacking),
@@ -77,15 +77,15 @@ class Watched:
         say(self.request, f"failed: {dict(Counter(failed))}; rejected: {dict(rejections)}")
         assert 500 not in failed
 
-    @contextmanager
-    def unnoticed(self) -> Iterator[None]:
+    @asynccontextmanager
+    async def unnoticed(self) -> AsyncIterator[None]:
         """Inside, no request may fail, and only overload may be the reason for a 503.
 
         The load keeps its rate only while the latency is below a second: on two cores, pods that start can leave an
         instance beside them so little CPU that one request takes seconds.
         """
         began, rejections = time.time(), reasons(self.shop)
-        with self.load.closed_loop(max(2, self.per_second)):
+        async with self.load.closed_loop(max(2, self.per_second)):
             yield
         placed = [line for line in read(self.told).placed if line.at >= began]
         failed = [line for line in placed if unknown(line.status) and line.status != 503]
