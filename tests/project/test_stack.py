@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import sys
+import tomllib
 from contextlib import closing
 from http.client import HTTPConnection
 from pathlib import Path
@@ -15,6 +16,7 @@ import pytest
 from outside.project import made, quicksand, running
 from project.conftest import NAME
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.ports import DEFAULT_BASE
 from quicksand.base.waiting import until
 
 pytestmark = [pytest.mark.long, pytest.mark.servers]
@@ -131,7 +133,8 @@ def test_a_service_without_the_chassis_consumes_and_is_heard(project):
 
 def test_a_simulator_runs_and_has_its_variables(project):
     assert request(variables(project)["CARRIER_URL"], "GET", "/") == (200, b"")
-    assert "\nCARRIER_PORT=8091\n" in (project / ".env").read_text()
+    offset = tomllib.loads((project / "services/carrier/simulator.toml").read_text())["ports"]["http"]["offset"]
+    assert f"\nCARRIER_PORT={DEFAULT_BASE + offset}\n" in (project / ".env").read_text()
 
 
 def test_the_projects_settings_of_the_servers_win(project):
