@@ -325,7 +325,7 @@ async def test_a_service_that_waits_for_the_broker_stops_cleanly(
         absent.settimeout(0)
         port = absent.getsockname()[1]
         async with starting(settings_of_maker, broker.name, tmp_path, QS_BROKER_PORT=str(port)) as maker:
-            await waits(maker, "broker", f"127.0.0.1:{port}")
+            await waits(maker, "broker", f"127.0.0.1:{port} is unavailable")
             with ExitStack() as accepted:
                 if silent:
                     absent.listen()

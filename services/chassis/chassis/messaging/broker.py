@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from typing import Any
 
 import aiormq
-from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity
+from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity, ProbableAuthenticationError
 from aiormq.exceptions import ChannelAccessRefused, InvalidFrameError
 
 from chassis.messaging import metrics
@@ -57,9 +57,12 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
     except InvalidFrameError:
         name = settings.name_of(vhost)
         raise NoBrokerError(f"{where} has no vhost '{name}' for user {settings.user}: {APPLY}") from None
-    except (AMQPConnectionError, TimeoutError) as error:
-        advice = "is it up, and is the password in 'broker_password' right?"
+    except ProbableAuthenticationError as error:
+        advice = "check QS_BROKER_USER, and the password in 'broker_password'"
         raise NoBrokerError(f"{where} rejects user {settings.user} ({error}): {advice}") from None
+    except (AMQPConnectionError, TimeoutError) as error:
+        advice = "start it, or correct QS_BROKER_HOST and QS_BROKER_PORT"
+        raise NoBrokerError(f"{where} is unavailable ({str(error) or type(error).__name__}): {advice}") from None
 
 
 @contextmanager
