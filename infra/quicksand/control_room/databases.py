@@ -4,7 +4,6 @@ import asyncio
 import math
 import time
 from collections import defaultdict, deque
-from contextlib import suppress
 from typing import TypeAlias
 
 import asyncpg
@@ -119,11 +118,17 @@ class Databases:
         return nodes
 
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
-        """Rows of a service's database. Raises `AwayError` where no node answers."""
+        """Rows of a service's database. Raises `AwayError` where no node answers.
+
+        A node that times out is skipped until the next `look`, or each query would wait for it.
+        """
         *preferred, last = [server for server in self._ranked if server.name not in self._away] or self._ranked[:1]
         for server in preferred:
-            with suppress(AwayError):
+            try:
                 return await server.ask(service, query, *arguments)
+            except AwayError as error:
+                if isinstance(error, SilentError):
+                    self._away.add(server.name)
         return await last.ask(service, query, *arguments)
 
     def close(self) -> None:

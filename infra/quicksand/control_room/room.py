@@ -265,8 +265,8 @@ class Room:
         while True:
             began = time.monotonic()
             if self._watching:
-                left, empty = began, False
                 self._latest = json.dumps(await self._state(), default=str).encode()
+                left, empty = time.monotonic(), False  # a slow update does not count as the page's absence
                 async with self._news:
                     self._news.notify_all()
             elif empty and (self._is_busy or self.visitors.per_second) and not self._turn.locked():
