@@ -3,6 +3,7 @@
 import asyncio
 import json
 import socket
+import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import aclosing
 from dataclasses import replace
@@ -19,7 +20,7 @@ from quicksand.base.project import Project
 from quicksand.base.simulators import SIMULATORS
 from quicksand.control_room import drills, extension, links, lookout
 from quicksand.control_room.places import VARIABLES, Places
-from quicksand.control_room.room import Room
+from quicksand.control_room.room import LEAVE_SECONDS, Room
 
 State = dict[str, Any]
 pytestmark = pytest.mark.timeout(120)
@@ -83,6 +84,42 @@ async def test_a_defect_in_a_drill_is_shown_and_logged(
         state = await until(room, lambda state: not state["run"]["busy"])
     assert "The drill failed: KeyError: 'what'" in state["failures"]
     assert 'raise KeyError("what")' in capsys.readouterr().err
+
+
+async def test_a_drill_outlasts_a_slow_update_and_ends_when_the_page_stays_closed(
+    places: Places, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The edge closes a stream that is silent. The page needs its grace period to reconnect after that update."""
+    now, look = 0.0, lookout.Lookout.look
+    cancelled = asyncio.Future()
+
+    def monotonic() -> float:
+        nonlocal now
+        now += 0.5
+        return now
+
+    async def slow_look(self: lookout.Lookout, curve: str) -> object:
+        nonlocal now
+        now += 10 * LEAVE_SECONDS
+        return await look(self, curve)
+
+    async def play(*_: object) -> None:
+        try:
+            await asyncio.Future()
+        finally:
+            cancelled.set_result(now)
+
+    monkeypatch.setattr("quicksand.control_room.room.time", SimpleNamespace(monotonic=monotonic, time=time.time))
+    monkeypatch.setattr(lookout.Lookout, "look", slow_look)
+    room = Room(places)
+    room.drills.offered = {"some": {"cannot": "", "alerts": []}}
+    monkeypatch.setattr(room.drills, "play", play)
+    async with room.open():
+        await room.drill("some")
+        await until(room, lambda state: state["run"]["busy"])
+        closed = now
+        assert await cancelled - closed >= LEAVE_SECONDS
+        assert "nobody had the page open" in (await until(room, bool))["run"]["refusal"]
 
 
 async def test_an_optional_server_is_linked_while_it_runs(places: Places, monkeypatch: pytest.MonkeyPatch) -> None:
