@@ -1,8 +1,10 @@
 """The key file: rotated without a restart, never believed blindly."""
 
+import errno
 import json
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import jwt
 import pytest
@@ -53,6 +55,17 @@ def test_a_file_that_breaks_later_leaves_the_keys_as_they_are_until_it_is_whole_
     assert keys.find("old") is not None
     file.write_text(jwks(jwk("new"), jwk("newer")))
     assert (keys.find("old"), keys.find("newer") is None) == (None, False)
+
+
+def test_a_read_that_fails_is_repeated_although_the_file_does_not_change_again(file: Path) -> None:
+    file.write_text(jwks(jwk("old")))
+    keys = KeyFile(file)
+    keys.look_seconds = 0
+    file.write_text(jwks(jwk("newer")))
+    with mock.patch.object(Path, "read_bytes", side_effect=OSError(errno.EMFILE, "Too many open files")):
+        assert keys.find("old") is not None
+    assert keys.find("old") is None
+    assert keys.find("newer") is not None
 
 
 def test_unusable_keys_are_skipped_and_the_others_count(file: Path) -> None:

@@ -124,8 +124,8 @@ class KeyFile:
     def _look(self) -> None:
         try:
             if (mark := self._mark()) != self._seen:
-                self._seen = mark
                 self._keys = self._read()
+                self._seen = mark  # after the read, so that one which fails is repeated
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
             get_logger().error(

@@ -7,13 +7,14 @@ files as they are then, so that a certificate is renewed without a restart.
 import os
 import ssl
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import cache
 from typing import ClassVar, NamedTuple, Self
 
 from pydantic import Field, ValidationInfo, field_validator, model_validator
 
 from chassis.runtime.settings import PREFIX, SettingsGroup
+from chassis.telemetry import get_logger
 
 # OpenSSL's results of checking a certificate (x509_vfy.h).
 NOT_YET_VALID, EXPIRED = 9, 10
@@ -97,10 +98,12 @@ class _Files:
 
     def context(self) -> ssl.SSLContext:
         # A renewal replaces one file after the other. Until they fit together again, the former ones are used.
-        with suppress(OSError, ValueError):
+        try:
             if (stamps := self._stamps()) != self._seen:
-                self._seen = stamps
                 self._context = _load(*self._paths)
+                self._seen = stamps  # after the load, so that one which fails is repeated
+        except (OSError, ValueError) as error:
+            get_logger().warning("the changed TLS files cannot be loaded; the old ones stay in use", error=str(error))
         return self._context
 
     def _stamps(self) -> list[tuple[int, int, int]]:
@@ -114,13 +117,6 @@ def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
     """Raises `ValueError` that names the file which is wrong."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # it checks certificate and name, and needs TLS 1.2
     try:
-        if ca_file:
-            context.load_verify_locations(ca_file)
-        else:
-            context.load_default_certs()
-    except OSError:
-        raise ValueError(f"has no certificate in '{ca_file}': put the authority's there, in PEM") from None
-    try:
         if certificate_file:
             context.load_cert_chain(certificate_file, key_file or None, password="")  # else OpenSSL asks the terminal
     except OSError:
@@ -128,6 +124,13 @@ def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
             f"has no certificate in '{certificate_file}' with its key in '{key_file or certificate_file}':"
             " give both in PEM, and the key without a password"
         ) from None
+    try:
+        if ca_file:
+            context.load_verify_locations(ca_file)
+        else:
+            context.load_default_certs()  # last, because it is slow, and a load that fails is repeated
+    except OSError:
+        raise ValueError(f"has no certificate in '{ca_file}': put the authority's there, in PEM") from None
     return context
 
 
