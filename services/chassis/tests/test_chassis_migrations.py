@@ -14,7 +14,7 @@ import pytest
 from chassis_kit import SettingsOf, Sql, eventually
 
 from chassis.data.database import Database
-from chassis.schema.migrations import APPLIED_TABLE, NoDatabaseError, NotMigratedError, check_migrated
+from chassis.schema.migrations import APPLIED_TABLE, NoDatabaseError, NotMigratedError, UnreadableError, check_migrated
 from outside.privileges import require_root
 from quicksand.runtimes.native import Stack, postgres
 
@@ -97,6 +97,14 @@ async def check(settings: SettingsOf) -> None:
         await check_migrated(database, "maker")
     finally:
         await database.close()
+
+
+@pytest.mark.parametrize("denied", ["table applied_migrations", "schema public"])
+async def test_a_missing_privilege_is_no_missing_migration(empty: Sql, settings: SettingsOf, denied: str) -> None:
+    await empty.execute(f"{APPLIED_TABLE}; REVOKE ALL ON {denied} FROM PUBLIC")
+    await empty.execute(f'ALTER DATABASE "{NAME}" SET role = pg_signal_backend')  # a role that owns nothing
+    with pytest.raises(UnreadableError, match=rf"\(permission denied for {denied}\): .* check maker"):
+        await check(settings)
 
 
 async def test_two_jobs_at_once_migrate_once_and_both_succeed(empty: Sql, settings: SettingsOf) -> None:

@@ -316,6 +316,21 @@ async def test_a_service_waits_for_each_thing_that_is_not_there_yet_and_starts_b
     assert waited == ["database", "schema", "broker", "topology", "topology"]
 
 
+async def test_a_service_waits_for_a_vhost_that_is_at_its_connection_limit(
+    settings_of_maker: AllSettings, broker: Broker, tmp_path: Path
+) -> None:
+    limit = f"vhost-limits/{broker.name}/max-connections"
+    await broker.call("PUT", limit, {"value": 0})
+    try:
+        async with starting(settings_of_maker, broker.name, tmp_path) as maker:
+            await waits(maker, "broker", "connection limit")
+            await broker.call("PUT", limit, {"value": -1})
+            await eventually(lambda: _ready(maker))
+            await stopped(maker)
+    finally:
+        await broker.call("DELETE", limit)
+
+
 @pytest.mark.parametrize("silent", [False, True], ids=["between attempts", "in an attempt"])
 async def test_a_service_that_waits_for_the_broker_stops_cleanly(
     settings_of_maker: AllSettings, broker: Broker, tmp_path: Path, *, silent: bool

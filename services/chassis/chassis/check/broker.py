@@ -46,7 +46,7 @@ async def check_trials(
         except ProbableAuthenticationError:
             return [missing(f"{server} rejects user {settings.user} with this password")]
         except (InvalidFrameError, ConnectionClosed):
-            lack = f"it does not exist, or is closed to user {settings.user}"
+            lack = f"it does not exist, is closed to user {settings.user}, is down, or has too many connections"
         except BROKER_AWAY as error:
             return [*findings, unreachable(server, settings, error)]
         allowed = f"{server} lets {settings.user} {purpose} in {where} {how(settings)}"

@@ -54,9 +54,10 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
         return await Link.opened(settings, vhost, purpose)
     except TlsError as error:
         raise NoBrokerError(str(error)) from None
-    except InvalidFrameError:
-        name = settings.name_of(vhost)
-        raise NoBrokerError(f"{where} has no vhost '{name}' for user {settings.user}: {APPLY}") from None
+    except InvalidFrameError:  # aiormq drops the reason that the broker has given
+        refusal = f"{where} does not open vhost '{settings.name_of(vhost)}' for user {settings.user}"
+        advice = f"unless the broker's log names a connection limit or a vhost that is down, {APPLY}"
+        raise NoBrokerError(f"{refusal}: {advice}") from None
     except ProbableAuthenticationError as error:
         advice = "check QS_BROKER_USER, and the password in 'broker_password'"
         raise NoBrokerError(f"{where} rejects user {settings.user} ({error}): {advice}") from None

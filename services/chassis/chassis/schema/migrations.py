@@ -26,6 +26,7 @@ from chassis.runtime import NotYetError
 from chassis.schema import first_format
 
 LOCK_NOT_AVAILABLE = "55P03"
+UNDEFINED_TABLE = "42P01"
 CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
 LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; then it is repeated
 APPLIED_TABLE = """
@@ -36,7 +37,8 @@ APPLIED_TABLE = """
         applied_at timestamptz NOT NULL DEFAULT now()
     )
 """
-APPLIED = text("SELECT revision, compatible_from FROM applied_migrations ORDER BY position")
+# Qualified, because the search path silently skips a schema that the user may not use.
+APPLIED = text("SELECT revision, compatible_from FROM public.applied_migrations ORDER BY position")
 WRITE_DOWN = text("""
     INSERT INTO applied_migrations (revision, compatible_from) VALUES (:revision, :compatible_from)
     ON CONFLICT (revision) DO NOTHING
@@ -78,6 +80,12 @@ class NoDatabaseError(NotYetError):
 
     def __init__(self, error: Exception, secret: str) -> None:
         super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'")
+
+
+class UnreadableError(NotYetError):
+    """The service's user cannot read which migrations the database has. Usually it lacks a privilege."""
+
+    dependency = "database"
 
 
 def _scripts(service: str) -> ScriptDirectory:
@@ -227,11 +235,12 @@ def _refuse_unless_compatible(service: str, wanted: str, applied: list[tuple[str
 async def check_migrated(database: Database, service: str) -> None:
     """Raise `NotMigratedError` unless the database has the code's schema, or a newer compatible one.
 
-    It is a `MigrationPendingError` if a migration would help. Tries once, then raises `NoDatabaseError`.
+    It is a `MigrationPendingError` if a migration would help. Tries once, then raises `NoDatabaseError` or
+    `UnreadableError`.
     """
     try:
         async with asyncio.timeout(CHECK_SECONDS):
-            applied = await _applied(database)
+            applied = await _applied(database, service)
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
     except TimeoutError:
@@ -252,9 +261,12 @@ def waits_for(service: str, applied: list[tuple[str, str]]) -> str | None:
     return None
 
 
-async def _applied(database: Database) -> list[tuple[str, str]]:
+async def _applied(database: Database, service: str) -> list[tuple[str, str]]:
     async with database.query("primary") as session:
         try:
             return [(row.revision, row.compatible_from) for row in await session.execute(APPLIED)]
-        except ProgrammingError:
-            return []  # no such table
+        except ProgrammingError as error:
+            if getattr(error.orig, "sqlstate", None) == UNDEFINED_TABLE:
+                return []
+            reason, advice = error.orig.__cause__ if error.orig else error, f"run python -m chassis check {service}"
+            raise UnreadableError(f"the database of '{service}' cannot be read ({reason}): {advice}") from None
