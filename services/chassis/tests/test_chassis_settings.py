@@ -167,6 +167,13 @@ def test_production_refuses_an_armed_fault(environment: pytest.MonkeyPatch) -> N
     assert "FAULT" in refusal()
 
 
+def test_production_refuses_a_development_secret_below_another(environment: pytest.MonkeyPatch) -> None:
+    """A webhook's secret has two lines while it is rotated."""
+    environment.setenv("QS_BROKER_PASSWORD", f"new\n{DEV_SECRET_MARK}1234")
+    environment.setenv("ENVIRONMENT", "production")
+    assert "broker_password is a development secret" in refusal()
+
+
 def test_a_migration_refuses_what_a_service_refuses(environment: pytest.MonkeyPatch, tmp_path: Path) -> None:
     for name in GIVEN:
         environment.delenv(name)

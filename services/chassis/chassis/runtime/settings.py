@@ -126,7 +126,7 @@ class CheckedSettings(BaseSettings):
                 value: Any = self
                 for name in path:
                     value = getattr(value, name)
-                if isinstance(value, SecretStr) and value.get_secret_value().startswith(DEV_SECRET_MARK):
+                if isinstance(value, SecretStr) and DEV_SECRET_MARK in value.get_secret_value():
                     raise ValueError(f"{'_'.join(path)} is a development secret; put your own secret into its file")
         return self
 
