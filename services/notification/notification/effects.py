@@ -19,7 +19,7 @@ from notification.templates import BrokenTemplateError, Templates, compose
 
 UNTOLD_DECIMALS = 2  # of an effect without `decimals`: such a release writes two for every currency
 
-# For a recipient that the server keeps deferring, such as one of a misspelt domain (RFC 5321, 4.5.4.1).
+# For an email that the server keeps deferring, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
 PAUSE_SHARE = 0.1  # of the email's age
 MIN_PAUSE_SECONDS = 10  # below it, the runner's usual backoff applies
 MAX_PAUSE_SECONDS = 1800
@@ -45,7 +45,7 @@ class SendMail(Effect, kind="mail"):
 
 
 class MailSender(Performer[SendMail, Outcome]):
-    """Sends mails. An outage of any length only delays them. A recipient that is deferred for days is given up."""
+    """Sends mails. An outage of any length only delays them. A mail that is deferred for days is given up."""
 
     effect = SendMail
     outcome_window_seconds = 0.2  # the customer has the email by then

@@ -24,6 +24,7 @@ FORWARDED = 251
 GO_ON = 354
 REFUSAL = 400  # what is below is the answer to something else, or none that the client could read
 UNAVAILABLE = 421
+OVER_LIMIT = 452  # also for too many recipients or mails in one session
 PERMANENT = 500  # SMTP replies from here on say that trying again is of no use
 NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the settings are wrong, not the email
 PROMPT_SHARE = 0.75  # of the timeout, within which most answers come; a later one is waited for elsewhere
@@ -32,7 +33,7 @@ UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a 
 
 
 class DeferredError(RetryableError):
-    """The server has rejected the recipient with a 4xx reply."""
+    """The server has rejected the recipient or the text with a 4xx reply."""
 
 
 class Mailer:
@@ -71,11 +72,17 @@ class Mailer:
         prompt = asyncio.get_running_loop().time() + PROMPT_SHARE * self._timeout_seconds
         sender, recipient = f"MAIL FROM:<{mail.sender}>".encode("ascii"), f"RCPT TO:<{mail.recipient}>".encode("ascii")
         try:
-            client = await self._take()
+            reused = self._take_idle()
+            client = reused or await connect(self._server, self._timeout_seconds)
         except UNREACHABLE as error:
             raise RetryableError(f"cannot reach the mail server: {error}") from error
-        if refusal := await self._command(client, sender, (TAKEN,), self._timeout_seconds):
-            return refusal
+        code, text = await self._ask(client, sender, self._timeout_seconds)
+        if code != TAKEN:
+            client.close()  # it may have reached the server's limit of mails for one session
+            if reused:  # only a new connection shows whether the reply is about the sender
+                reply = f"{code} {printable(text)}"
+                raise RetryableError(f"the mail server answered {reply} on a reused connection", alive=True)
+            return _rejection(code, text, of_mail=False)
         answer = asyncio.create_task(self._finish(client, recipient, mail.message))
         if (left := prompt - asyncio.get_running_loop().time()) > 0:
             try:
@@ -89,40 +96,37 @@ class Mailer:
     async def _finish(self, client: aiosmtplib.SMTP, recipient: bytes, message: bytes) -> str | None:
         """Everything after the sender."""
         return (
-            await self._command(client, recipient, (TAKEN, FORWARDED), self._command_seconds, DeferredError)
-            or await self._command(client, b"DATA", (GO_ON,), self._command_seconds)
+            await self._command(client, recipient, (TAKEN, FORWARDED))
+            or await self._command(client, b"DATA", (GO_ON,))
             or await self._deliver(client, message)
         )
 
-    async def _command(
-        self,
-        client: aiosmtplib.SMTP,
-        line: bytes,
-        expected: Collection[int],
-        seconds: float,
-        temporary: type[RetryableError] = RetryableError,
-    ) -> str | None:
-        """Send a command before the text. Returns the reply if it is a permanent rejection.
+    async def _command(self, client: aiosmtplib.SMTP, line: bytes, expected: Collection[int]) -> str | None:
+        """Send a command between the sender and the text. Returns the reply if it is a permanent rejection."""
+        code, message = await self._ask(client, line, self._command_seconds)
+        if code in expected:
+            return None
+        with suppress(aiosmtplib.SMTPException, OSError):
+            await client.rset()
+        return self._refused(client, code, message)
+
+    async def _ask(self, client: aiosmtplib.SMTP, line: bytes, seconds: float) -> tuple[int, str]:
+        """Send a command, and return the reply's code and text.
 
         `client.mail` and `client.rcpt` would parse each address twice.
         """
         try:
             async with asyncio.timeout(seconds):
                 reply = await client.execute_command(line, timeout=None)
-            code, message = reply.code, reply.message
         except aiosmtplib.SMTPResponseException as error:
-            code, message = error.code, error.message
+            return error.code, error.message
         except BaseException as error:
             client.close()
             self._forget_idle()
             if isinstance(error, aiosmtplib.SMTPException | OSError):
                 raise RetryableError(f"the mail server broke off: {error}") from error
             raise
-        if code in expected:
-            return None
-        with suppress(aiosmtplib.SMTPException, OSError):
-            await client.rset()
-        return self._refused(client, code, message, temporary)
+        return reply.code, reply.message
 
     async def _deliver(self, client: aiosmtplib.SMTP, message: bytes) -> str | None:
         """Send the text, and wait for the answer. If there is none, the mail may have arrived."""
@@ -145,35 +149,40 @@ class Mailer:
         self._idle.append(client)
         return None
 
-    async def _take(self) -> aiosmtplib.SMTP:
-        """The connection that was used last, so that the others can time out; or a new one."""
+    def _take_idle(self) -> aiosmtplib.SMTP | None:
+        """The connection that was used last, so that the others can time out."""
         while self._idle:
             client = self._idle.pop()
             if client.is_connected:
                 return client
-        return await connect(self._server, self._timeout_seconds)
+        return None
 
     def _forget_idle(self) -> None:
         """Where one connection is dead the others probably are, and each would cost a mail its time limit."""
         while self._idle:
             self._idle.pop().close()
 
-    def _refused(
-        self, client: aiosmtplib.SMTP, code: int, message: str, temporary: type[RetryableError] = RetryableError
-    ) -> str:
-        """What the server has said instead of taking the mail, if that is final."""
-        if code < REFUSAL:
-            client.close()  # what it says from now on may be the answer to something else
-            raise RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
-        self._idle.append(client)
-        reply = f"{code} {printable(message)}"
-        if code == NOT_LOGGED_IN:
-            raise RetryableError(f"the mail server answered {reply}: set QS_SMTP_TLS and QS_SMTP_USER")
-        if code == UNAVAILABLE:  # the server's own state
-            raise RetryableError(f"the mail server answered {reply}")
-        if code < PERMANENT:  # about this mail: mailbox busy, greylisted
-            raise temporary(f"the mail server answered {reply}", alive=True)
+    def _refused(self, client: aiosmtplib.SMTP, code: int, message: str) -> str:
+        """The reply with which the server has refused the recipient or the text, if that is final."""
+        if code < REFUSAL or code == OVER_LIMIT:  # the connection is out of step, or may be used up
+            client.close()
+        else:
+            self._idle.append(client)
+        return _rejection(code, message, of_mail=True)
+
+
+def _rejection(code: int, message: str, *, of_mail: bool) -> str:
+    """The reply, if it is permanent. Raises `DeferredError` for a 4xx about one mail, and else `RetryableError`."""
+    if code < REFUSAL:
+        raise RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
+    reply = f"{code} {printable(message)}"
+    if code == NOT_LOGGED_IN:
+        raise RetryableError(f"the mail server answered {reply}: set QS_SMTP_TLS and QS_SMTP_USER")
+    if code >= PERMANENT:
         return reply
+    if of_mail and code != UNAVAILABLE:  # mailbox busy, greylisted
+        raise DeferredError(f"the mail server answered {reply}", alive=True)
+    raise RetryableError(f"the mail server answered {reply}")  # it concerns all mails, so the circuit breaker counts it
 
 
 async def connect(server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:

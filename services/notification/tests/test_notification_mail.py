@@ -1,6 +1,7 @@
 """A mail server that says odd things: a refusal keeps its meaning, and a connection out of step is not used again."""
 
 import asyncio
+import math
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack
 from dataclasses import replace
@@ -37,14 +38,19 @@ class Scripted:
         self.deciding = asyncio.Event()  # it answers a recipient when this is set
         self.deciding.set()
         self.asked = asyncio.Event()  # for a recipient
+        self.limit, self.over_limit = math.inf, b""  # mails on one connection, and the reply to further senders
+        self.after_text = b"250 taken"
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """One connection."""
         self.connections += 1
-        number = self.connections
+        number, mails = self.connections, 0
         writer.write(b"220 scripted\r\n")
         while line := await reader.readline():
             if number <= self.forgotten:
+                continue
+            if line.startswith(b"MAIL") and mails >= self.limit:
+                writer.write(self.over_limit + b"\r\n")
                 continue
             if line.startswith(b"RCPT"):
                 self.asked.set()
@@ -53,10 +59,11 @@ class Scripted:
             if line.upper().startswith(b"DATA"):
                 await reader.readuntil(b"\r\n.\r\n")
                 self.taken += 1
+                mails += 1
                 await self.answering.wait()
                 if self.leaves:
                     break
-                writer.write(b"250 taken\r\n")
+                writer.write(self.after_text + b"\r\n")
         writer.close()
 
     def _answer(self, verb: bytes) -> bytes:
@@ -100,6 +107,43 @@ async def test_after_what_is_no_reply_the_next_mail_goes_over_another_connection
         await mailer.send(MAIL)
     assert await mailer.send(MAIL) is None
     assert server.connections == 2
+
+
+@pytest.mark.parametrize("reply", [b"452 4.5.3 too many messages", b"554 5.7.0 too many messages"])
+async def test_a_connection_at_the_servers_limit_of_mails_is_replaced_and_fails_no_mail(to, reply):
+    server = Scripted()
+    server.limit, server.over_limit = 2, reply
+    mailer = await to(server)
+    assert [await mailer.send(MAIL) for _ in range(2)] == [None, None]
+    with pytest.raises(RetryableError, match="too many messages") as raised:
+        await mailer.send(MAIL)
+    assert raised.value.alive
+    assert await mailer.send(MAIL) is None
+    assert (server.taken, server.connections) == (3, 2)
+
+
+async def test_a_connection_that_is_over_a_limit_at_the_recipient_is_replaced(to):
+    server = Scripted(b"452 4.5.3 too many recipients")
+    mailer = await to(server)
+    with pytest.raises(RetryableError, match="too many recipients"):
+        await mailer.send(MAIL)
+    assert await mailer.send(MAIL) is None
+    assert server.connections == 2
+
+
+async def test_a_throttled_sender_counts_for_the_circuit_breaker(to):
+    server = Scripted()
+    server.limit, server.over_limit = 0, b"450 4.7.1 too much mail"
+    with pytest.raises(RetryableError, match="too much mail") as raised:
+        await (await to(server)).send(MAIL)
+    assert not raised.value.alive
+
+
+async def test_a_sender_that_new_connections_reject_fails_each_mail_at_once(to):
+    server = Scripted()
+    server.limit, server.over_limit = 0, b"553 5.7.1 unknown sender"
+    mailer = await to(server)
+    assert [await mailer.send(MAIL) for _ in range(2)] == ["553 5.7.1 unknown sender"] * 2
 
 
 async def test_when_one_connection_is_dead_the_next_mail_goes_over_a_new_one(to: Open) -> None:
@@ -180,6 +224,16 @@ async def test_after_days_a_deferred_recipient_is_given_up_but_not_a_server_that
     assert "450 4.1.2 domain not found" in (await perform(mailer, age_seconds=6 * 86_400, tries=300)).reason
     with pytest.raises(RetryableError):
         await perform(mailer, age_seconds=6 * 86_400, tries=300)
+
+
+async def test_a_deferred_text_is_retried_ever_less_often_and_given_up_after_days(to):
+    server = Scripted()
+    server.after_text = b"451 4.7.1 the content filter says: later"
+    mailer = await to(server)
+    with pytest.raises(RetryableError) as raised:
+        await perform(mailer, age_seconds=86_400, tries=300)
+    assert raised.value.pause_seconds == 1800
+    assert "content filter" in (await perform(mailer, age_seconds=6 * 86_400, tries=300)).reason
 
 
 async def test_a_malformed_host_name_fails_no_mail():
