@@ -5,7 +5,7 @@ Each outcome is one transaction. The calls of one payment run one after the othe
 
 from typing import Literal, TypeVar
 
-from chassis.data import Changes
+from chassis.data import Changes, ParkError
 from chassis.effects import Attempt, Effect, Performer, RetryableError, request
 from chassis.messaging import emit
 from chassis.resilience import Guard
@@ -33,6 +33,7 @@ from payment.models import Payment
 from payment.polling import Waiting
 
 MAX_FAILED_REFUNDS = 3  # then the card is probably closed, and a person must find another way to pay the customer
+GIVEN_BACK = ("refunded", "voided")
 
 
 class ChargeCard(Effect, kind="charge"):
@@ -188,7 +189,7 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
     effect = CheckCharge
 
     async def perform(self, effect: CheckCharge, attempt: Attempt) -> Charge | None:
-        """A rejected check is left to the next poll. Its retries would block the payment's void or refund."""
+        """A rejected check is not retried, because that would block the payment's void or refund."""
         try:
             return await self._provider.look_up(attempt.subject, effect.provider_id)
         except RejectedError as error:
@@ -196,13 +197,19 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
             return None
 
     async def apply_outcome(self, attempt: Attempt, outcome: Charge | None, changes: Changes) -> None:
-        """Move the payment if the charge has changed. Poll again if it still waits."""
+        """Move the payment if the charge has changed. Poll again if it still waits.
+
+        Raises `ParkError` if a webhook's charge is unreadable, and no poll follows: it may report a failed refund.
+        """
         payment, check = await changes.locked_or_draft(Payment, attempt.aggregate_id), self.read(attempt)
         if outcome and (event := _change(payment.status, outcome)):
             self._move(payment, event, changes)
             changes.state(metrics.Updates).append(check.trigger)
         elif payment.waiting_for:
             self._waiting.poll_later(changes, payment, check.polls)
+        elif not outcome and check.trigger == "webhook" and check.provider_id and payment.status in GIVEN_BACK:
+            advice = "check the API key and its account, then replay"
+            raise ParkError(f"the provider sent a webhook for {check.provider_id}, but does not show it: {advice}")
 
 
 def _change(status: str, charge: Charge) -> object | None:

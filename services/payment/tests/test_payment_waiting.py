@@ -123,6 +123,15 @@ async def test_a_rejected_check_ends_so_that_a_void_does_not_wait_behind_it(tran
     assert await fire(transaction, timers, after=timedelta(seconds=5)) == ["poll"]
 
 
+@pytest.mark.parametrize("status", ["refunded", "voided"])
+async def test_a_rejected_check_is_parked_if_its_webhook_may_be_the_only_notice_of_a_failed_refund(transaction, status):
+    payment, check = await given(transaction, status), CheckCharge(provider_id="ch_1", trigger="webhook")
+    await checked(transaction, payment, None, CheckCharge(trigger="webhook"))  # it was never charged
+    await checked(transaction, payment, Charge(status=status), check)
+    with pytest.raises(ParkError, match="ch_1, but does not show it"):
+        await checked(transaction, payment, None, check)
+
+
 async def test_an_update_is_counted_by_what_revealed_it(transaction):
     def counts():
         return [REGISTRY.get_sample_value("payment_updates_total", {"trigger": each}) for each in ("webhook", "poll")]
