@@ -137,15 +137,25 @@ async def test_every_difference_is_named(database: Database, provider: Provider,
     assert lines[-1].endswith(f"{len(settlement.differences)} differences")
 
 
-@pytest.mark.parametrize("page_size", [1, 5])
+@pytest.mark.parametrize("ours_first", [True, False])
+@pytest.mark.parametrize("page_size", [1, 8])
 async def test_several_ledger_entries_of_one_payment_count_by_their_sum(
-    database: Database, provider: Provider, today: date, monkeypatch: pytest.MonkeyPatch, page_size: int
+    database: Database,
+    provider: Provider,
+    today: date,
+    monkeypatch: pytest.MonkeyPatch,
+    page_size: int,
+    *,
+    ours_first: bool,
 ) -> None:
     at = datetime.now(UTC)
     charged_twice = await book(database, "captured")
     refunded_in_parts = await book(database, "captured", "refunding", "refunded")
+    refunded_twice = await book(database, "captured", "refunding", "refunded")
+    at = datetime.now(UTC) if ours_first else at
     moves = [(charged_twice, "capture", CENTS)] * 2 + [(refunded_in_parts, "capture", CENTS)]
     moves += [(refunded_in_parts, "refund", 50), (refunded_in_parts, "refund", CENTS - 50)]
+    moves += [(refunded_twice, kind, CENTS) for kind in ("capture", "refund", "refund")]
     lines = [LedgerEntry(key=str(id_), kind=kind, amount_cents=n, currency="EUR", at=at) for id_, kind, n in moves]
 
     async def pages(_: date) -> AsyncIterator[list[LedgerEntry]]:
@@ -153,9 +163,10 @@ async def test_several_ledger_entries_of_one_payment_count_by_their_sum(
             yield lines[start : start + page_size]
 
     monkeypatch.setattr(provider, "pages", pages)
-    assert found(await settle(database, provider, today), charged_twice, refunded_in_parts) == {
+    assert found(await settle(database, provider, today), charged_twice, refunded_in_parts, refunded_twice) == {
         charged_twice: {("capture", "other amount")},
         refunded_in_parts: set(),
+        refunded_twice: {("refund", "other amount")},
     }
 
 

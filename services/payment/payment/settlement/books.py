@@ -35,7 +35,8 @@ BOOKED = text("""
     WHERE refunded_at >= :since AND refunded_at < :until
 """)
 KNOWN = text("""
-    SELECT id, provider_id, status, amount_cents, currency FROM payments WHERE id = ANY(CAST(:ids AS uuid[]))
+    SELECT id, provider_id, status, amount_cents, currency, captured_at, refunded_at
+    FROM payments WHERE id = ANY(CAST(:ids AS uuid[]))
 """)
 ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")  # other keys are not ours
 
@@ -127,7 +128,7 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
             books.compare((key, kind), money, await _there(ledger, payments[key], kind) or part)
-        await _explain_theirs(books, ledger, payments)
+        await _explain_theirs(books, ledger, payments, day)
         differences = sorted(books.differences, key=lambda each: (each["key"], each["kind"]))
         values = {"totals": books.totals, "differences": differences, "settled_at": func.now()}
         statement = insert(Settlement).values(day=day, **values)
@@ -181,10 +182,10 @@ async def _there(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
     return (charge.amount_cents, charge.currency) if charge and charge.status in held else None
 
 
-async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row[Any]]) -> None:
-    """What only the provider booked that day: we did on another, or it belongs to a charge that we called off."""
+async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:
+    """What is left of the provider's day: booked by us on another, of a charge that we called off, or a second one."""
     for (key, kind), money in books.theirs.items():
-        payment = payments.get(key)
+        payment, total = payments.get(key), money
         here: Money | None
         if payment is None or payment.status in UNDECIDED or (kind, payment.status) == ("refund", "captured"):
             here = None
@@ -193,6 +194,9 @@ async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row
             here = money if given_back else None
         else:
             here = (payment.amount_cents, payment.currency)
-            if _is_part((key, kind), here, money) and await _there(ledger, payment, kind) == here:
+            booked = payment.captured_at if kind == "capture" else payment.refunded_at
+            if booked and booked.astimezone(UTC).date() == day:  # so an earlier page had our entry's counterpart
+                total = (here[0] + money[0], money[1])
+            elif _is_part((key, kind), here, money) and await _there(ledger, payment, kind) == here:
                 continue
-        books.compare((key, kind), here, money)
+        books.compare((key, kind), here, total)
