@@ -115,6 +115,15 @@ def test_a_failed_upgrade_leaves_the_project_as_it_was(project, tmp_path):
     quicksand(project, "generate", "--check")
 
 
+@pytest.mark.long
+def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project(project, tmp_path):
+    wheel = later(project, tmp_path, {"infra/quicksand/dev/generate/redis.py": b"raise SystemExit('it is broken')"})
+    name = pin.of(wheel, wheel=False).fields["wheel"]
+    shutil.move(wheel, project / name)
+    assert "going back to" in quicksand(project, "upgrade", name, status=1)
+    assert changed(project) == [name]
+
+
 def test_the_command_follows_a_pin_that_git_has_changed(project, tmp_path):
     before = quicksand(project, "--version")
     pin.of(later(project, tmp_path, {}), wheel=False).save(project)
