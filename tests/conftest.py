@@ -6,6 +6,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
+from faults.load import EDGE_SECONDS
 from outside.books import Books, open_books
 from outside.bus import Bus
 from outside.mailbox import Mailbox
@@ -24,7 +25,7 @@ CONNECTIONS = 500  # more than any test has requests at once
 async def session() -> AsyncIterator[aiohttp.ClientSession]:
     """One HTTP client for all."""
     connector = aiohttp.TCPConnector(limit=CONNECTIONS)
-    async with aiohttp.ClientSession(connector=connector, timeout=aiohttp.ClientTimeout(30)) as session:
+    async with aiohttp.ClientSession(connector=connector, timeout=aiohttp.ClientTimeout(EDGE_SECONDS)) as session:
         yield session
 
 

@@ -92,11 +92,12 @@ class Load:
     async def closed_loop(self, concurrency: float) -> AsyncIterator[None]:
         """Inside, no customer arrives while so many orders are in flight, and each waits for as long as the edge does.
 
-        A timeout then means that a request was lost, and not that the host is short of CPU. When the block has ended,
-        every order that was sent inside is recorded.
+        A timeout then means that a request was lost, and not that the host is short of CPU. Orders that were sent
+        before the block are recorded when it begins, and those that were sent inside when it has ended.
         """
         self._max_concurrency, self._timeout_seconds = concurrency, EDGE_SECONDS
         try:
+            await asyncio.gather(*(ended.wait() for ended in self._in_flight))
             yield
             await asyncio.gather(*(ended.wait() for ended in self._in_flight))
         finally:

@@ -84,8 +84,8 @@ class Watched:
         The load keeps its rate only while the latency is below a second: on two cores, pods that start can leave an
         instance beside them so little CPU that one request takes seconds.
         """
-        began, rejections = time.time(), reasons(self.shop)
         async with self.load.closed_loop(max(2, self.per_second)):
+            began, rejections = time.time(), reasons(self.shop)
             yield
         placed = [line for line in read(self.told).placed if line.at >= began]
         failed = [line for line in placed if unknown(line.status) and line.status != 503]

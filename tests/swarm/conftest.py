@@ -14,6 +14,7 @@ import aiohttp
 import pytest
 
 from containers.live.conftest import have_images, say
+from faults.load import EDGE_SECONDS
 from outside.http import Answer
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
@@ -91,7 +92,7 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="session")
 async def shop(swarm: Stack, told: Path) -> AsyncIterator[EveryEdge]:
     """The shop, at whichever edge answers."""
-    timeout = aiohttp.ClientTimeout(30, sock_connect=CONNECT_SECONDS)
+    timeout = aiohttp.ClientTimeout(EDGE_SECONDS, sock_connect=CONNECT_SECONDS)
     async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=500), timeout=timeout) as session:
         shop = EveryEdge(session, [f"http://{edge}" for edge in swarm.edges], Tokens.load(swarm.name))
         shop.told = told

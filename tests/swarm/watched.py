@@ -1,9 +1,10 @@
 """The stack of three machines under load, and what its customers notice of a fault."""
 
 import asyncio
+import operator
 import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 from itertools import pairwise
 from pathlib import Path
 
@@ -34,24 +35,29 @@ REST_SECONDS = 600.0
 class Watched:
     """A stack under load: what its customers notice of a fault is printed, as it goes."""
 
-    def __init__(self, stack: Stack, shop: EveryEdge, load: Load, told: Path, request: pytest.FixtureRequest) -> None:
+    def __init__(
+        self, stack: Stack, shop: EveryEdge, load: Load, told: Path, request: pytest.FixtureRequest, per_second: float
+    ) -> None:
         self.stack = stack
         self._shop = shop
         self._load = load
         self._told = told
         self._request = request
+        self._per_second = per_second
 
     @asynccontextmanager
     async def fault(self, words: str, *, unnoticed: bool = False) -> AsyncIterator[None]:
         """Inside, something is broken and healed. Returns when nothing is lacking and orders flow.
 
-        If `unnoticed`, no request may fail, and only overload may be the reason for a 503.
+        If `unnoticed`, no request may fail, and only overload may be the reason for a 503. The load is then a closed
+        loop: containers that start can leave an instance beside them so little CPU that one request takes seconds.
         The downtime is only reported: it includes the start of a node's containers on a host that is shared.
         """
-        began, rejections = time.time(), reasons(self._shop)
-        yield
-        await eventually(self._lacking, lambda lacking: not lacking, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS)
-        await self.ordered()
+        async with self._load.closed_loop(max(2, self._per_second)) if unnoticed else nullcontext():
+            began, rejections = time.time(), reasons(self._shop)
+            yield
+            await eventually(self._lacking, operator.not_, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS)
+            await self.ordered()
         pauses, refused, failed = self._seen(began)
         took = time.time() - began
         answers = f"{refused} requests refused, {failed} failed"
@@ -100,7 +106,7 @@ async def under_load(
         await shop.stock_up(MANY, sku=sku)
     record_fault(told, "machines lost, cut off, drained and replaced")
     load = Load(shop, told, SKUS, "swarm", longest_pause_seconds=PAUSE_SECONDS)
-    watched = Watched(stack, shop, load, told, request)
+    watched = Watched(stack, shop, load, told, request, pace)
     say(request, f"offering {pace:.1f} orders/s")
 
     async with asyncio.TaskGroup() as group:

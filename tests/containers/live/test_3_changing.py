@@ -56,7 +56,7 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     await asyncio.to_thread(project.add_localhost)  # `up` would, and a plain `docker compose up` has removed it
     change_order(tmp_path, monkeypatch, LINE)
 
-    async with asyncio.TaskGroup() as group:
+    async with load.closed_loop(capacity.LEAST_PER_SECOND), asyncio.TaskGroup() as group:
         group.create_task(load.run(MANY, capacity.LEAST_PER_SECOND, {"tok_ok": 1}))
         for change in (project.up, lambda: project.restart("order")):
             before = await asyncio.to_thread(starts, project)

@@ -47,7 +47,7 @@ async def test_secrets_are_replaced_while_orders_flow(
     old, old_key = passwords(project), shop.tokens
     started = {name: project.find(name).started for name in (*RESTARTED, *project.postgres)}
 
-    async with asyncio.TaskGroup() as group:
+    async with load.closed_loop(PER_SECOND), asyncio.TaskGroup() as group:
         group.create_task(load.run(MANY, PER_SECOND))
         with pytest.raises(InterruptedError):
             await asyncio.to_thread(rotate, InterruptedStack(project.name), ["postgres"])
