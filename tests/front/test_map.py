@@ -147,6 +147,26 @@ async def test_every_declared_part_has_a_place_of_its_own(page: Page, keep: Keep
             await page.press("Escape")
 
 
+async def test_moving_dots_do_not_force_a_layout_each(page: Page) -> None:
+    """The browser often shares its CPU with the stack."""
+
+    async def layouts() -> float:
+        metrics = (await page.tell("Performance.getMetrics"))["metrics"]
+        return float(next(each["value"] for each in metrics if each["name"] == "LayoutCount"))
+
+    async with staged(busy(declared(*PROJECTS["two"]))) as url:
+        await page.tell("Performance.enable")
+        await page.open(url)
+        await page.until("document.querySelector('#map .track')")
+        await page.run("window.track = document.querySelector('#map .track')")
+        await page.run("import('/room/page/dots.js').then(({ travel }) => setInterval(travel, 100, track, 9))")
+        await page.until("document.querySelectorAll('#map .grain').length > 50")
+        await page.run("window.drawn = 0; (function count() { drawn += 1; requestAnimationFrame(count); })()")
+        before = await layouts()
+        await page.until("drawn > 60")
+        assert await layouts() - before < 3 * await page.run("drawn")
+
+
 async def test_five_postgres_nodes_have_a_place_each(page: Page, keep: Keep) -> None:
     state = busy(declared(*PROJECTS["two"]))
     state["seen"]["nodes"] = [asdict(Node(f"postgres-{n}", "ready", leads=n == 4)) for n in range(1, 6)]

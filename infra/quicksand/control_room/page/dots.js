@@ -7,6 +7,7 @@ const FRAME_MS = 33;
 const MOST = 150;
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
+const measured = new WeakMap();
 let moving = [];
 let drawnAt = 0;
 
@@ -18,6 +19,12 @@ export function travel(path, number, end = 1) {
     moving.push({ path, end, at: now + (SPREAD_MS * (each + Math.random())) / number, dot: null });
   }
   if (moving.length && !drawnAt) requestAnimationFrame(frame);
+}
+
+// A point for each unit of the path's length. Asking the path while dots move would force a layout for each dot.
+function pointsOf(path) {
+  if (!measured.has(path)) measured.set(path, Array.from({ length: path.getTotalLength() + 1 }, (_, at) => path.getPointAtLength(at)));
+  return measured.get(path);
 }
 
 function frame(now) {
@@ -35,8 +42,8 @@ function move(now) {
       return false;
     }
     each.dot ??= each.path.parentNode.appendChild(draw("circle", { class: "grain", r: 3.25 }));
-    each.length ??= each.path.getTotalLength();
-    const { x, y } = each.path.getPointAtLength(share * each.end * each.length);
+    const points = pointsOf(each.path);
+    const { x, y } = points[Math.floor(share * each.end * points.length)];
     each.dot.setAttribute("cx", x);
     each.dot.setAttribute("cy", y);
     return true;
