@@ -143,7 +143,7 @@ def firing(name: str, *at: float, severity: str = "page", **labels: str) -> dict
 
 
 def test_an_alert_that_fired_before_the_run_is_none_of_its_own(tmp_path: Path) -> None:
-    rows = [firing("Lasting", 90, 100, 110), firing("Over", 95), firing("New", 105), firing("Lab", 140, set="lab")]
+    rows = [firing("Lasting", 95, 100, 105), firing("Over", 95), firing("New", 105), firing("Lab", 140, set="lab")]
     fired = series.alerts(rows, 100.0)
     assert [alert.name for alert in fired if not alert.before] == ["Lab", "New"]
     verdict = judge(Gates(), run(tmp_path / "paged", STEADY) | {"alerts": fired}, HOLDS)
@@ -198,6 +198,10 @@ def test_a_broken_invariant_fails_even_an_invalid_run_and_is_named(tmp_path: Pat
     assert "invariant 1 (told): acknowledged (202), but there is no such order: 0193" in "\n".join(verdict.lines)
 
 
+def test_an_alert_that_ended_and_fires_again_during_the_run_is_its_own() -> None:
+    assert [alert.before for alert in series.alerts([firing("Again", 90, 95, 250, 255)], 100.0)] == [False]
+
+
 def test_without_verify_nothing_is_proved(tmp_path: Path) -> None:
     assert judge(Gates(), run(tmp_path / "unchecked", STEADY), None).outcome == "invalid"
 
@@ -217,6 +221,13 @@ def test_a_step_is_carried_when_its_orders_end_as_fast_as_they_came_however_long
         with tables(map(placed, dues), orders) as run:
             steps = results._steps(phases, run, [])
         assert [step["carried"] for step in steps] == carried
+
+
+def test_an_idle_phase_is_no_step_and_hides_none() -> None:
+    phases = (Phase(0, 10.0), Phase(1, 10.0), Phase(0, 10.0), Phase(1, 10.0))
+    dues = [float(start + n) for start in (10, 30) for n in range(10)]
+    with tables(map(placed, dues), [Saga(due, 0.5, "confirmed", "") for due in dues]) as run:
+        assert [step["carried"] for step in results._steps(phases, run, [])] == [True, True]
 
 
 def test_a_step_for_which_visitors_were_dropped_is_not_carried() -> None:
@@ -272,9 +283,10 @@ def test_runs_of_different_profiles_are_not_compared(tmp_path: Path) -> None:
         compare.compare(*sides(tmp_path, change=0, name="surge"))
 
 
-def test_runs_at_different_rates_are_not_compared(tmp_path: Path) -> None:
+@pytest.mark.parametrize("idle", [(), (Phase(0, 5),)], ids=["at once", "after an idle phase"])
+def test_runs_at_different_rates_are_not_compared(tmp_path: Path, idle: tuple[Phase, ...]) -> None:
     with pytest.raises(StackError, match=r"begin with 10\.0 to 11\.0 orders a second, .*: measure both sides with"):
-        compare.compare(*sides(tmp_path, change=0, phases=(Phase(11, 10),)))
+        compare.compare(*sides(tmp_path, change=0, phases=(*idle, Phase(11, 10))))
 
 
 def test_the_report_shows_what_was_measured_and_nothing_raw(tmp_path: Path) -> None:

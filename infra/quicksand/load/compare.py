@@ -73,7 +73,7 @@ def compare(a: Side, b: Side) -> list[Row]:
         raise StackError(
             f"these runs are of different profiles ({', '.join(sorted(profiles))}): compare like with like"
         )
-    rates = sorted(plan.profile.phases[0].per_second for plan in plans)
+    rates = sorted(next(phase.per_second for phase in plan.profile.phases if phase.per_second) for plan in plans)
     if rates[-1] > MOST_RATES_APART * rates[0]:
         raise StackError(
             f"these runs begin with {rates[0]:.1f} to {rates[-1]:.1f} {SUBJECTS} a second, and latency depends on"

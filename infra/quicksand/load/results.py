@@ -136,6 +136,8 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
     rows: list[dict[str, Any]] = []
     usual: float | None = None
     for phase, end in zip(phases, ends, strict=True):
+        if not phase.per_second:
+            continue
         start = end - phase.seconds
         mine = "placing WHERE due >= ? AND due < ?"
         if not (statuses := run.counts("status", mine, start, end)):

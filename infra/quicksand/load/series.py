@@ -1,10 +1,11 @@
 """What Prometheus saw during a run: lines for the lower half of the report, and the alerts that fired."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 from math import isfinite
 from typing import Any, NamedTuple
 
-from quicksand.clients.prometheus import Prometheus, Series, Window
+from quicksand.clients.prometheus import SCRAPE_SECONDS, Prometheus, Series, Window
 from quicksand.observe.boards.kit import Panel
 from quicksand.observe.preview.words import legend
 from quicksand.stack import StackError
@@ -78,10 +79,12 @@ def fired(prometheus: str, start: float, end: float) -> list[Alert] | None:
 
 
 def alerts(rows: Sequence[dict[str, Any]], start: float) -> list[Alert]:
-    """The same from Prometheus' answer."""
+    """The same from Prometheus' answer. An alert that has ended and fires again counts as new."""
     found = set()
     for row in rows:
         labels = row["metric"]
         severity = ", ".join(word for word in (labels.get("severity"), labels.get("set")) if word)
-        found.add(Alert(labels["alertname"], severity, before=min(float(at) for at, _ in row["values"]) <= start))
+        times = [float(at) for at, _ in row["values"]]
+        resumed = [at for earlier, at in pairwise(times) if at - earlier > 1.5 * SCRAPE_SECONDS]
+        found.add(Alert(labels["alertname"], severity, before=max([times[0], *resumed]) <= start))
     return sorted(found)
