@@ -116,9 +116,10 @@ def test_a_failed_upgrade_leaves_the_project_as_it_was(project, tmp_path):
 
 
 @pytest.mark.long
-def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project(project, tmp_path):
+@pytest.mark.parametrize("ending", [".whl", "-copy.whl"])
+def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project(project, tmp_path, ending):
     wheel = later(project, tmp_path, {"infra/quicksand/dev/generate/redis.py": b"raise SystemExit('it is broken')"})
-    name = pin.of(wheel, wheel=False).fields["wheel"]
+    name = pin.of(wheel, wheel=False).fields["wheel"].replace(".whl", ending)
     shutil.move(wheel, project / name)
     assert "going back to" in quicksand(project, "upgrade", name, status=1)
     assert changed(project) == [name]

@@ -8,7 +8,7 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
@@ -109,14 +109,19 @@ def _upgrade(arguments: argparse.Namespace) -> None:
     new = pin.of(arguments.source, wheel=arguments.wheel or stays_a_wheel)
     if old and new.version < old.version and arguments.source is None:
         raise StackError(f"this command is {new}, and the project has {old} already: install a later one first")
-    users_wheels = list(project.glob(f"{pin.WHEELS}/*"))
+    before = pin.wheels(project)  # the new one may be among them
     try:
         move_to(project, new)
     except BaseException:
         if old and old != new:
             print(f"the upgrade has failed: going back to {old}", file=sys.stderr, flush=True)
-            move_to(project, old, keep=users_wheels)
+            old.save(project)
+            for added in pin.wheels(project) - before:  # first, because the rest may fail for the same reason
+                added.unlink()
+            move_to(project, old)
         raise
+    for other in before - {project / new.fields.get("wheel", "")}:
+        other.unlink()
     if old == new:
         print(f"the project has Quicksand {new} already")
     else:
@@ -124,9 +129,9 @@ def _upgrade(arguments: argparse.Namespace) -> None:
         print(f"next: read {INSTALLED}/CHANGELOG.md, run quicksand test, and commit")
 
 
-def move_to(project: Path, pinned: pin.Pin, keep: Sequence[Path] = ()) -> None:
-    """Pin this version, install it, and let it generate the project's files. The wheels to `keep` stay."""
-    pinned.save(project, keep)
+def move_to(project: Path, pinned: pin.Pin) -> None:
+    """Pin this version, install it, and let it generate the project's files."""
+    pinned.save(project)
     launcher.install_pinned(project)
     if not (project / INSTALLED / REFRESH).exists():
         raise StackError(f"Quicksand {pinned} has no projects yet: name a later version")

@@ -9,7 +9,7 @@ import sys
 import tempfile
 import tomllib
 import zipfile
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from importlib import metadata
@@ -42,15 +42,17 @@ class Pin:
     def __str__(self) -> str:
         return f"{self.fields['version']} ({self.fields.get('commit', self.fields.get('sha256', ''))[:12]})"
 
-    def save(self, project: Path, keep: Collection[Path] = ()) -> None:
-        """Write the wheel, then the lock, then remove the wheels of other versions, except those to `keep`."""
-        kept = project / self.fields.get("wheel", "")
+    def save(self, project: Path) -> None:
+        """Write the wheel, then the lock."""
         if self.wheel:
-            write(kept, self.wheel)
+            write(project / self.fields["wheel"], self.wheel)
         lines = (f"{name} = {json.dumps(value)}\n" for name, value in self.fields.items())
         write(project / LOCK, "".join([NOTICE, *lines]).encode())
-        for other in {*project.glob(f"{WHEELS}/quicksand-[0-9]*.whl")} - {kept, *keep}:
-            other.unlink()
+
+
+def wheels(project: Path) -> set[Path]:
+    """The project's wheels of Quicksand, of any version."""
+    return set(project.glob(f"{WHEELS}/quicksand-[0-9]*.whl"))
 
 
 def read(project: Path) -> Pin | None:
