@@ -46,6 +46,16 @@ async def test_a_customer_logs_in_at_the_checkout_buys_and_logs_out(browser, sku
     await browser.page.until("document.querySelector('[name=user]')")  # although the provider knows the user
 
 
+async def test_a_repeated_response_leaves_the_customer_logged_in(browser):
+    """Otherwise the page would hide "Log out" while it still has the token."""
+    user = fresh("user")
+    await browser.go("orders")
+    await browser.says("Please log in")
+    await log_in(browser, "#log-in", user)
+    await browser.page.open(f"{browser.url}/?code=a&state=b")
+    await browser.says("Log out", user)
+
+
 async def test_a_response_to_no_login_of_this_tab_is_rejected(browser, identity):
     await browser.page.open(f"{browser.url}/?code=a&state=b")
     await browser.says("This login was not started in this tab", "Log in")

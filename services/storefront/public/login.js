@@ -27,8 +27,7 @@ export class Login {
     if (!this.offered) return this.#settings.environment === "development" ? developmentSession() : null;
     const response = new URLSearchParams(location.search);
     if (response.has("state")) await this.#complete(response);
-    const session = JSON.parse(sessionStorage.getItem(SESSION));
-    return session && Date.now() < session.expiresAt ? session : null;
+    return storedSession();
   }
 
   /** Leaves for the provider. The customer comes back to the current view. */
@@ -65,6 +64,7 @@ export class Login {
     const attempt = JSON.parse(sessionStorage.getItem(ATTEMPT));
     sessionStorage.removeItem(ATTEMPT);
     history.replaceState(null, "", HOME.pathname + (attempt?.hash ?? "")); // the code leaves the address bar
+    if (!attempt && storedSession()) return; // after "back", the provider repeats the response of a completed login
     if (response.get("state") !== attempt?.state) throw new Error("This login was not started in this tab.");
     if ((response.get("iss") ?? issuer) !== issuer) throw new Error("The response is from another login service.");
     if (response.has("error")) throw new Error(response.get("error_description") ?? response.get("error"));
@@ -95,6 +95,11 @@ export class Login {
     if (provider.issuer !== issuer) throw new Error(`The login service calls itself ${provider.issuer}, not ${issuer}.`);
     return provider;
   }
+}
+
+function storedSession() {
+  const session = JSON.parse(sessionStorage.getItem(SESSION));
+  return session && Date.now() < session.expiresAt ? session : null;
 }
 
 async function developmentSession() {
