@@ -72,7 +72,7 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
 
         with timed(capsys, "the control room, and a drill in it"):
             async with chromium(tmp_path) as page, Room.opened(page, f"http://127.0.0.1:{machine.port}") as room:
-                still = {"name": "prefers-reduced-motion", "value": "reduce"}  # moving dots take half a core
+                still = {"name": "prefers-reduced-motion", "value": "reduce"}  # moving dots take a third of a core
                 await page.tell("Emulation.setEmulatedMedia", features=[still])
                 await room.play("provider-down")
                 await room.step("Symptom: ")

@@ -13,7 +13,7 @@ OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/s
 
 @pytest.fixture(autouse=True)
 async def still(room: Room) -> None:
-    """Without a graphics card, moving dots take half a core from the stack."""
+    """Without a graphics card, moving dots take a third of a core from the stack."""
     await room.page.tell("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
 
 

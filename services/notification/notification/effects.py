@@ -24,7 +24,7 @@ PAUSE_SHARE = 0.1  # of the email's age
 MIN_PAUSE_SECONDS = 10  # below it, the runner's usual backoff applies
 MAX_PAUSE_SECONDS = 1800
 GIVE_UP_SECONDS = 5 * 86_400
-GIVE_UP_TRIES = 200  # an email that is old because of an outage has not been deferred for days
+GIVE_UP_TRIES = 200  # an email that is old because the service was down has not been tried for days
 
 Outcome = MailAccepted | MailRefused
 
@@ -45,7 +45,7 @@ class SendMail(Effect, kind="mail"):
 
 
 class MailSender(Performer[SendMail, Outcome]):
-    """Sends mails. An outage of any length only delays them. A mail that is deferred for days is given up."""
+    """Sends mails. An outage only delays them. After days of attempts, a mail that is deferred is given up."""
 
     effect = SendMail
     outcome_window_seconds = 0.2  # the customer has the email by then
