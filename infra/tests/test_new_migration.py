@@ -80,12 +80,18 @@ async def test_additions_are_compatible_and_fill_the_existing_rows(draft, databa
         "view": sa.Column(sa.Enum(View, native_enum=False), default=View.SEA),
         "note": sa.Column(sa.String, server_default="new"),
     }
-    models = rooms(sa.Index("rooms_beds", "beds"), price=sa.Column(Money), **added, **optional)
+    models = rooms(
+        sa.Index("rooms_beds", "beds"), sa.Index("rooms_id", "id"), price=sa.Column(Money), **added, **optional
+    )
     sa.Table("guests", models, sa.Column("id", sa.Uuid, primary_key=True), sa.Column("name", sa.String, index=True))
     file, notes = await asyncio.to_thread(draft, models, 'Guests & "beds" \\')
     assert file.name == "0002_guests_beds.py"
     assert notes == [
-        "if rooms is large, run this before the migration: CREATE INDEX CONCURRENTLY rooms_beds ON rooms (beds)"
+        f"if rooms is large, {advice}: CREATE INDEX CONCURRENTLY rooms_{column} ON rooms ({column})"
+        for column, advice in (
+            ("beds", "add the column in one deployment, and run this before the next one adds the index"),
+            ("id", "run this before the migration"),
+        )
     ]
     assert migrations.revisions("inn")["0002"] == "0001"
     assert "ix_guests_name" in {index.name for index in indexes.left_by(indexes.rendered("inn")[0])}

@@ -1,11 +1,14 @@
 """What a service that is gone has left in the servers: `make up` warns of it, and one command removes it if told to."""
 
 from collections.abc import Iterator
+from types import SimpleNamespace
 
 import pytest
 
+from quicksand.dev.scaffold import retire as retiring
 from quicksand.dev.scaffold.retire import retire
 from quicksand.runtimes.native import Stack, StackError, rabbitmq
+from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management
 
 NAME = "shipping"
@@ -80,3 +83,18 @@ def test_it_is_warned_of_and_removed_only_if_somebody_types_its_name(
 def test_what_is_no_service_that_is_gone_is_left_alone(stack: Stack, name: str, sentence: str) -> None:
     with pytest.raises(StackError, match=sentence):
         retire(stack, name, volumes=True)
+
+
+def test_what_a_successor_has_taken_over_stays(stack, broker, monkeypatch):
+    monkeypatch.setenv("CONFIRM", NAME)
+    monkeypatch.setattr(retiring, "SERVICES", {"delivery": SimpleNamespace(database="parcels")})
+    with pytest.raises(StackError, match="delivery uses the database parcels of shipping"):
+        retire(stack, NAME, volumes=True)
+
+    declared = read_definitions()
+    declared["vhosts"].append({"name": "parcels"})
+    monkeypatch.setattr(retiring, "read_definitions", lambda: declared)
+    retire(stack, NAME, volumes=False)
+    assert NAME not in {row["name"] for row in broker.get("users")}
+    assert "parcels" in {row["name"] for row in broker.get("vhosts")}
+    broker.delete("vhosts", "parcels")

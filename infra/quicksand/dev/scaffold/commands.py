@@ -140,6 +140,8 @@ def _refuse_unknown(name: str, known: Mapping[str, Service]) -> None:
 
 def _refuse_loss(trial: Trial, folder: Path) -> None:
     """What is neither committed nor as the template makes it exists nowhere else."""
+    if nested := next(folder.rglob(".git"), None):  # git reports none of its files
+        raise StackError(f"{nested.parent.relative_to(CHECKOUT)} is a repository of its own: move it away first")
     found = _unsaved([folder])
     unsaved = [*files(folder).values()] if found is None else found
     unsaved = [path for path in unsaved if path != folder / template.LOCK]  # the lock is generated

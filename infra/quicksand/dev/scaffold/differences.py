@@ -5,6 +5,7 @@ Models declare columns. Indexes, constraints and exact types may stand in migrat
 
 import json
 import math
+import re
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from enum import Enum
@@ -96,11 +97,16 @@ class Differences:
     def _index(self, operation: ops.CreateIndexOp, *, is_new: bool) -> None:
         operation.if_not_exists = True
         self.operations.append(operation)
-        if not is_new:
-            self.contracts |= operation.unique  # older code does not expect its errors
-            sql = str(sa.schema.CreateIndex(operation.to_index()).compile(dialect=DIALECT))
-            concurrently = sql.replace(" INDEX ", " INDEX CONCURRENTLY ", 1)
-            self.notes.append(f"if {operation.table_name} is large, run this before the migration: {concurrently}")
+        if is_new:
+            return
+        self.contracts |= operation.unique  # older code does not expect its errors
+        table, sql = operation.table_name, str(sa.schema.CreateIndex(operation.to_index()).compile(dialect=DIALECT))
+        added = [each for each in self.operations if isinstance(each, ops.AddColumnOp) and each.table_name == table]
+        if any(re.search(rf"\b{re.escape(each.column.name)}\b", sql.partition("(")[2]) for each in added):
+            advice = "add the column in one deployment, and run this before the next one adds the index"
+        else:
+            advice = "run this before the migration"
+        self.notes.append(f"if {table} is large, {advice}: {sql.replace(' INDEX ', ' INDEX CONCURRENTLY ', 1)}")
 
     def _alter(self, operation: ops.AlterColumnOp) -> None:
         name = f"{operation.table_name}.{operation.column_name}"

@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from quicksand.base.errors import StackError
-from quicksand.base.services import DECLARED
+from quicksand.base.services import DECLARED, SERVICES
 from quicksand.base.waiting import until
 from quicksand.dev.scaffold.answers import NAME
 from quicksand.stack import Stack
 from quicksand.topology import leftovers
-from quicksand.topology.files import read_definitions
+from quicksand.topology.files import read_definitions, vhosts_of
 from quicksand.topology.management import Management, ManagementError
 
 ROLES = "SELECT rolname FROM pg_roles WHERE rolname IN ('{0}_owner', '{0}_app') AND (rolcanlogin OR {1}) ORDER BY 1"
@@ -47,8 +47,8 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
 
 def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
     """The user goes last: by that the others are known."""
-    live = broker.get("definitions")
-    if service not in leftovers.left(read_definitions(), live):
+    declared, live = read_definitions(), broker.get("definitions")
+    if service not in leftovers.left(declared, live):
         return
     if not until(lambda: not _consumers(broker, service), STATISTICS_SECONDS):
         raise StackError(f"{service} still runs: quicksand up stops what is no longer declared")
@@ -65,7 +65,8 @@ def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
         if leftovers.owner(policy) == service:
             yield f"policy {name} in vhost {vhost}", partial(broker.delete, "policies", vhost, name)
     for right in live["permissions"]:
-        if right["user"] == service and right["write"] != "^$":  # where it has published
+        has_published = right["user"] == service and right["write"] != "^$"
+        if has_published and right["vhost"] not in vhosts_of(declared):  # a successor may have taken it over
             yield f"vhost {right['vhost']}", partial(broker.delete, "vhosts", right["vhost"])
     yield f"user {service} of RabbitMQ", partial(broker.delete, "users", service)
 
@@ -80,6 +81,8 @@ def _in_servers(stack: Stack, service: str, *, volumes: bool) -> Iterator[Leftov
         yield f"user {service} of Redis", partial(stack.control, "redis", "ACL", "DELUSER", service)
     for line in stack.sql(DATABASES.format(service)).splitlines() if volumes else []:
         name, _, size = line.partition(" ")
+        if users := [other for other, declared in SERVICES.items() if declared.database == name]:
+            raise StackError(f"{users[0]} uses the database {name} of {service}: leave out --volumes")
         yield f"database {name}: {size}", partial(stack.sql, f'DROP DATABASE "{name}" WITH (FORCE)')
     for role in stack.sql(ROLES.format(service, volumes)).splitlines():
         yield (
