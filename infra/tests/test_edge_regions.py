@@ -76,9 +76,9 @@ class Upstream(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def running(directory, rate_limit=RATE_LIMIT, **variables):
+def running(directory, rate_limit=RATE_LIMIT, declared=(PLAIN, *GUARDED), **variables):
     """The edge's port, and how often each path has reached a service."""
-    declared, port = [PLAIN, *GUARDED], free_base()
+    port = free_base()
     command, environment = haproxy(directory, declared, port, **variables)
     main = directory / "infra" / "edge" / "haproxy.cfg"
     main.write_text(main.read_text().replace(f"gt {RATE_LIMIT} ", f"gt {rate_limit} "))
@@ -86,6 +86,7 @@ def running(directory, rate_limit=RATE_LIMIT, **variables):
         upstream.seen = Counter()
         Thread(target=upstream.serve_forever, args=(0.01,), daemon=True).start()
         server = f"    server one 127.0.0.1:{upstream.server_port}\n"
+        server += "    http-response set-header X-Service %[be_name]\n"
         backends = "".join(f"backend {service.name} from service\n{server}" for service in declared)
         (directory / "infra" / "edge" / "compose.cfg").write_text(backends)
         with subprocess.Popen([*command, "-db"], env=environment, stdout=subprocess.DEVNULL) as process:
@@ -105,6 +106,15 @@ def get(port, path, times=1, **headers):
             response = connection.getresponse()
             response.read()
     return response
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_of_nested_paths_the_longest_wins(tmp_path, step):
+    outer = Service(name="outer", vhost="outer", paths=["/api", "/api/reviews/flags"])
+    inner = Service(name="inner", vhost="inner", paths=["/api/reviews"])
+    wanted = {"/api/x": "outer", "/api/reviews": "inner", "/api/reviews/1": "inner", "/api/reviews/flags/1": "outer"}
+    with running(tmp_path, declared=[outer, inner][::step]) as (port, _):
+        assert {path: get(port, path).getheader("X-Service") for path in wanted} == wanted
 
 
 def test_only_the_declared_paths_are_cached(tmp_path):

@@ -40,8 +40,8 @@ def regions(
     return {
         "infra/edge/haproxy.cfg": {
             "frontends": _indented(*map(route, frontends)),
-            "paths": _indented(*map(_path, routed)),
-            "internal": _indented(*map(_path, routed)),
+            "paths": _indented(*_routes(routed)),
+            "internal": _indented(*_routes(routed)),
             "room": _indented(
                 f"http-request set-var(txn.service) str({ROOM})"
                 f" if {{ path / }} {{ nbsrv({ROOM}) gt 0 }} || {{ path_beg /room/ }}"
@@ -79,10 +79,19 @@ def _indented(*lines: str) -> str:
     return "".join(f"    {line}\n" for line in lines)
 
 
-def _path(service: Service) -> str:
-    below = " ".join(f"{path}/" for path in service.paths)
-    chosen = f"{{ path {' '.join(service.paths)} }} || {{ path_beg {below} }}"
-    return f"http-request set-var(txn.service) str({service.name}) if {chosen}"
+def _routes(services: Collection[Service]) -> Iterator[str]:
+    """The last rule that matches wins. So a path below another one is repeated, the longest last."""
+    owners = {path: service.name for service in services for path in service.paths}
+    for service in services:
+        yield _route(service.name, service.paths)
+    for path in sorted(owners, key=len):
+        if any(path.startswith(f"{other}/") for other in owners):
+            yield _route(owners[path], [path])
+
+
+def _route(service: str, paths: Collection[str]) -> str:
+    below = " ".join(f"{path}/" for path in paths)
+    return f"http-request set-var(txn.service) str({service}) if {{ path {' '.join(paths)} }} || {{ path_beg {below} }}"
 
 
 def _cached(paths: list[str]) -> Iterator[str]:
