@@ -81,7 +81,14 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
 
 
 def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
-    """The definitions without new bindings of queues that the broker has."""
+    """The definitions without new bindings of queues that the broker has.
+
+    An event that only such a binding would bring to one subscriber is bound for no new one either. Its publisher then
+    retries it, instead of delivering it to the new subscriber alone.
+    """
+
+    def event(row: Row) -> tuple[str, ...]:
+        return row["vhost"], row["source"], row["routing_key"]
 
     def named(row: Row) -> tuple[str, ...]:
         return row["vhost"], row["source"], row["destination"], row["routing_key"]
@@ -90,7 +97,9 @@ def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
     bound = set(map(named, live["bindings"]))
     new = [row for row in definitions["bindings"] if named(row) not in bound]
     early = [row for row in new if (row["vhost"], row["destination"]) in queues]
-    return {**definitions, "bindings": [row for row in definitions["bindings"] if row not in early]}
+    unroutable = set(map(event, early)) - set(map(event, live["bindings"]))
+    now = [row for row in definitions["bindings"] if row not in early and event(row) not in unroutable]
+    return {**definitions, "bindings": now}
 
 
 def admit(rendered: Sequence[Row], management: Management) -> None:

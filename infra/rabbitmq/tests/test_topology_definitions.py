@@ -73,6 +73,17 @@ def test_while_services_run_only_new_queues_are_bound_to_more_events(definitions
     assert [(row["destination"], row["routing_key"]) for row in new] == [("payment.p00", "p00.order.placed.v1")]
 
 
+@pytest.mark.parametrize("is_routed", [False, True])
+def test_a_new_event_is_not_bound_for_its_new_subscriber_alone(is_routed):
+    def binding(queue):
+        return {"vhost": "v", "source": "events", "destination": queue, "routing_key": "p00.lost.v1"}
+
+    bound = [binding("audit.p00")] if is_routed else []
+    live = {"queues": [{"vhost": "v", "name": name} for name in ("audit.p00", "billing.p00")], "bindings": bound}
+    now = bound_already({"bindings": [*bound, binding("billing.p00"), binding("claims.p00")]}, live)
+    assert now["bindings"] == ([*bound, binding("claims.p00")] if is_routed else [])
+
+
 def test_each_section_refers_only_to_those_before_it(definitions: Definitions) -> None:
     for row in definitions["topic_permissions"]:
         assert row["exchange"] in {each["name"] for each in definitions["exchanges"] if each["vhost"] == row["vhost"]}
