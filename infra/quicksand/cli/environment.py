@@ -51,6 +51,22 @@ def enter(libraries: str) -> None:
         _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
 
 
+def follow_working_directory() -> None:
+    """Inside another project, become that project's command: a shell may still have this `.venv` on its PATH."""
+    try:
+        here = Path.cwd()
+    except FileNotFoundError:
+        return
+    for place in (here, *here.parents):
+        if place == CHECKOUT:
+            return
+        if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises in a closed directory
+            import launcher  # noqa: PLC0415  only a project pays for it
+
+            launcher.clone_around(place)  # exits if it is another user's
+            _become([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
+
+
 def _follow_pin() -> bool:
     """Whether a project has got another version of these tools: `git pull` may have changed its pin."""
     if KIT == CHECKOUT:

@@ -15,6 +15,7 @@ from quicksand.cli import commands, environment, hints
 from quicksand.cli.commands import COMMANDS, Command
 
 HELP = {"help", "--help", "-h"}
+OWN_VERSION = {"init", "upgrade", "completion"}  # as in infra/launcher.py, these do not run as a project's
 FIRST = {"up", "demo"}  # what a new user runs first
 
 
@@ -29,6 +30,8 @@ def main(*, in_container: bool = False) -> None:
 
 
 def _dispatch(words: Sequence[str], *, in_container: bool) -> None:
+    if not (in_container or words[0] in OWN_VERSION):
+        environment.follow_working_directory()
     if words[0] in HELP and all(word.startswith("-") for word in words[1:]):
         print(_help(everything="--all" in words, in_container=in_container))
         if commands.MISTAKE:
