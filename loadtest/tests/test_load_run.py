@@ -177,4 +177,5 @@ def test_an_edge_that_is_another_one_is_refused(stack: Stack, monkeypatch: pytes
     monkeypatch.setenv("EDGE_URL", "http://127.0.0.1:9")
     status, said = load("run", "smoke", "--stack", stack.name, "--rate", "5", "--id", NAME + "-nowhere")
     assert (status, "nothing responds at http://127.0.0.1:9" in said) == (2, True), said
+    assert f"not to the edge of '{stack.name}'" in said
     assert not (RUNS / f"{NAME}-nowhere").exists()

@@ -10,6 +10,7 @@ import pytest
 
 from faults.commands import chassis
 from faults.system import System
+from oncall.typed import run
 from outside.bus import address
 from outside.waiting import eventually
 
@@ -111,6 +112,8 @@ async def test_what_the_broker_gives_up_is_parked_with_its_order_and_can_be_repl
     [row] = await eventually(lambda: system.books.fetch("payments", PARKED), bool)
     await eventually(lambda: system.books.value("orders", CONFIRMED), lambda count: count == ORDERS - 1)
     assert (str(row["subject"]), "dead-lettered" in row["reason"]) == (order_id, True)
+    story = await run(system.stack, f"quicksand logs --order {order_id}")
+    assert "payment has not handled order.placed.v1" in story.said
 
     await chassis(system.stack, "payment", "parked", "replay")
 

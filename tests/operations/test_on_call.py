@@ -3,6 +3,8 @@
 import asyncio
 import json
 import os
+import subprocess
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from uuid import uuid4
@@ -23,7 +25,7 @@ from quicksand.ops.doctor.findings import broken, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.project import Declared, declarations
 from quicksand.ops.story import logs
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import Stack, StackError
 from quicksand.topology.management import Management
 
 pytestmark = pytest.mark.slow
@@ -195,3 +197,25 @@ async def test_a_mistake_is_one_sentence(words: str, sentence: str) -> None:
     status, said = await typed(Stack("none"), *words.split())
     assert (status, len(said.splitlines())) == (2, 1)
     assert sentence in said
+
+
+async def test_doctor_says_what_it_cannot_see_without_a_prometheus(stack):
+    patient = Patient.load(stack.name)
+    for url, sentence in (("", "PROMETHEUS_URL is not set"), ("prometheus", "does not respond")):
+        report = await examine(replace(patient, prometheus=url))
+        assert any(sentence in finding.what for finding in report.findings), report.findings
+
+
+async def test_a_lock_that_finds_no_row_is_given_up(stack, monkeypatch):
+    monkeypatch.setattr("quicksand.drill.mistakes.ROWS_SECONDS", 0)
+    with pytest.raises(StackError, match="this fault needs load"):
+        async with Locked(service="order", lock="SELECT FROM stock WHERE false FOR UPDATE").at_work(stack):
+            pass
+
+
+async def test_parked_says_in_one_line_that_the_database_rejects_it(stack):
+    variables = stack.variables("payment") | {"QS_DATABASE_USER": "nobody"}
+    words = (str(PYTHON), "-m", "chassis", "parked", "list", "payment")
+    done = await asyncio.to_thread(subprocess.run, words, env=variables, capture_output=True, text=True, check=False)
+    assert (done.returncode, "Traceback" in done.stderr) == (1, False), done.stderr
+    assert "the database of payment cannot be used" in done.stderr

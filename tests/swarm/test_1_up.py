@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 
+from oncall.typed import run
 from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.runtimes.swarm import Stack, lab, services
@@ -19,6 +20,11 @@ async def test_every_edge_takes_an_order(swarm: Stack, shop: EveryEdge) -> None:
     for _ in swarm.edges:
         customer = fresh("customer")
         assert (await shop.ended(customer, await shop.placed(customer, {sku: 1})))["status"] == "confirmed"
+
+
+async def test_parked_events_can_be_listed(swarm: Stack) -> None:
+    done = await run(swarm, "quicksand parked list payment")
+    assert (done.status, done.said.strip()) == (0, "0 parked")
 
 
 @pytest.mark.long

@@ -7,6 +7,7 @@ import urllib.parse
 import urllib.request
 from collections.abc import Iterable
 from dataclasses import dataclass
+from http.client import HTTPException
 from typing import Any
 
 from quicksand.base.errors import StackError
@@ -72,6 +73,8 @@ class Prometheus:
             raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {said}") from None
         except OSError as error:
             raise StackError(f"no Prometheus responds at {self._url} ({error}): start a stack first") from None
+        except (ValueError, LookupError, TypeError, HTTPException):  # no URL, or another server's response
+            raise StackError(f"{self._url} is not a Prometheus: give its URL, as in http://localhost:9090") from None
 
 
 def substitute(expr: str) -> str:

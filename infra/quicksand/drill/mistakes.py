@@ -1,6 +1,7 @@
 """What people do to servers: wrong settings, a wrong clock, rows written by hand, a transaction that is forgotten."""
 
 import asyncio
+import time
 from collections.abc import AsyncIterator, Sequence
 from contextlib import ExitStack, asynccontextmanager
 from pathlib import Path
@@ -14,6 +15,7 @@ from quicksand.drill.faults import ROLES, Fault, each, marked, named, refuse_una
 from quicksand.stack import Extra, Stack, StackError
 
 LOOK_SECONDS = 0.1
+ROWS_SECONDS = 120.0
 NOTHING = "SELECT 0"
 LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, where Debian and its kin keep it
 
@@ -148,7 +150,7 @@ class Misdated(Fault):
 class Locked(Fault):
     """A forgotten transaction holds a lock in a service's database.
 
-    `lock` takes it. A SELECT is repeated until there are rows to lock.
+    `lock` takes it. A SELECT is repeated until there are rows to lock, for two minutes at most.
     """
 
     service: str
@@ -178,9 +180,10 @@ class Locked(Fault):
             await connection.close()
 
     async def _lock(self, connection: "asyncpg.Connection[asyncpg.Record]") -> None:
-        while True:
-            if await connection.execute(self.lock) != NOTHING:
-                return
+        deadline = time.monotonic() + ROWS_SECONDS
+        while await connection.execute(self.lock) == NOTHING:
+            if time.monotonic() > deadline:
+                raise StackError(f"{self} has found no row to lock in {ROWS_SECONDS:.0f} s: this fault needs load")
             await asyncio.sleep(LOOK_SECONDS)
 
 

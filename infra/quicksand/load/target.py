@@ -1,6 +1,7 @@
 """The stack under test: where it is, and whether it responds."""
 
 import os
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import uuid4
@@ -35,7 +36,14 @@ class Target:
     def of(cls, stack: Stack) -> "Target":
         """This stack, or what EDGE_URL says."""
         own = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
-        addresses = stack.addresses | own
+        its = stack.addresses
+        addresses = its | own
+        if addresses["EDGE_URL"] != its.get("EDGE_URL", addresses["EDGE_URL"]):
+            print(
+                f"warning: EDGE_URL sends the requests to {own['EDGE_URL']}, not to the edge of '{stack.name}',"
+                f" {its['EDGE_URL']}: unset it unless that is a proxy for this stack",
+                file=sys.stderr,
+            )
         if "PROMETHEUS_URL" not in addresses:
             raise StackError(f"'{stack.name}' has no Prometheus of its own: name yours in PROMETHEUS_URL")
         return cls(stack, addresses["EDGE_URL"], addresses["PROMETHEUS_URL"], Tokens.load(stack.name))

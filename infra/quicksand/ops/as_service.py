@@ -14,6 +14,7 @@ from quicksand.base.parser import Parser
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.clients.command import sentences
 from quicksand.runtimes import compose, docker
+from quicksand.runtimes.docker.container_stack import ContainerStack
 from quicksand.runtimes.kubernetes import one_off
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
 
@@ -32,6 +33,10 @@ def main() -> None:
             sys.exit(docker.show(*words, *sys.argv[1:], environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
             sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *sys.argv[1:]]))
+        elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`
+            if not (ready := [one for one in stack.containers.values() if one.service == service and one.ready]):
+                raise StackError(f"no instance of {service} is ready: see quicksand status")
+            sys.exit(docker.show(*ready[0].engine, "exec", ready[0].id, "python", "-m", "chassis", *sys.argv[1:]))
         else:
             os.environ.update(stack.variables(service))
     runpy.run_module("chassis", run_name="__main__", alter_sys=True)

@@ -11,6 +11,7 @@ from uuid import UUID
 from sqlalchemy import Row, text
 
 from chassis.data import Database
+from chassis.data.connect import ConnectError
 from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_AWAY
@@ -58,7 +59,12 @@ def run(arguments: argparse.Namespace) -> None:
     if arguments.action == "republish" and (arguments.to is None or arguments.since is None):
         raise SystemExit("outbox republish: --to and --since are required")
     settings = importlib.import_module(f"{arguments.service}.settings").Settings.load()
-    asyncio.run(_run(arguments, settings))
+    try:
+        asyncio.run(_run(arguments, settings))
+    except ConnectError as error:
+        raise SystemExit(f"the database of {arguments.service} cannot be used: {error}") from None
+    except KeyboardInterrupt:
+        raise SystemExit("interrupted: repeat the command for the rest") from None
 
 
 async def _run(arguments: argparse.Namespace, settings: ServiceSettings) -> None:

@@ -100,18 +100,19 @@ async def examine(patient: Patient) -> Report:
     )
     explained = {(sign.where, sign.runbook) for sign in signs}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
-    unseen = [warning("not seen", sentence) for sentence in _unseen(patient)] if own else []
+    unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
     # They come before other warnings, so that the end of the screen does not hide them.
     return Report(arranged([*unseen, *gone, *obstacles, *at_broker, *unready, *signs], alerts), subjects)
 
 
 def _unseen(patient: Patient) -> Iterator[str]:
-    """On servers of the user's own."""
-    yield "failover, replication, backups and Redis itself, because these servers are external"
+    if patient.addresses.own:
+        yield "failover, replication, backups and Redis itself, because these servers are external"
     if not patient.addresses.management:
         yield "the broker's alarms, queues and bindings, because MANAGEMENT_URL is not set"
     if not patient.prometheus:
-        yield "whether the services run, their state and the alerts, because PROMETHEUS_URL is not set"
+        what = "the services' state" if patient.stack else "whether the services run, their state"
+        yield f"{what} and the alerts, because PROMETHEUS_URL is not set"
 
 
 def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:

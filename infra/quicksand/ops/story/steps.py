@@ -27,8 +27,8 @@ EVENTS = """
 """
 HANDLED = f"""
     SELECT id, CASE WHEN {IS_WEBHOOK} THEN 'the webhook ' || type ELSE type END AS type, seen, handled_at
-    FROM inbox WHERE subject = $1 ORDER BY position
-"""  # noqa: S608  a constant
+    FROM inbox WHERE subject = $1 AND id NOT IN (SELECT id FROM parked WHERE subject = $1) ORDER BY position
+"""  # noqa: S608  a constant. A parked event is in the inbox, too
 EFFECTS = "SELECT kind, attempt, outcome, created_at, done_at FROM effects WHERE subject = $1 ORDER BY seq"
 PARKED = "SELECT id, type, reason, parked_at FROM parked WHERE subject = $1 ORDER BY position"
 
