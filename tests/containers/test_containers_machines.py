@@ -13,7 +13,7 @@ from containers.conftest import Document, compose_config
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import prepare
+from quicksand.runtimes.compose import changing, prepare
 from quicksand.runtimes.docker import images, preflight
 from quicksand.runtimes.docker.images import Images
 from quicksand.runtimes.native import StackError
@@ -83,6 +83,15 @@ def test_make_up_refuses_a_checkout_that_is_closed_to_containers(closed: Path) -
         preflight.refuse_closed([file.parent])
 
 
+def test_a_socket_a_dangling_link_and_a_missing_source_need_no_permissions(tmp_path):
+    (tmp_path / "pages").mkdir(mode=0o755)
+    (tmp_path / "pages" / "index.html").touch(mode=0o644)
+    (tmp_path / "pages" / ".#index.html").symlink_to("user@host.1")
+    os.mknod(tmp_path / "docker.sock", stat.S_IFSOCK | 0o660)
+    preflight.refuse_closed(tmp_path / name for name in ("pages", "docker.sock", "missing"))
+    assert changing._changed(tmp_path / "pages") == (tmp_path / "pages" / "index.html").stat().st_mtime
+
+
 def test_make_up_looks_at_every_bind_source() -> None:
     found = preflight.bind_sources(dict(os.environ), Images((images.OFFICIAL,), ""))
     assert {CHECKOUT / "infra" / "compose" / "probe", CHECKOUT / "infra" / "tempo" / "tempo.yml"} <= set(found)
@@ -101,6 +110,7 @@ def test_the_first_job_refuses_what_it_cannot_read(closed: Path, monkeypatch: py
     ):
         prepare.check_readable(closed)
     (closed / "infra" / "edge" / "haproxy.cfg").chmod(0o644)
+    (closed / "infra" / "edge" / ".#haproxy.cfg").symlink_to("user@host.1")
     prepare.check_readable(closed)
 
 
@@ -126,7 +136,7 @@ def test_productions_data_goes_only_where_its_stack_is_named(monkeypatch: pytest
     row = f'[{{"Config": {{"Env": ["A=b", "ENVIRONMENT={made_with}"]}}}}]'
     monkeypatch.setattr(docker, "run", lambda *words, **_: row if words[0] == "inspect" else "1\n")
     if made_with == "production":
-        with pytest.raises(StackError, match=r"'shop' is in production: .* quicksand down --volumes --confirm shop"):
+        with pytest.raises(StackError, match=r"'shop' is in production: .* --confirm shop --stack shop"):
             preflight.refuse_to_delete("shop", "1")
     else:
         preflight.refuse_to_delete("shop", "")

@@ -44,7 +44,7 @@ def files(directory: Path) -> dict[str, str]:
 
 @pytest.mark.usefixtures("production")
 def test_what_is_made_is_complete_and_fit_for_production(made: Path) -> None:
-    assert files(made).keys() == {*files(COMMITTED), *(shared.place for shared in SHARED_SECRETS)}
+    assert files(made).keys() == {*files(COMMITTED), preflight.COOKIE, *(shared.place for shared in SHARED_SECRETS)}
     preflight.refuse_secrets(made, ALL)
     for place in preflight.PASSWORDS:
         read_secret(made / place)
@@ -177,6 +177,24 @@ def test_a_copy_from_before_a_rotation_is_not_current(made, tmp_path, monkeypatc
         rotation.write(made, {place: ["new"]})
     after = secret.contents(made, environment="production")
     assert (secret.is_current(after, made), secret.is_current(after, copy)) == (True, False)
+    changed = preflight.TOKEN_KEYS if place == "tokens" else place
+    assert secret.first_outdated(after, copy, ["postgres", changed.partition("/")[0]]) == changed
+    assert secret.first_outdated(after, copy, ["postgres"]) == "", "an external server's password may change"
+
+
+@pytest.mark.usefixtures("production")
+def test_a_deployed_cookie_and_webhook_secret_outlast_a_shell_that_lacks_them(made, monkeypatch):
+    shared = SHARED_SECRETS[0]
+    monkeypatch.setenv(shared.variable, str(made / shared.place))
+    deployed = secret.contents(made, environment="production")
+    monkeypatch.delenv(shared.variable)
+    (made / preflight.COOKIE).unlink()
+    assert secret.contents(made, environment="production", deployed=deployed) == deployed
+
+    monkeypatch.setenv(shared.variable, "")
+    assert secret.key(shared.place) not in secret.contents(made, environment="production", deployed=deployed)
+    make_secrets(made)
+    assert secret.first_outdated(deployed, made, ["erlang"]) == preflight.COOKIE
 
 
 def test_a_rotation_of_the_key_can_be_repeated_after_two_interruptions(made):

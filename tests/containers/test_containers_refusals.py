@@ -311,10 +311,39 @@ def test_the_data_of_another_clones_stopped_stack_is_deleted_only_by_name(tmp_pa
     layout = Layout.of("quicksand")
     Plan(checkout=str(tmp_path)).write(layout, complete=True)
     with pytest.raises(StackError, match=f"has the data of another clone, {tmp_path}: .* --stack quicksand$"):
-        lifecycle._down(Namespace(stack=None, volumes=True))
+        lifecycle._down(Namespace(stack=None, volumes=True, confirm=None))
     assert layout.root.exists()
-    lifecycle._down(Namespace(stack="quicksand", volumes=True))
+    lifecycle._down(Namespace(stack="quicksand", volumes=True, confirm=None))
     assert not layout.root.exists()
+
+
+@pytest.mark.usefixtures("remembering")
+def test_the_confirmation_for_one_stack_deletes_no_other(monkeypatch):
+    monkeypatch.setenv("RUNTIME", "native")
+    native_data("mine")
+    remembered.started("mine", "native", None)
+    with pytest.raises(StackError, match="--confirm names 'shop', but this would stop 'mine': add --stack shop"):
+        lifecycle._down(Namespace(stack=None, volumes=True, confirm="shop"))
+    assert Layout.of("mine").root.exists()
+
+
+@pytest.mark.usefixtures("remembering")
+def test_a_second_clone_does_not_deploy_over_the_first_ones_containers(docker):
+    running(docker, "redis:8.0.3", checkout="/home/somebody/quicksand")
+    with pytest.raises(select.ForeignError, match="runs from another clone"):
+        starting.up(None, base_port=None)
+    remembered.started("quicksand", "compose", None)
+    remembered.deleted("quicksand", named=False)
+    with pytest.raises(select.ForeignError, match="runs from another clone"):
+        starting.up(None, base_port=None)
+
+
+@pytest.mark.usefixtures("remembering")
+def test_containers_are_found_under_a_name_that_the_native_runtime_rejects(docker):
+    with pytest.raises(StackError, match="'my_shop' is no name for a stack"):
+        select.running("my_shop")
+    running(docker, "redis:8.0.3")
+    assert select.running("my_shop").runtime == "compose"
 
 
 @pytest.mark.usefixtures("remembering")

@@ -2,10 +2,13 @@
 
 import base64
 import os
+import shutil
 
 import pytest
 
 from oncall.typed import run
+from quicksand.base.waiting import until
+from quicksand.runtimes.docker.production import COMMITTED
 from quicksand.runtimes.kubernetes import secret
 from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.install import CHART
@@ -32,6 +35,44 @@ async def test_up_keeps_the_passwords_that_the_servers_have(stack, tmp_path):
     assert (await run(stack, f"quicksand secrets {tmp_path / 'other'}")).status == 0
 
     assert "have other passwords" in await rejection(stack, "quicksand up", SECRETS=str(tmp_path / "other"))
+
+
+async def test_up_does_not_bring_back_a_password_from_before_a_rotation(stack, tmp_path):
+    copy = shutil.copytree(stack.secrets, tmp_path / "copy")
+    (copy / "rabbitmq" / "order").write_text("earlier\n")
+
+    assert "such as rabbitmq/order" in await rejection(stack, "quicksand up", SECRETS=str(copy))
+
+
+async def test_up_does_not_fall_back_to_the_development_passwords(stack):
+    assert "has its own passwords" in await rejection(stack, "quicksand up", SECRETS=str(COMMITTED))
+
+
+async def test_up_repeats_a_job_that_has_failed(stack):
+    (job,) = (row for row in stack.release().jobs if row["metadata"]["name"].startswith("migrate-order-"))
+    name, labels = job["metadata"]["name"], job["metadata"]["labels"]
+    template = stack.cluster.get("podtemplate", "migrate-order")[0]["template"]
+    template["spec"]["containers"][0]["command"] = ["false"]
+    stack.cluster.run("delete", "job", name)
+    failing = {"metadata": {"name": name, "labels": labels}, "spec": {"backoffLimit": 0, "template": template}}
+    stack.cluster.apply({"apiVersion": "batch/v1", "kind": "Job", **failing})
+    assert until(lambda: stack.release().failed_jobs == [name], 120)
+
+    done = await run(stack, "quicksand up")
+
+    assert (done.status, stack.release().failed_jobs, stack.lacking()) == (0, [], ""), done.said
+
+
+def test_helm_compares_the_volumes_sizes_as_quantities(stack):
+    def upgrade(size):
+        options = ("--reuse-values", "--dry-run=server", f"--set=postgres.storage={size}")
+        stack.cluster.helm("upgrade", stack.name, str(CHART), *options)
+
+    (postgres,) = stack.cluster.get("statefulset", "postgres")
+    size = postgres["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"]
+    upgrade(f"{int(size.removesuffix('Gi')) * 1024}Mi")
+    with pytest.raises(StackError, match=f"the data volumes of postgres have the size {size} "):
+        upgrade("99Gi")
 
 
 async def test_up_keeps_a_backup_repository_that_the_shell_has_forgotten(stack):

@@ -8,6 +8,7 @@ import pytest
 from outside.waiting import eventually
 from quicksand.runtimes.swarm import Stack, images, lab, replacement, services
 from quicksand.runtimes.swarm.clusters import MEMBERS
+from quicksand.stack import StackError
 from swarm.conftest import EveryEdge, quorum_queues
 from swarm.watched import HEALED_SECONDS, under_load
 
@@ -21,6 +22,8 @@ async def test_an_empty_machine_takes_the_place_of_a_lost_one(
 
     def replace() -> None:
         """What docs/how-to/docker-swarm.md says."""
+        with pytest.raises(StackError, match=r"node 2 is \S+, which is up"):
+            replacement.refuse_ready(2, lab.manager().docker)
         replacement.expect(swarm.name, machine.number, lab.manager().docker)
         lab.replace(machine)
         images.copy(services.images(swarm.name).values(), [machine])

@@ -28,7 +28,7 @@ image:
 # Third-party images, in place of those in .env: {rabbitmq: .., postgres_exporter: ..} for IMAGE_RABBITMQ and so on.
 images: {}
 
-# Empty: the cluster's default.
+# Empty: the cluster's default. It is fixed at the install; for the sizes, see docs/how-to/kubernetes.md#resizing-a-volume.
 storageClass: ""
 
 # For every pod. Each component below has a `pod` with the same fields, which takes precedence.

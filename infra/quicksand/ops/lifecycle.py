@@ -115,11 +115,15 @@ def _up(arguments: argparse.Namespace) -> None:
 
 
 def _down(arguments: argparse.Namespace) -> None:
-    runtime = for_down(arguments.stack)
     name = arguments.stack or remembered.name_or_default()
+    if arguments.confirm not in {None, name}:
+        raise StackError(
+            f"--confirm names '{arguments.confirm}', but this would stop '{name}': add --stack {arguments.confirm}"
+        )
+    runtime = for_down(arguments.stack)
     faults.forget(name)
     stack = implementation(runtime)(name, report=_say)
-    if arguments.volumes and not (arguments.stack or remembered.name()):
+    if arguments.volumes and not (arguments.stack or remembered.is_claimed()):
         _refuse_foreign_data(stack)
     stack.down(volumes=arguments.volumes)
     if arguments.volumes:

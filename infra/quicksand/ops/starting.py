@@ -20,6 +20,8 @@ def up(
     name: str | None, *, base_port: int | None, replicas: int | None = None, settings: Settings | None = None
 ) -> None:
     """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`."""
+    if not (name or remembered.is_claimed()):
+        _refuse_foreign()
     name = name or remembered.name_or_default()
     login.check_origins()
     faults.forget(name)
@@ -84,6 +86,16 @@ def with_new_services(name: str | None) -> Stack:
     _say(f"{lacks}: running quicksand up first")
     up(stack.name, base_port=None)
     return running(stack.name)
+
+
+def _refuse_foreign() -> None:
+    """Compose would apply this clone's code and migrations to the other one's data."""
+    try:
+        running()
+    except ForeignError:
+        raise
+    except StackError:
+        return
 
 
 def _without_database(stack: Stack) -> list[str]:

@@ -6,7 +6,7 @@ from importlib import import_module
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.kubernetes import target
-from quicksand.stack import DEFAULT_STACK, Report, Stack, StackError, remembered
+from quicksand.stack import Report, Stack, StackError, remembered
 
 # Each runtime's class, below this package.
 CLASSES = {
@@ -41,17 +41,23 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 
     Raises `StackError` where none does, and `ForeignError` for another clone's that nobody has named.
     """
-    named = name or remembered.name()
-    name = named or DEFAULT_STACK
+    named = name or remembered.is_claimed()
+    name = name or remembered.name_or_default()
+    reason = f"'{name}' does not run: start it with: quicksand up --stack {name}"
     for runtime in reversed(_allowed(name)):  # the engine of containers takes longest to ask
-        if (stack := implementation(runtime)(name, report=report)).running:
+        try:
+            stack = implementation(runtime)(name, report=report)
+        except StackError as error:  # the native runtime rejects names and paths that Compose accepts
+            reason = str(error)
+            continue
+        if stack.running:
             if not named and stack.checkout not in {None, CHECKOUT}:
                 raise ForeignError(
                     f"'{name}' runs from another clone, {stack.checkout}: start one of your own, as in"
                     f" quicksand up --stack mine --base-port 9080, or name that one: STACK={name}"
                 )
             return stack
-    raise StackError(f"'{name}' does not run: start it with: quicksand up --stack {name}")
+    raise StackError(reason)
 
 
 def for_up(name: str) -> tuple[str, str]:

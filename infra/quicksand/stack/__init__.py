@@ -4,6 +4,7 @@ from quicksand.base.errors import StackError
 from quicksand.stack.stack import (
     ACTIONS,
     DEFAULT_STACK,
+    JOB_SECONDS,
     READY_SECONDS,
     WAITING_SECONDS,
     Component,
@@ -16,6 +17,7 @@ from quicksand.stack.stack import (
 __all__ = [
     "ACTIONS",
     "DEFAULT_STACK",
+    "JOB_SECONDS",
     "READY_SECONDS",
     "WAITING_SECONDS",
     "Component",

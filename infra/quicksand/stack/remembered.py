@@ -19,6 +19,11 @@ def name() -> str | None:
     return os.environ.get("STACK") or next(reversed(_read()), None)
 
 
+def is_claimed() -> bool:
+    """Whether STACK names a stack, or this clone has started one and not deleted it. Else it may be another clone's."""
+    return bool(os.environ.get("STACK") or runtime(name_or_default()))
+
+
 def name_or_default() -> str:
     return name() or DEFAULT_STACK
 

@@ -4,6 +4,7 @@ Operations return when they are done, and raise `StackError` when they cannot be
 that is only described here.
 """
 
+import os
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, suppress
@@ -24,6 +25,7 @@ DEFAULT_STACK = PROJECT.name
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
 READY_SECONDS = 180.0  # what a component may take to start, on a slow machine that does much else
 WAITING_SECONDS = 30.0  # `up` fails if a service has waited this long for a dependency: longer than a failover
+JOB_SECONDS = 3600.0  # a migration may rewrite a large table
 COPY_SECONDS = 3600.0  # what a Postgres node may take to copy the databases of another
 
 Report = Callable[[str], None]
@@ -102,6 +104,11 @@ class Stack(Protocol):
     def has_data(self) -> bool:
         """Whether its databases are there, running or not. Raises `StackError` where that cannot be told."""
         return self.exists
+
+    @property
+    def in_production(self) -> bool:
+        """Whether its services run with ENVIRONMENT=production; this shell's, where the runtime cannot tell."""
+        return os.environ.get("ENVIRONMENT") == "production"
 
     @property
     def checkout(self) -> Path | None:

@@ -17,6 +17,7 @@ from outside.recording import RecordingShop
 from outside.rotated import BUSY, reasons
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
+from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
 
 pytestmark = pytest.mark.long
@@ -83,3 +84,14 @@ def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project:
     assert done.returncode == 0, done.stderr
     assert started_since(project, before) == changed
     assert not has_line(project)
+
+
+def test_up_rebuilds_the_tools_which_replay_parked_events(project, tmp_path, monkeypatch):
+    assert compose(project, "build", "tools").returncode == 0
+    override = tmp_path / "changed.yml"
+    override.write_text(json.dumps({"services": {"tools": {"build": {"labels": {"changed": tmp_path.name}}}}}))
+    monkeypatch.setenv("COMPOSE_FILE", os.pathsep.join(["docker-compose.yml", str(override)]))
+    project.up()
+    assert docker.run("image", "inspect", "--format={{.Config.Labels.changed}}", f"{project.name}-tools").split() == [
+        tmp_path.name
+    ]

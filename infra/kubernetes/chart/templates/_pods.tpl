@@ -130,8 +130,17 @@ emptyDir: {}
 {{- end }}
 {{- end }}
 
-{{/* An entry of volumeClaimTemplates. root, name, size */}}
+{{/* An entry of volumeClaimTemplates. root, set (the StatefulSet), name, size */}}
 {{- define "quicksand.claim" -}}
+{{- /* Kubernetes rejects a change of these, but only after Helm has applied the rest of the upgrade. */}}
+{{- range dig "spec" "volumeClaimTemplates" list (lookup "apps/v1" "StatefulSet" .root.Release.Namespace .set) }}
+{{- $size := .spec.resources.requests.storage }}
+{{- $class := dig "spec" "storageClassName" "" . }}
+{{- $resized := ne (include "quicksand.bytes" $size) (include "quicksand.bytes" $.size) }}
+{{- if and (eq .metadata.name $.name) (or $resized (ne $class $.root.Values.storageClass)) }}
+{{- fail (printf "the %s volumes of %s have the size %s and the storageClass %q: keep both, or see docs/how-to/kubernetes.md#resizing-a-volume" $.name $.set $size $class) }}
+{{- end }}
+{{- end -}}
 metadata:
   name: {{ .name }}
 spec:
@@ -141,6 +150,12 @@ spec:
   {{- with .root.Values.storageClass }}
   storageClassName: {{ . }}
   {{- end }}
+{{- end }}
+
+{{/* A quantity as a whole number: the API server stores 1.5Gi as 1536Mi. */}}
+{{- define "quicksand.bytes" -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "K" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 }}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) | ceil | int64 }}
 {{- end }}
 
 {{/* For what is small and the same everywhere: exporters, Alertmanager, the Pushgateway. It takes the memory limit. */}}

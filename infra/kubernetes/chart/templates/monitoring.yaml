@@ -43,7 +43,7 @@ spec:
         {{- end }}
       {{- end }}
   volumeClaimTemplates:
-    - {{- include "quicksand.claim" (dict "root" .root "name" "data" "size" .storage) | nindent 6 }}
+    - {{- include "quicksand.claim" (dict "root" .root "set" .name "name" "data" "size" .storage) | nindent 6 }}
 {{- include "quicksand.serviceObject" (dict "root" .root "name" .name "ports" (dict "http" .port)) }}
 {{- end }}
 

@@ -68,8 +68,8 @@ spec:
         - {name: shm, emptyDir: {medium: Memory, sizeLimit: 128Mi}}
         - {name: tmp, emptyDir: {medium: Memory}}
   volumeClaimTemplates:
-    - {{- include "quicksand.claim" (dict "root" . "name" "data" "size" $values.storage) | nindent 6 }}
-    - {{- include "quicksand.claim" (dict "root" . "name" "backups" "size" $values.backupStorage) | nindent 6 }}
+    - {{- include "quicksand.claim" (dict "root" . "set" "postgres" "name" "data" "size" $values.storage) | nindent 6 }}
+    - {{- include "quicksand.claim" (dict "root" . "set" "postgres" "name" "backups" "size" $values.backupStorage) | nindent 6 }}
 {{- include "quicksand.memberServices" (merge (dict "members" $values.members "ports" (dict "postgres" 5432 "patroni" 8008)) $it) }}
 {{- /* For the tools and for people. Patroni labels the pods. */}}
 {{- range $name, $role := dict "postgres-primary" "primary" "postgres-standby" "replica" }}

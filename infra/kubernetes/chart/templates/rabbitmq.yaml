@@ -77,7 +77,7 @@ spec:
         - {{- include "quicksand.secretsVolume" (dict "root" . "secrets" (dict "cookie" "erlang.cookie" "topology_password" "rabbitmq.topology")) | nindent 10 }}
         - {name: tmp, emptyDir: {medium: Memory}}
   volumeClaimTemplates:
-    - {{- include "quicksand.claim" (dict "root" . "name" "data" "size" $values.storage) | nindent 6 }}
+    - {{- include "quicksand.claim" (dict "root" . "set" "rabbitmq" "name" "data" "size" $values.storage) | nindent 6 }}
 {{- $ports := dict "amqp" 5672 "management" 15672 }}
 {{- $between := dict "epmd" 4369 "cluster" 25672 }}
 {{- /* `rabbitmqctl` is an Erlang node, and the other members connect to it on one of these ports to list their queues. */}}

@@ -37,7 +37,7 @@ spec:
         - {name: tmp, emptyDir: {}}
   {{- if $simulator.volume }}
   volumeClaimTemplates:
-    - {{- include "quicksand.claim" (dict "root" $ "name" "data" "size" $.Values.simulators.storage) | nindent 6 }}
+    - {{- include "quicksand.claim" (dict "root" $ "set" $name "name" "data" "size" $.Values.simulators.storage) | nindent 6 }}
   {{- end }}
 {{- include "quicksand.serviceObject" (merge (dict "ports" $simulator.ports) $it) }}
 {{- end }}

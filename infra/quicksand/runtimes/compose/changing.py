@@ -12,6 +12,7 @@ import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 from quicksand.base.checkout import INFRA
@@ -19,9 +20,9 @@ from quicksand.base.frontends import FRONTENDS
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
-from quicksand.runtimes.docker import container_stack, containers
+from quicksand.runtimes.docker import container_stack, containers, images
 from quicksand.runtimes.docker.containers import Container
-from quicksand.stack import READY_SECONDS, StackError
+from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAITING = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
@@ -51,7 +52,9 @@ class Change:
 
     def prepare(self) -> None:
         """Build the images, then bring the servers and every instance that runs to what the files say now."""
-        if docker.show("compose", *self.options, "build", environment=self.environment):
+        build = partial(docker.show, "compose", *self.options, "build", environment=self.environment)
+        # `parked replay` runs the services' handlers in `tools`, which no active profile builds.
+        if build() or (images.is_built(self.stack.name, "tools") and build("tools")):
             raise StackError("the images could not be built: see above; running instances continue")
         containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
         self._replace_postgres()
@@ -143,7 +146,7 @@ class Change:
         declared = json.loads(self._compose("config", "--format", "json"))["services"][job]
         command = (*declared["command"], "--while-serving")
         try:
-            return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command).strip()
+            return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command, seconds=JOB_SECONDS).strip()
         except StackError as error:
             raise StackError(
                 f"{job} has failed, and running instances continue; correct it, then: quicksand up\n{error}"
@@ -155,8 +158,8 @@ class Change:
         self._compose("create", "--no-recreate", *scale, *services)
         return {one.service: one for one in self.stack.containers.values() if one.service in services}  # the last ones
 
-    def _compose(self, *words: str) -> str:
-        return docker.run("compose", *self.options, *words, environment=self.environment, timeout_seconds=READY_SECONDS)
+    def _compose(self, *words: str, seconds: float = READY_SECONDS) -> str:
+        return docker.run("compose", *self.options, *words, environment=self.environment, timeout_seconds=seconds)
 
 
 def reload_edge(edge: Container) -> None:
@@ -192,4 +195,4 @@ def _start(new: Container) -> None:
 
 def _changed(directory: Path) -> float:
     """When a file in it was written last, as UNIX time."""
-    return max(file.stat().st_mtime for file in directory.rglob("*"))
+    return max(file.stat().st_mtime for file in directory.rglob("*") if file.exists())  # a link may dangle

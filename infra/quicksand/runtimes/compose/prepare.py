@@ -29,6 +29,8 @@ def check_readable(sources: Path) -> None:
         names[:] = [name for name in names if name != "__pycache__"]
         for name in (*names, *files):
             path = Path(directory, name)
+            if name.startswith(".#"):  # an editor's lock: a link that points nowhere
+                continue
             if not os.access(path, os.R_OK | (os.X_OK if name in names else 0)):
                 _refuse(PermissionError(0, "", str(path)))
 

@@ -87,7 +87,7 @@ class ComposeStack(container_stack.ContainerStack):
         """
         if volumes:
             preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
-        elif containers.in_production(self.name):
+        elif self.in_production:
             containers.mark_production(self.name, marked=True)
         self._unpause()
         options = ["--remove-orphans", *(["--volumes"] if volumes else [])]
@@ -106,6 +106,10 @@ class ComposeStack(container_stack.ContainerStack):
     @property
     def has_data(self) -> bool:
         return bool(preflight.NODES & containers.volumes(self.name))
+
+    @property
+    def in_production(self) -> bool:
+        return containers.in_production(self.name)
 
     @property
     def checkout(self) -> Path | None:
@@ -153,7 +157,7 @@ class ComposeStack(container_stack.ContainerStack):
         return Extra(service, {http_port: 8080, internal_port: 8081}, settings, self.environment())
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
-        refuse_production(there=containers.in_production(self.name))
+        refuse_production(there=self.in_production)
         instances, options = len(self.instances(service)), self.image_set.options
         return configured(service, settings, instances=instances, options=options, environment=self.environment())
 

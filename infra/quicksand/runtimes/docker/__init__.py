@@ -10,6 +10,7 @@ from functools import partial
 from typing import IO, Any
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.interrupts import ignores_ctrl_c
 from quicksand.stack import StackError
 
 TIMEOUT_SECONDS = 60.0
@@ -35,6 +36,7 @@ def run(
             text=True,
             check=False,
             timeout=timeout_seconds,
+            start_new_session=ignores_ctrl_c(),
         )
     except subprocess.TimeoutExpired:
         raise StackError(f"docker {arguments[0]} did not end within {timeout_seconds:.0f} s: see docker info") from None

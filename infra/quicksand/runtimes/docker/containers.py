@@ -13,13 +13,12 @@ from typing import Any, Self
 from quicksand.base.ports import HOST, instance
 from quicksand.base.services import SERVICES
 from quicksand.runtimes import docker
-from quicksand.stack import Component, StackError
+from quicksand.stack import JOB_SECONDS, Component, StackError
 from quicksand.stack.probes import Waiting, waiting_in
 
 Row = dict[str, Any]
 
 TAIL_LINES = 8
-JOB_SECONDS = 3600.0  # a migration may rewrite a large table
 JOBS = ("secrets", "topology", "tools", *(f"migrate-{service}" for service in SERVICES))
 LOCALHOST = "localhost"  # the container that forwards the published ports from ::1
 LABEL = "com.docker.compose"
@@ -174,7 +173,7 @@ def mark_production(project: str, *, marked: bool) -> None:
 def checkout(project: str) -> Path | None:
     """Where Compose was called to start it."""
     found = {row["Config"]["Labels"].get(f"{LABEL}.project.working_dir") for row in _rows(project)} - {None}
-    return Path(found.pop()) if len(found) == 1 else None
+    return Path(found.pop()).resolve() if len(found) == 1 else None
 
 
 def volumes(project: str) -> set[str]:

@@ -87,6 +87,11 @@ def in_use(running: Iterable[str]) -> Images | None:
     return None
 
 
+def is_built(project: str, name: str) -> bool:
+    """Whether the engine has this image of the project."""
+    return bool(docker.run("image", "ls", "--quiet", f"{project}-{name}").strip())
+
+
 def remove_built(project: str) -> None:
     """Remove the images that the project has built of itself. They are of no use to another one."""
     built = {f"{project}-{name}" for name in BUILT}

@@ -21,6 +21,7 @@ PASSWORDS = (*FILES.values(), "grafana/admin")
 TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"  # services see all of token-keys
 SECRETS = (*PASSWORDS, TOKEN_KEYS)  # tokens may be signed elsewhere
 ETCD = ETCD_KEY, ETCD_CERTIFICATE = "etcd/key.pem", "etcd/certificate.pem"  # needed where it is on several machines
+COOKIE = "erlang/cookie"  # by which the brokers on Kubernetes know each other. It cannot be rotated while they serve
 PRODUCTION = "production"
 DEVELOPMENT = "development"
 ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
@@ -103,6 +104,8 @@ def refuse_closed(sources: Iterable[Path]) -> None:
     """A checkout that was made under umask 027 or 077 is closed to the containers, which are other users."""
     for source in sources:
         for file in (source, *(file for file in source.rglob("*") if "__pycache__" not in file.parts)):
+            if not (file.is_file() or file.is_dir()):  # the engine's socket, an editor's link, or yet to be created
+                continue
             needed = 0o005 if file.is_dir() else 0o004
             if file.stat().st_mode & needed != needed:
                 raise StackError(
@@ -121,7 +124,8 @@ def refuse_to_delete(project: str, confirmed: str) -> None:
     declared = environment() if environment() in ENVIRONMENTS else _written("ENVIRONMENT")
     if declared != DEVELOPMENT or containers.in_production(project):
         raise StackError(
-            f"'{project}' is in production: to delete its data, name it: quicksand down --volumes --confirm {project}"
+            f"'{project}' is in production: to delete its data, name it:"
+            f" quicksand down --volumes --confirm {project} --stack {project}"
         )
 
 

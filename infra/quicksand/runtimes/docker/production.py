@@ -12,7 +12,7 @@ from pathlib import Path
 from quicksand.base import certificates, keys
 from quicksand.base.checkout import INFRA
 from quicksand.base.shared_secrets import SHARED_SECRETS
-from quicksand.runtimes.docker.preflight import ETCD, PASSWORDS, SIGNING_KEY, TOKEN_KEYS
+from quicksand.runtimes.docker.preflight import COOKIE, ETCD, PASSWORDS, SIGNING_KEY, TOKEN_KEYS
 from quicksand.stack import StackError
 
 ETCD_HOSTS = ("etcd-1", "etcd-2", "etcd-3", "localhost")
@@ -67,7 +67,7 @@ def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None
 
 
 def _missing(directory: Path) -> dict[Path, str]:
-    files = [directory / place for place in (*PASSWORDS, *(shared.place for shared in SHARED_SECRETS))]
+    files = [directory / place for place in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
     made = {file: secrets.token_urlsafe(24) for file in files if not file.exists()}
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
     if not (private.exists() or public.exists()):  # one alone: tokens are signed elsewhere, or it is lost

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.base.errors import StackError
+from quicksand.base.interrupts import ignores_ctrl_c
 from quicksand.runtimes.kubernetes import lab
 
 Row = dict[str, Any]
@@ -91,6 +92,7 @@ class Cluster:
                 errors="replace",
                 check=False,
                 timeout=timeout_seconds,
+                start_new_session=ignores_ctrl_c(),
             )
         except subprocess.TimeoutExpired:
             raise StackError(f"{what} did not end within {timeout_seconds:.0f} s: {self._advice}") from None

@@ -1,6 +1,7 @@
 """`quicksand up` and `down` on Kubernetes: Helm, with the values that follow from this checkout and the options."""
 
 import json
+import os
 import re
 import time
 from contextlib import suppress
@@ -54,10 +55,11 @@ def install(
         "environment", wanted.environment if wanted.environment == preflight.PRODUCTION else preflight.environment()
     )
     makes_secret = directory != production.COMMITTED and own.get("existingSecret", secret.NAME) == secret.NAME
-    data = secret.contents(directory, environment=environment) if makes_secret else {}
-    if makes_secret:
-        _refuse_to_replace_what_is_in_use(cluster, directory)
     values: Row = {"environment": environment, "existingSecret": secret.NAME if makes_secret else ""}
+    if before:
+        _refuse_forgotten_variables(cluster, name, values, own)
+    release = Release(cluster, name)
+    data = _secret_data(cluster, release, directory, environment) if makes_secret else {}
     options = _options(replicas, settings)
     # The Secret is not there yet.
     unchecked = ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
@@ -72,11 +74,14 @@ def install(
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
     layers.append({"image": values["image"]})  # a file that was written for Helm names images that were not pushed
     description = f"quicksand up, {_digest(layers)}"
-    if (before.get("status"), before.get("description")) == ("deployed", description):
+    # A job's cause of failure may lie outside the values. A new revision has new jobs.
+    if (before.get("status"), before.get("description")) == ("deployed", description) and not release.failed_jobs:
         return False
     # The conflicts are with `kubectl scale`, by which a component is stopped. Helm 3 has none.
     forcing = [] if cluster.helm("version", "--short").startswith("v3") else ["--force-conflicts"]
     _upgrade(cluster, name, layers, f"--description={description}", *forcing)
+    if release.failed_jobs:  # Helm leaves those of a revision that has failed
+        cluster.run("delete", "jobs", *release.failed_jobs, "--ignore-not-found")
     return True
 
 
@@ -107,10 +112,11 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
         raise StackError(f"the namespace {cluster.namespace} has the release '{others[0]}', so its volumes stay")
     environment = known.environment
     if is_installed:
-        environment = json.loads(cluster.helm("get", "values", name, "--all", "--output=json"))["environment"]
+        environment = _deployed_values(cluster, name)["environment"]
     if volumes and has_volumes and environment != preflight.DEVELOPMENT and confirmed != name:
         raise StackError(
-            f"'{name}' may be in production: to delete its data, name it: quicksand down --volumes --confirm {name}"
+            f"'{name}' may be in production: to delete its data, name it:"
+            f" quicksand down --volumes --confirm {name} --stack {name}"
         )
     if is_installed:
         (_kill_servers if volumes else _stop_gracefully)(cluster, ours)
@@ -129,16 +135,50 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
         target.forget(name, known)
 
 
-def _refuse_to_replace_what_is_in_use(cluster: Cluster, directory: Path) -> None:
-    """A bundled Postgres keeps its passwords, and must keep its repository. Helm cannot roll the Secret back."""
-    if cluster.get("persistentvolumeclaim", "data-postgres-1") and (stored := secret.stored(cluster, secret.NAME)):
-        if not secret.has_passwords_of(stored, directory):
-            raise StackError(
-                f"the servers in {cluster.namespace} have other passwords than those in SECRETS={directory}: name the"
-                " directory that they were installed with"
-            )
-        if re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
-            backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
+def _refuse_forgotten_variables(cluster: Cluster, name: str, values: Row, own: Row) -> None:
+    """Another shell or clone would restart the servers with the public development passwords."""
+    deployed = _deployed_values(cluster, name)
+    is_stated = "environment" in own or "ENVIRONMENT" in os.environ
+    if deployed["environment"] == preflight.PRODUCTION != values["environment"] and not is_stated:
+        raise StackError(
+            f"'{name}' is in production, and this shell is not: export ENVIRONMENT=production and its SECRETS"
+        )
+    if deployed["existingSecret"] and not (values["existingSecret"] or "existingSecret" in own):
+        raise StackError(
+            f"'{name}' has its own passwords: let SECRETS name their directory, or set existingSecret in --values"
+        )
+
+
+def _deployed_values(cluster: Cluster, name: str) -> Row:
+    found: Row = json.loads(cluster.helm("get", "values", name, "--all", "--output=json"))
+    return found
+
+
+def _secret_data(cluster: Cluster, release: Release, directory: Path, environment: str) -> dict[str, bytes]:
+    """Bundled servers keep their passwords, and Postgres must keep its repository. Helm cannot roll the Secret back."""
+    stored = secret.stored(cluster, secret.NAME)
+    data = secret.contents(directory, environment=environment, deployed=stored)
+    volumes = {row["metadata"]["name"] for row in cluster.get("persistentvolumeclaims")}
+    has_postgres, has_broker = "data-postgres-1" in volumes, "data-rabbitmq-1" in volumes
+    # With an external server `rotate` is not available, and a change of the files is the only way.
+    rotates = {"postgres", "rabbitmq", "redis"} <= release.workloads.keys()
+    in_use = {
+        "postgres": has_postgres,
+        "erlang": has_broker,
+        "rabbitmq": has_postgres and has_broker,
+        "patroni": rotates,
+        "redis": rotates,
+        "token-keys": rotates and (directory / preflight.SIGNING_KEY).exists(),  # else they are an issuer's
+    }
+    if place := secret.first_outdated(stored, directory, [folder for folder, used in in_use.items() if used]):
+        raise StackError(
+            f"the servers in {cluster.namespace} have other passwords or keys than SECRETS={directory},"
+            f" such as {place}: name the directory that they were installed or last rotated with"
+        )
+    if has_postgres and re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
+        backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
+    secret.add_cookie(directory, data[secret.key(preflight.COOKIE)].decode().strip())  # or `secrets` would invent one
+    return data
 
 
 def _stop_gracefully(cluster: Cluster, selector: str) -> None:

@@ -60,10 +60,8 @@ def wait(
 
 def _failures(cluster: Cluster, release: Release, restarts: dict[str, int]) -> Iterator[str]:
     advice = "pods of an earlier version keep serving; correct this, then: quicksand up"
-    for job in release.jobs:
-        if any(each["type"] == "Failed" and each["status"] == "True" for each in job["status"].get("conditions", [])):
-            name = job["metadata"]["name"]
-            yield f"the job {name} has failed; {advice}\n{_log(cluster, f'job/{name}')}"
+    for name in release.failed_jobs:
+        yield f"the job {name} has failed; {advice}\n{_log(cluster, f'job/{name}')}"
     for pod in release.pods:
         if pod.state in HOPELESS:
             yield f"{pod.name} cannot start: {pod.status['state']['waiting'].get('message', pod.state)}; {advice}"

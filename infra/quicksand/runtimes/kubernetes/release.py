@@ -129,6 +129,17 @@ class Release:
         self.jobs = [row for row in rows if row["kind"] == "Job"]
         self.pods = [Pod(row) for row in rows if row["kind"] == "Pod"]
 
+    @property
+    def failed_jobs(self) -> list[str]:
+        """The names of those that Kubernetes does not retry any more."""
+        return [
+            job["metadata"]["name"]
+            for job in self.jobs
+            if any(
+                each["type"] == "Failed" and each["status"] == "True" for each in job["status"].get("conditions", [])
+            )
+        ]
+
     def pods_of(self, workload: str) -> list[Pod]:
         """Oldest first, with those that are terminating, and without those that were evicted."""
         return [pod for pod in self.pods if pod.workload == workload and pod.row["status"]["phase"] != "Failed"]

@@ -1,25 +1,28 @@
 """The Secret that the chart reads. A key is a file's place in a directory of secrets, with a dot for the slash."""
 
 import base64
-from collections.abc import Mapping
+import os
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from secrets import token_hex
+from types import MappingProxyType
 
 from quicksand.base import backup_settings, passwords
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
+from quicksand.base.secret_files import flaw
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS
 from quicksand.runtimes.docker import preflight, production
-from quicksand.runtimes.docker.preflight import SIGNING_KEY
+from quicksand.runtimes.docker.preflight import COOKIE, SIGNING_KEY
 from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.stack import rotation
 
 NAME = "quicksand"  # of the one that `quicksand up` makes
 DEVELOPMENT = "infra/compose/secrets"
-COOKIE = "erlang/cookie"  # by which the brokers know each other. It cannot be rotated while they serve
 BACKUP_CONF = "backup.conf"
 KEYS = (preflight.TOKEN_KEYS, SIGNING_KEY)
 REQUIRED = (*preflight.SECRETS, COOKIE, BACKUP_CONF)
+NONE: Mapping[str, bytes] = MappingProxyType({})
 
 
 def key(place: str) -> str:
@@ -46,21 +49,27 @@ def development(sources: Mapping[str, bytes]) -> dict[str, str]:
     return dict(sorted((found | {key(COOKIE): "dev-only-erlang-cookie"}).items()))
 
 
-def contents(directory: Path, *, environment: str) -> dict[str, bytes]:
+def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes] = NONE) -> dict[str, bytes]:
     """The Secret's data from a directory of secrets, BACKUP_CONF and the simulators' variables. Raises `StackError`.
 
-    A directory that has no cookie for the brokers gets one.
+    What is `deployed` stays where nothing replaces it: the brokers' cookie, and a shared secret whose variable is
+    unset. Without a cookie in either place, the directory gets one.
     """
     production.refuse_committed(directory)
     preflight.refuse_secrets(directory)
-    _add_cookie(directory / COOKIE)
+    if flaw(COOKIE, deployed.get(key(COOKIE), b""), production=True):
+        add_cookie(directory, token_hex(32))
     files = {place: directory / place for place in (*REQUIRED, SIGNING_KEY) if (directory / place).is_file()}
     files[BACKUP_CONF] = backup_settings.file_for_containers()
     for shared in SHARED_SECRETS:
         file = preflight.shared_file(shared)
         if environment == preflight.DEVELOPMENT or file != CHECKOUT / DEFAULT.format(preflight.environment()):
             files[shared.place] = file
-    return {key(place): content for place, file in sorted(files.items()) if (content := file.read_bytes()).strip()}
+    forgotten = [shared.place for shared in SHARED_SECRETS if shared.variable not in os.environ]
+    kept = {key(place): deployed.get(key(place), b"") for place in (COOKIE, *forgotten)}
+    kept = {name: content for name, content in kept.items() if not flaw(name, content, production=True)}
+    data = kept | {key(place): file.read_bytes() for place, file in files.items()}
+    return {name: content for name, content in sorted(data.items()) if content.strip()}
 
 
 def stored(cluster: Cluster, name: str) -> dict[str, bytes]:
@@ -69,14 +78,21 @@ def stored(cluster: Cluster, name: str) -> dict[str, bytes]:
     return {key: base64.b64decode(value) for row in found for key, value in row.get("data", {}).items()}
 
 
-def has_passwords_of(data: Mapping[str, bytes], directory: Path) -> bool:
-    """Whether the Secret was made from this directory, also in the middle of a rotation. Raises `StackError`."""
-    place = passwords.FILES["replicator"]
-    return bool({*data.get(key(place), b"").decode().split()} & {*rotation.read(directory / place)})
+def first_outdated(data: Mapping[str, bytes], directory: Path, folders: Collection[str]) -> str:
+    """The first place in these folders of the directory that would change the Secret, or "". Raises `StackError`."""
+    for place in (*passwords.FILES.values(), preflight.TOKEN_KEYS, COOKIE):
+        file, content = directory / place, data.get(key(place))
+        if content and file.exists() and place.partition("/")[0] in folders:
+            if place == COOKIE:
+                if content.strip() != file.read_bytes().strip():
+                    return place
+            elif not rotation.is_current(directory, {place: content.decode()}):
+                return place
+    return ""
 
 
 def is_current(data: Mapping[str, bytes], directory: Path) -> bool:
-    """As `has_passwords_of`, for all passwords and the token keys. Raises `StackError`."""
+    """Whether the Secret was made from this directory, also in the middle of a rotation. Raises `StackError`."""
     places = (*passwords.FILES.values(), preflight.TOKEN_KEYS)
     deployed = {place: data[key(place)].decode() for place in places if key(place) in data}
     return bool(deployed) and rotation.is_current(directory, deployed)
@@ -87,11 +103,13 @@ def manifest(name: str, data: Mapping[str, bytes]) -> dict[str, object]:
     return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": encoded}
 
 
-def _add_cookie(file: Path) -> None:
+def add_cookie(directory: Path, cookie: str) -> None:
+    """Write it, unless the directory has one. Raises `StackError`."""
+    file = directory / COOKIE
     try:
         if not file.exists():
             file.parent.mkdir(exist_ok=True)
-            file.write_text(token_hex(32) + "\n")
+            file.write_text(cookie + "\n")
     except OSError as error:
         raise StackError(
             f"{file} is missing and cannot be written ({error.strerror}): put a random word there"

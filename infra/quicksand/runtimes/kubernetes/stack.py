@@ -120,6 +120,10 @@ class KubernetesStack(stack.Stack):
     def exists(self) -> bool:
         return bool(self.cluster.get("deployments,persistentvolumeclaims", f"--selector={INSTANCE}={self.name}"))
 
+    @property
+    def in_production(self) -> bool:
+        return bool(self._values["environment"] == "production")
+
     # -- one component, or a node of the lab
 
     def _actor(self, component: str) -> Components | Nodes:

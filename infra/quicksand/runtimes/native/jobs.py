@@ -27,6 +27,7 @@ def run(
     env: Mapping[str, str] | None = None,
     user: str | None = None,
     stdin: str = "",
+    timeout_seconds: float = TIMEOUT_SECONDS,
     cwd: Path = Path("/"),  # the caller's directory may be closed to `user`
 ) -> str:
     """Run the job and return what it printed. Raises `StackError` with the last lines of its output."""
@@ -41,14 +42,14 @@ def run(
                 stderr=output,
                 text=True,
                 check=False,
-                timeout=TIMEOUT_SECONDS,
+                timeout=timeout_seconds,
                 cwd=cwd,
                 user=user,
                 group=user,
                 extra_groups=[] if user else None,
             )
         except subprocess.TimeoutExpired:
-            raise StackError(f"{name} did not end within {TIMEOUT_SECONDS} s; see its log, {log}") from None
+            raise StackError(f"{name} did not end within {timeout_seconds:.0f} s; see its log, {log}") from None
     if finished.returncode != 0:
         with log.open("a") as output:
             output.write(finished.stdout)

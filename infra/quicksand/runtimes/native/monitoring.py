@@ -93,7 +93,7 @@ def configure(layout: Layout, plan: Plan) -> None:
     """Their configuration, and who is to be asked. Redis' exporter gets its password as a file."""
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
-    for file in RULES.iterdir():
+    for file in RULES.glob("[!.#]*[!~]"):  # not an editor's files
         layout.configure(f"prometheus/rules/{file.name}", GRAFANA_LINK.sub("", file.read_text()))
     for name, found in targets(plan).items():
         layout.configure(f"prometheus/targets/{name}.json", json.dumps(found, indent=2) + "\n")

@@ -10,7 +10,7 @@ from quicksand.runtimes.native import firewall, jobs, passwords, postgres
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
-from quicksand.stack import probes
+from quicksand.stack import JOB_SECONDS, probes
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -53,7 +53,7 @@ def migrate(layout: Layout, plan: Plan, service: str, *, while_serving: bool = F
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
     options = ["--while-serving"] if while_serving else []
     command: list[str | Path] = [PYTHON, "-m", "chassis", "migrate", service, *options]
-    return jobs.run(layout, f"migrate-{service}", command, env=variables).strip()
+    return jobs.run(layout, f"migrate-{service}", command, env=variables, timeout_seconds=JOB_SECONDS).strip()
 
 
 def simulators(layout: Layout, plan: Plan) -> list[Program]:

@@ -8,10 +8,9 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from quicksand.runtimes import docker
-from quicksand.runtimes.docker.containers import JOB_SECONDS
 from quicksand.runtimes.swarm import api
 from quicksand.runtimes.swarm.retries import ASK_SECONDS, POLL_SECONDS, insist
-from quicksand.stack import StackError
+from quicksand.stack import JOB_SECONDS, StackError
 
 ATTEMPTS = 3  # the first may fail because a server has just restarted
 START_SECONDS = 300.0

@@ -14,6 +14,7 @@ from quicksand.runtimes.swarm.clusters import MEMBERS, PEERS, refuse_project
 from quicksand.stack import DEFAULT_STACK, StackError
 
 SERVICE = "label=com.docker.swarm.service.name"
+NODE = "{{.Hostname}} {{.Status}}"
 SECONDS = 300.0  # until RabbitMQ has forgotten a member: for each queue it looks for the lost one first
 
 
@@ -26,10 +27,23 @@ def main() -> None:
     arguments = parser.parse_args()
     try:
         refuse_project()
-        expect(arguments.stack, arguments.number, docker.at(arguments.manager))
+        ask = docker.at(arguments.manager)
+        refuse_ready(arguments.number, ask)
+        expect(arguments.stack, arguments.number, ask)
     except StackError as error:
         sys.exit(str(error))
     print(f"join an empty node, and label it: docker node update --label-add quicksand={arguments.number} NAME")
+
+
+def refuse_ready(number: int, ask: Callable[..., str]) -> None:
+    """Raises `StackError` if a node with this label is up: while another is lost, the clusters need it for a quorum."""
+    for line in ask("node", "ls", f"--filter=node.label=quicksand={number}", "--format", NODE).splitlines():
+        host, _, status = line.partition(" ")
+        if status == "Ready":
+            raise StackError(
+                f"node {number} is {host}, which is up: name the lost node's number, or first remove this node's label"
+                f" with docker node update --label-rm quicksand {host}"
+            )
 
 
 def expect(stack: str, number: int, ask: Callable[..., str]) -> None:
