@@ -1,19 +1,25 @@
 """However a drill ends, its fault is undone or reported, and a run that was cut short does not pass."""
 
 import asyncio
+import os
+import signal
+import subprocess
 import threading
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 from math import inf
 from types import SimpleNamespace
 
 import pytest
 from load_kit import plan
 
+from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.control_room.room import Room
 from quicksand.drill import chaos
+from quicksand.drill.declared import chosen
 from quicksand.drill.faults import Broken, each
 from quicksand.drill.journal import Journal
 from quicksand.drill.recovery import Recovery, Sample
+from quicksand.drill.safety import confirm_production
 from quicksand.load.run import _beside
 from quicksand.stack import StackError
 
@@ -143,3 +149,58 @@ def test_samples_from_before_a_fault_took_effect_are_no_recovery(samples, inject
     recovery = SimpleNamespace(pause_seconds=1)
     recovery._samples = [Sample(at, each == "+") for at, each in enumerate(samples) if each != " "]
     assert Recovery._recovered(recovery, 0, injected) == seconds
+
+
+UNDOING = """
+import asyncio, os, subprocess, sys
+from quicksand.clients.command import sentences
+from quicksand.drill.safety import run_to_undo
+from quicksand.runtimes import docker
+
+async def fault():
+    try:
+        print("in", flush=True)
+        await asyncio.Event().wait()
+    finally:
+        undo = "print('undoing', flush=True); input(); print('undone')"
+        await asyncio.to_thread(subprocess.run, [sys.executable, "-c", undo], check=True)
+        docker._binary = lambda: sys.executable
+        assert int(docker.run("-c", "import os; print(os.getpgrp())")) != os.getpgrp()
+
+with sentences():
+    run_to_undo(fault())
+"""
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP])
+def test_a_signal_starts_the_undo_and_a_second_one_does_not_end_it(number):
+    pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+    command = ["env", "--default-signal=HUP", PYTHON, "-c", UNDOING]
+    with subprocess.Popen(command, **pipes, text=True, start_new_session=True) as process:
+        for line in ("in\n", "undoing\n"):
+            assert process.stdout.readline() == line
+            os.killpg(process.pid, number)  # as a terminal does
+        printed, errors = process.communicate("\n")
+    assert (process.returncode, printed, "faults are removed" in errors) == (2, "undone\n", True), errors
+
+
+@pytest.mark.parametrize(("typed", "goes_on"), [("shop", True), ("yes", False), (None, True)])
+def test_a_user_confirms_a_fault_in_production_and_a_script_is_warned(monkeypatch, capsys, typed, goes_on):
+    monkeypatch.setenv("CONFIRM", "")
+    monkeypatch.setattr("sys.stdin", SimpleNamespace(isatty=lambda: typed is not None))
+    monkeypatch.setattr("builtins.input", lambda _: typed)
+    confirm_production(SimpleNamespace(name="lab", in_production=False))
+    with nullcontext() if goes_on else pytest.raises(StackError, match="nothing was injected"):
+        confirm_production(SimpleNamespace(name="shop", in_production=True))
+    assert ("warning: 'shop' is in production" in capsys.readouterr().err) == (typed is None)
+
+
+@pytest.mark.parametrize(
+    ("drill", "file", "setting"),
+    [
+        ("redis-full", "redis/redis.conf", "maxmemory"),
+        ("broker-full", "rabbitmq/rabbitmq.conf", "vm_memory_high_watermark.absolute ="),
+    ],
+)
+def test_a_drill_restores_the_configured_memory_limit(drill, file, setting):
+    assert f"{setting} {chosen([drill])[0].fault.end[-1]}" in (INFRA / file).read_text().splitlines()

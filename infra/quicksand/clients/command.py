@@ -18,8 +18,10 @@ __all__ = ["CANNOT", "Parser", "positive", "sentences"]
 
 @contextmanager
 def sentences() -> Iterator[None]:
-    """Inside, what cannot be done is one sentence and exit status 2. SIGTERM undoes what was done, as Ctrl-C does."""
+    """Inside, what cannot be done is one sentence and exit status 2. SIGTERM and SIGHUP act as Ctrl-C does."""
     before = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
+    if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:  # `nohup` ignores it
+        before[signal.SIGHUP] = signal.signal(signal.SIGHUP, _hang_up)
     signal.signal(signal.SIGINT, signal.default_int_handler)  # which a script's background job has ignored until now
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     try:
@@ -40,6 +42,11 @@ def sentences() -> Iterator[None]:
             signal.signal(number, handler)
     print(words, file=sys.stderr)
     sys.exit(CANNOT)
+
+
+def _hang_up(number: int, _: object) -> None:
+    signal.signal(number, signal.SIG_IGN)  # the shell sends one, and the kernel another
+    signal.raise_signal(signal.SIGINT)
 
 
 def positive(text: str) -> float:

@@ -23,6 +23,7 @@ from quicksand.drill.declared import Drill, chosen, drills
 from quicksand.drill.extension import scenario
 from quicksand.drill.faults import Fault
 from quicksand.drill.running import load_options, loaded, stack_option
+from quicksand.drill.safety import confirm_production, run_to_undo
 from quicksand.drill.session import Session
 from quicksand.load.profiles import PROFILES
 from quicksand.load.runs import RUNS
@@ -113,17 +114,16 @@ def _fault(arguments: argparse.Namespace) -> int:
     stack = Target.find(arguments.stack).stack
     (drill,) = chosen([arguments.name])
     drill.fault.check(stack)
-    asyncio.run(_broken(drill.fault, stack, arguments.seconds))
+    confirm_production(stack)
+    run_to_undo(_broken(drill.fault, stack, arguments.seconds))
     return 0
 
 
 async def _broken(fault: Fault, stack: Stack, seconds: float) -> None:
-    print(f"fault in: {fault}", flush=True)
-    try:
-        async with fault.at_work(stack):
-            await asyncio.sleep(seconds if fault.lasts else 0)
-    finally:
-        print("fault out")
+    async with fault.at_work(stack):
+        print(f"fault in: {fault}", flush=True)
+        await asyncio.sleep(seconds if fault.lasts else 0)
+    print("fault out")
 
 
 def _chaos(arguments: argparse.Namespace) -> int:

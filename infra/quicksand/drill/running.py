@@ -1,13 +1,13 @@
 """Runs a drill, chaos or a project's own experiment beside a load, with the options that these commands share."""
 
 import argparse
-import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 from quicksand.base.project import PROJECT
 from quicksand.clients.command import Parser, positive
+from quicksand.drill.safety import confirm_production, run_to_undo
 from quicksand.load.arrivals import Phase
 from quicksand.load.profiles import PROFILES, Gates, Profile
 from quicksand.load.report import page
@@ -58,11 +58,12 @@ def loaded(
 
     `options` are for the load script. Raises `StackError` if the run cannot be made.
     """
+    confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
     directory = new_directory(arguments.id, name)
     with alone(target.stack.name):
         wish = Wish(profile, directory, arguments.rate, seconds=None, seed=arguments.seed)
-        verdict = asyncio.run(run(target, wish, act, panels))
+        verdict = run_to_undo(run(target, wish, act, panels))
     failed = [f"{check.name}: {check.found}, wanted: {check.wanted}" for check in verdict.checks if not check.ok]
     print("\n".join([*failed, *verdict.broken, *verdict.doubts] or ["every invariant holds"]))
     print(f"{verdict.outcome}; report: {page.write(directory)}")
