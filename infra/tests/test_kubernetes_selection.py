@@ -5,7 +5,7 @@ import pytest
 from quicksand.base.errors import StackError
 from quicksand.ops import starting
 from quicksand.runtimes import select
-from quicksand.runtimes.kubernetes import target
+from quicksand.runtimes.kubernetes import install, target
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import remembered
 
@@ -61,3 +61,15 @@ def test_the_options_of_one_cluster_are_not_used_for_another(monkeypatch):
     monkeypatch.setenv(target.CONTEXT, "other")
     monkeypatch.setenv(target.NAMESPACE, "ours")
     assert target.find(NAME) == target.Target("other", "ours")
+
+
+def test_a_release_leaves_production_only_if_the_shell_or_the_values_say_so(monkeypatch):
+    monkeypatch.delenv("ENVIRONMENT", raising=False)
+    monkeypatch.setattr(install, "_deployed_values", lambda *_: {"environment": "production", "existingSecret": "x"})
+    values = {"environment": "development", "existingSecret": "x"}
+    with pytest.raises(StackError, match="is in production, and this shell is not"):
+        install._refuse_forgotten_variables(None, NAME, values, {})
+    install._refuse_forgotten_variables(None, NAME, values | {"environment": "production"}, {})
+    install._refuse_forgotten_variables(None, NAME, values, {"environment": "development"})
+    monkeypatch.setenv("ENVIRONMENT", "development")
+    install._refuse_forgotten_variables(None, NAME, values, {})
