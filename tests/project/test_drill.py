@@ -53,7 +53,13 @@ def test_a_custom_kind_of_fault_is_injected_and_undone(hotel, extended):
     module, drill = extended
     module.write_text(FAULTS)
     drill.write_text("fault: {flag: read-only}")
-    assert "read-only is on\nread-only is off\n" in quicksand(hotel, "fault", "redis-full", "--seconds", "0.1")
+    lines = quicksand(hotel, "fault", "redis-full", "--seconds", "0.1").splitlines()
+    assert [line.partition(":")[0] for line in lines] == [
+        "read-only is on",
+        "fault in",
+        "read-only is off",
+        "fault out",
+    ]
 
 
 def test_a_wrong_module_is_named_and_hides_no_drill(hotel, extended):
