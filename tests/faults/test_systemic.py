@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 
 import pytest
@@ -14,6 +14,7 @@ from outside.meters import Meters
 from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.base.services import SERVICES
+from quicksand.drill.faults import Broken
 
 pytestmark = pytest.mark.long
 
@@ -33,6 +34,16 @@ async def revoked(system: System, service: str, right: str) -> AsyncIterator[Non
         yield
     finally:
         await asyncio.to_thread(run, f"GRANT {right} TO {service}_app")
+
+
+@asynccontextmanager
+async def an_order_in_flight(system: System) -> AsyncIterator[None]:
+    """Inside, an accepted order waits for the payment service."""
+    async with Broken(action="freeze", targets=("payment*",)).at_work(system.stack):
+        count = partial(system.books.value, "orders", "SELECT count(*) FROM orders")
+        before = await count()
+        await eventually(count, lambda now: now > before)
+        yield
 
 
 async def shows(system: System, service: str, metric: str, **labels: str) -> None:
@@ -63,7 +74,9 @@ async def test_a_revoked_right_leaves_nothing_to_a_person(
         system.undisturbed()  # no mail may be sent twice
     async with system.ordering(ORDERS, tokens=PAID):
         await eventually(lambda: system.books.value("payments", "SELECT count(*) FROM payments"), bool)
-        async with revoked(system, service, right):
+        async with AsyncExitStack() as fault:
+            async with an_order_in_flight(system):  # without some rights, no further order is accepted
+                await fault.enter_async_context(revoked(system, service, right))
             await shows(system, service, metric, **labels)
             await asyncio.sleep(3)  # longer than an effect's lease
 

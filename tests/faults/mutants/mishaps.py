@@ -16,6 +16,7 @@ from chassis.http import routes
 from chassis.messaging.consuming import handling
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Envelope
+from chassis.resilience.breaker import Breaker
 from chassis.webhooks import Delivery
 from faults.mutants.patching import around, relayed
 from faults.mutants.victims import of_order, remember
@@ -41,7 +42,8 @@ def install(service: str, scenarios: dict[str, str]) -> None:
     else:
         around(handling, "handle_one", _learning)
     if service == "payment":
-        around(Charger, "perform", _seen_as_alive)
+        # Each victim's charge must reach the provider, although the others' charges and voids fail.
+        around(Breaker, "_tripped", lambda _: lambda _: False)
         _keep_waiting(scenario)
         _lose_responses(scenario)
         _lose_webhooks(scenario)
@@ -90,18 +92,6 @@ def _hold_back(scenario: ScenarioOf) -> None:
 
     around(routes, "_alone", attempting)
     relayed(sent)
-
-
-def _seen_as_alive(perform: Callable[..., Awaitable[Any]]) -> Any:
-    """Whatever fails, the breaker stays closed: each of the victims is to be charged, not the first few."""
-
-    async def performed(charger: Charger, effect: ChargeCard, attempt: Attempt) -> Any:
-        try:
-            return await perform(charger, effect, attempt)
-        except RetryableError as error:
-            raise RetryableError(str(error), alive=True) from error
-
-    return performed
 
 
 def _keep_waiting(scenario: ScenarioOf) -> None:
