@@ -106,7 +106,7 @@ def install_pinned(project: Path) -> bool:
             unpack(files, sorted(_line(files, file) for file in files.rglob("*") if file.is_file()), stamp.parent)
         write(stamp, pinned)
     except (ValueError, KeyError, TypeError):
-        raise PinError(f"{lock} is damaged: restore it from git, or write it anew with quicksand upgrade") from None
+        raise PinError(f"{lock} is damaged: restore it from git, or rewrite it with quicksand upgrade") from None
     except (OSError, zipfile.BadZipFile) as error:
         raise PinError(f"the version that {lock} pins cannot be installed: {error}") from None
     return True

@@ -28,7 +28,7 @@ from quicksand.topology.files import read_definitions
 # What a machine that is busy with other things answers, whatever its passwords are.
 BUSY = {
     "the service is overloaded; try again",
-    "the service has more to do than it can do in time; try again",
+    "the service is overloaded, so the edge shed this request; try again",
     "events of accepted requests are not published yet; try again",
     "accepted requests take too long to complete; try again",
 }

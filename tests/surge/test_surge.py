@@ -39,7 +39,7 @@ REFUSED_SECONDS = 0.05
 AS_BEFORE = 1.5
 AFTERWARDS_SECONDS = 120
 REFUSALS = (429, 503)
-BY_THE_EDGE = b"more to do than it can do in time"
+BY_THE_EDGE = b"the edge shed this request"
 PASSED_SHARE = 0.35  # refusals that the edge's throttle leaves to others, for each accepted order
 # With so much time for an answer, the service lets in more than the edge sends it at once, as it does on fast cores.
 PATIENT = {"order": {"QS_SHEDDING_TARGET_SECONDS": "10"}}

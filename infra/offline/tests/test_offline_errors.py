@@ -47,7 +47,7 @@ def test_a_wrong_word_is_answered_with_the_right_ones(script: str, usage: str) -
 
 def test_an_engine_elsewhere_that_is_down_is_not_replaced_by_one_here() -> None:
     result = run("engine", "start", DOCKER_HOST=f"tcp://{NOBODY_LISTENS}")
-    assert "does not answer: start that engine, or unset DOCKER_HOST" in sentence(result)
+    assert "is unreachable: start that engine, or unset DOCKER_HOST" in sentence(result)
 
 
 def test_building_without_an_engine_names_the_command_that_starts_one() -> None:

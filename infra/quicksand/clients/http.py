@@ -44,7 +44,7 @@ async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object
         async with client.request(method, url, json=body, params=query) as answer:
             if answer.status != 200:
                 kind = {404: NotThereError, 500: CrashedError}.get(answer.status, StackError)
-                raise kind(f"{url} answered {answer.status}: {(await answer.text())[:200]}")
+                raise kind(f"{url} responded {answer.status}: {(await answer.text())[:200]}")
             return await answer.json()
     except (aiohttp.ClientError, TimeoutError, ValueError) as error:
         raise StackError(

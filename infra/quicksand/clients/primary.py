@@ -27,7 +27,7 @@ async def primary(addresses: Addresses) -> AsyncIterator[Node]:
             try:
                 connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)
             except FAILURES as error:
-                answers.append(f"{address}: {str(error) or 'no answer'}")
+                answers.append(f"{address}: {str(error) or 'no response'}")
                 continue
             opened.append(connection)
             if not is_replica(connection):

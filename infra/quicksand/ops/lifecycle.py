@@ -210,7 +210,7 @@ def _rotate(arguments: argparse.Namespace) -> None:
     if {TOKENS, ALL} & {*kinds}:
         print("tokens are signed with a new key; those signed with the one before are valid until the next rotation")
     if {*kinds} != {TOKENS}:
-        print("the old passwords are refused")
+        print("the old passwords are rejected")
 
 
 def _secrets(arguments: argparse.Namespace) -> None:

@@ -60,6 +60,9 @@ async def test_verify_retries_its_read_of_the_queues():
         with responding(500, 500, 500, 200) as (api, _):
             assert await broker.Broker(api.url, client, {}).unacknowledged() == 0
         for statuses in ([500] * 4, [500, 403]):
-            with responding(*statuses, 200) as (api, left), pytest.raises(StackError, match=f"answered {statuses[-1]}"):
+            with (
+                responding(*statuses, 200) as (api, left),
+                pytest.raises(StackError, match=f"responded {statuses[-1]}"),
+            ):
                 await broker.Broker(api.url, client, {}).unacknowledged()
             assert left == [200]

@@ -85,7 +85,7 @@ class Api:
         """The mails from the ID `first` to `last` as they came over the wire, a character for each byte."""
         first, last = (_number(request.query_params.get(name)) for name in ("first", "last"))
         if not first or not last:
-            raise BadRequest("first and last must be IDs of mails")
+            raise BadRequest("first and last must be IDs of emails")
         sources = self._mailbox.sources(first, last, MOST_SOURCES)
         return JSONResponse({f"{number:022d}": raw.decode("latin-1") for number, raw in sources.items()})
 

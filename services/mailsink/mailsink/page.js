@@ -43,6 +43,6 @@ async function look() {
 $("to").value = new URLSearchParams(location.search).get("to") ?? "";
 $("to").oninput = () => look().catch(() => {});
 for (;;) {
-  await look().catch((error) => say(`The mail server does not answer: ${error.message}`, "bad"));
+  await look().catch((error) => say(`The mail server is unreachable: ${error.message}`, "bad"));
   await new Promise((wake) => setTimeout(wake, EVERY_MS));
 }

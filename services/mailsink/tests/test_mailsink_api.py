@@ -229,7 +229,7 @@ async def test_sources_are_read_together_and_stay_unread(http: aiohttp.ClientSes
     assert {id_: len(source) for id_, source in sources.items()} == {one["ID"]: one["Size"] for one in listed}
     assert (await get(http, "/api/v1/messages"))["unread"] == 3
     async with http.get("/api/v1/sources?first=1") as response:
-        assert (response.status, await response.text()) == (400, "first and last must be IDs of mails")
+        assert (response.status, await response.text()) == (400, "first and last must be IDs of emails")
 
 
 async def test_the_html_part_is_shown_in_a_sandbox(http: aiohttp.ClientSession) -> None:

@@ -15,7 +15,7 @@ router = APIRouter(prefix="/notifications", route_class=ServiceRoute)
 
 
 class NotificationOut(BaseModel, from_attributes=True):
-    """A mail as its customer may see it."""
+    """An email as its customer may see it."""
 
     id: UUID
     kind: Kind
@@ -33,7 +33,7 @@ class Notifications(BaseModel):
 async def list_notifications(
     order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
 ) -> Notifications:
-    """The mails about an order of the caller."""
+    """The emails about one of the caller's orders."""
     wanted = select(Notification).where(Notification.order_id == order_id, Notification.customer == customer)
     found = (await query.scalars(wanted.order_by(Notification.kind))).all()
     return Notifications(notifications=[NotificationOut.model_validate(row) for row in found])

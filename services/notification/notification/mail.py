@@ -81,7 +81,7 @@ class Mailer:
             client.close()  # it may have reached the server's limit of mails for one session
             if reused:  # only a new connection shows whether the reply is about the sender
                 reply = f"{code} {printable(text)}"
-                raise RetryableError(f"the mail server answered {reply} on a reused connection", alive=True)
+                raise RetryableError(f"the mail server replied {reply} on a reused connection", alive=True)
             return _rejection(code, text, of_mail=False)
         answer = asyncio.create_task(self._finish(client, recipient, mail.message))
         if (left := prompt - asyncio.get_running_loop().time()) > 0:
@@ -177,12 +177,12 @@ def _rejection(code: int, message: str, *, of_mail: bool) -> str:
         raise RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
     reply = f"{code} {printable(message)}"
     if code == NOT_LOGGED_IN:
-        raise RetryableError(f"the mail server answered {reply}: set QS_SMTP_TLS and QS_SMTP_USER")
+        raise RetryableError(f"the mail server replied {reply}: set QS_SMTP_TLS and QS_SMTP_USER")
     if code >= PERMANENT:
         return reply
     if of_mail and code != UNAVAILABLE:  # mailbox busy, greylisted
-        raise DeferredError(f"the mail server answered {reply}", alive=True)
-    raise RetryableError(f"the mail server answered {reply}")  # it concerns all mails, so the circuit breaker counts it
+        raise DeferredError(f"the mail server replied {reply}", alive=True)
+    raise RetryableError(f"the mail server replied {reply}")  # it concerns all mails, so the circuit breaker counts it
 
 
 async def connect(server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:

@@ -90,7 +90,7 @@ async def to() -> AsyncIterator[Open]:
 
 async def test_a_temporary_refusal_in_another_encoding_is_tried_later(to: Open) -> None:
     mailer = await to(Scripted(b"450 Bo\xeete pleine"))
-    with pytest.raises(RetryableError, match=r"answered 450 Bo\?te pleine"):
+    with pytest.raises(RetryableError, match=r"replied 450 Bo\?te pleine"):
         await mailer.send(MAIL)
     assert await mailer.send(MAIL) is None
 

@@ -74,7 +74,7 @@ router = APIRouter(prefix="/orders", route_class=OrderRoute)
 
 
 class Line(BaseModel, extra="forbid"):
-    """A product wanted, and how many of it."""
+    """A SKU and the quantity to order."""
 
     sku: SKU
     quantity: int = Field(ge=1, le=MAX_QUANTITY, strict=True)
@@ -158,7 +158,7 @@ async def place_order(
     partitions: Annotated[Partitions, provided(Partitions)],
     response: Response,
 ) -> OrderAccepted:
-    """Accept an order: it is paid for, confirmed and announced from here on without the client."""
+    """Accept an order. Payment, confirmation and email follow asynchronously."""
     order = await Order.place(
         changes,
         id_,

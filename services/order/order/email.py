@@ -28,7 +28,7 @@ _DOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
 _ENCODED_WORD = re.compile(r"=\?[^?]+\?[bq]\?[^?]*\?=", re.IGNORECASE)
 DOCUMENTED = {
     "pattern": f"^{_NAME.pattern}@{_DOMAIN.pattern}$",
-    "description": "A domain in another script than ASCII is taken, too, and a name in quotation marks.",
+    "description": "Internationalized domains and quoted local parts are accepted.",
 }
 
 

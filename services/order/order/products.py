@@ -59,7 +59,7 @@ def product_name(text: str) -> str:
 
 
 class ProductIn(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMPLE]}):
-    """A product as the shop describes it; `stocked` counts everything ever put on the shelf."""
+    """A product as the shop describes it; `stocked` counts all units: available, reserved and sold."""
 
     name: Annotated[str, Field(min_length=1, max_length=200, pattern=f"^{PRINTABLE}+$"), typed(product_name)]
     price_cents: int = Field(ge=1, le=MAX_PRICE_CENTS, strict=True, description=MINOR_UNIT)
@@ -68,7 +68,7 @@ class ProductIn(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMP
 
 
 class ProductOut(BaseModel, from_attributes=True):
-    """A product as everybody sees it."""
+    """A product's public fields."""
 
     sku: str
     name: str
@@ -77,14 +77,14 @@ class ProductOut(BaseModel, from_attributes=True):
 
 
 class ProductPage(BaseModel):
-    """Products by code; `cursor` asks for the next page and is absent on the last."""
+    """Products by SKU; `cursor` asks for the next page and is absent on the last."""
 
     products: list[ProductOut]
     cursor: str | None = None
 
 
 class StockOut(BaseModel, from_attributes=True):
-    """How many there are this moment."""
+    """A product's current stock, in units."""
 
     sku: str
     stocked: int
@@ -109,7 +109,7 @@ PRODUCTS = CachedRows("products", load_product, load_skus)
 
 @router.put("/{sku}")
 async def put_product(_: AdminId, sku: SKUInPath, body: ProductIn, transaction: CurrentTransaction) -> ProductOut:
-    """Create or change a product and how many were stocked; what is reserved or sold stays so."""
+    """Create or update a product and its stock. Reserved and sold units do not change."""
     version = await transaction.scalar(PUT_PRODUCT, {"sku": sku, **body.model_dump(exclude={"stocked"})})
     await invalidate(transaction, PRODUCTS.name, sku, version)
     if await transaction.scalar(PUT_STOCK, {"sku": sku, "stocked": body.stocked}) is None:
@@ -125,7 +125,7 @@ async def list_products(
     cursor: SKU | None = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> Response:
-    """What is sold."""
+    """The product catalogue."""
     wanted = select(Product).order_by(Product.sku).limit(limit + 1)
     if cursor is not None:
         wanted = wanted.where(Product.sku > cursor)
@@ -150,7 +150,7 @@ async def read_product(
 @router.get("/{sku}/stock")
 @anonymous
 async def read_stock(sku: SKUInPath, query: FreshQuery, response: Response) -> StockOut:
-    """Its stock, live."""
+    """A product's current stock, not cached."""
     response.headers["Cache-Control"] = "no-store"
     stock = await query.get(Stock, sku)
     if stock is None:

@@ -23,7 +23,7 @@ router = APIRouter(prefix="/orders", route_class=ServiceRoute)
 
 
 class Timeline(BaseModel):
-    """An order and what became of it. A part that did not come in time is null, and its service is in `missing`."""
+    """An order with its payment and emails. A part that is unavailable is null, and its service is in `missing`."""
 
     order: OrderOut
     payments: list[dict[str, Any]] | None
@@ -56,7 +56,7 @@ async def read_timeline(
     reading: CurrentReading,
     peers: Annotated[Peers, provided(Peers)],
 ) -> Timeline:
-    """What every service knows of one order of the caller."""
+    """One of the caller's orders, with its payment and emails."""
     questions = {
         part: asyncio.create_task(_ask(peer, f"/{part}?order_id={order_id}", part, request))
         for part, peer in peers.by_part.items()

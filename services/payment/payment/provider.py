@@ -106,7 +106,7 @@ class Provider(Gateway):
             async with asyncio.timeout(self.read_seconds):
                 return await self._ask(model, "GET", path)
         except TimeoutError as error:
-            raise RetryableError(f"the provider did not answer within {self.read_seconds:g} s") from error
+            raise RetryableError(f"the provider did not respond within {self.read_seconds:g} s") from error
 
     async def _ask(
         self,
@@ -126,13 +126,13 @@ class Provider(Gateway):
         status = answer.status
         tracing.annotate({"http.request.method": method, "url.path": path, "http.response.status_code": status})
         if status in (408, 425, 429) or status >= 500:
-            raise RetryableError(f"the provider answered {status}")
+            raise RetryableError(f"the provider responded {status}")
         if status >= 400:
-            raise RejectedError(f"the provider answered {status}: {content.decode(errors='replace')[:500]}", status)
+            raise RejectedError(f"the provider responded {status}: {content.decode(errors='replace')[:500]}", status)
         try:
             return model.model_validate_json(content)
         except ValidationError as error:
-            raise RetryableError(f"the provider's answer {status} is no {model.__name__}") from error
+            raise RetryableError(f"the provider's response {status} is not a {model.__name__}") from error
 
 
 def _reject_foreign(id_: str | None) -> None:

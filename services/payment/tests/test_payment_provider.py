@@ -89,7 +89,7 @@ async def test_when_the_provider_has_forgotten_its_connections_one_call_fails_an
 ) -> None:
     """As when it is frozen, or its host is lost. While the first call waits, the others become too old."""
     server.forget()
-    with pytest.raises(RetryableError, match="did not answer within 2 s"):
+    with pytest.raises(RetryableError, match="did not respond within 2 s"):
         await provider.look_up(uuid4())
     assert await provider.look_up(uuid4()) is None
 

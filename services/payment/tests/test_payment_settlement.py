@@ -335,7 +335,7 @@ async def test_a_look_up_has_a_time_limit(
     await book(database, "captured")
     provider.read_seconds = 0.2
     async with slow(running, 2000):
-        with pytest.raises(RetryableError, match=r"did not answer within 0\.2 s"):
+        with pytest.raises(RetryableError, match=r"did not respond within 0\.2 s"):
             await settle(database, provider, today)
 
 

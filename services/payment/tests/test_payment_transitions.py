@@ -197,7 +197,7 @@ class Rejecting(Provider):
     """A provider that answers every charge with a 4xx: a rotated credential, a wrong route."""
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
-        raise RejectedError(f"the provider answered 401 for {key}")
+        raise RejectedError(f"the provider responded 401 for {key}")
 
 
 async def rejected_charge(transaction: Transaction, number: int) -> Payment:

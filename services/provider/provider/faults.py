@@ -69,12 +69,12 @@ class Mishaps:
         """Be down, be slow, fail: raises `Mishap` before anything is done."""
         faults = self.faults
         if faults.down:
-            raise Mishap("down", 503, "the provider is down: a fault was asked for")
+            raise Mishap("down", 503, "the provider is down: an injected fault")
         delay_ms = faults.latency_ms + faults.jitter_ms * random.random()  # noqa: S311  a fault, not a secret
         if delay_ms:
             await self._delay(delay_ms / 1000)
         if _happens(faults.error_rate):
-            raise Mishap("error_rate", 500, "the provider failed before any money moved: a fault was asked for")
+            raise Mishap("error_rate", 500, "the provider failed before any money moved: an injected fault")
 
     async def before_charge(self, payment_token: str, key: str) -> None:
         """What test tokens do to a charge: one to every attempt, two to the first."""

@@ -50,6 +50,6 @@ async function look() {
 }
 
 for (;;) {
-  await look().catch(() => say("The provider does not answer.", "bad"));
+  await look().catch(() => say("The provider is unreachable.", "bad"));
   await new Promise((wake) => setTimeout(wake, EVERY_MS));
 }

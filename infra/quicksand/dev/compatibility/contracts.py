@@ -68,7 +68,7 @@ def _answered(name: str, old: tuple[Document, Document], new: tuple[Document, Do
             continue
         same = new[1]["responses"].get(status)
         if same is None:
-            yield f"{name}: does not answer {status}"
+            yield f"{name}: does not respond with {status}"
             continue
         yield from (
             f"{name}: {status} without the header {header}"

@@ -121,7 +121,7 @@ def _edge() -> str:
     lines = [
         f"EDGE_SERVICES: ${{EDGE_SERVICES:-{','.join(SERVICES)}}}  # {ROUTES}",
         f'EDGE_PROBE: "{probe}"  # what its health check requests once',
-        f"EDGE_ROOM: {ROOM}:8080 resolvers docker init-addr none  # where the control room answers, in development",
+        f"EDGE_ROOM: {ROOM}:8080 resolvers docker init-addr none  # the control room's address, in development",
         *(f"{variable}: ${{{variable}}}" for variable in linked),
     ]
     return _frontends(".") + "    environment:\n" + "".join(f"      {line}\n" for line in lines)

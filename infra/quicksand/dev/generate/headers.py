@@ -14,18 +14,18 @@ KEY = {
     "name": idempotency.HEADER,
     "in": "header",
     "required": True,
-    "description": "New for each command. The same request with the same key gets the first one's response again.",
+    "description": "Unique for each command. A retry with the same key and content gets the first response.",
     "schema": {"type": "string", "minLength": 1, "maxLength": idempotency.MAX_LENGTH},
 }
 SEEN = {
     "name": consistency.HEADER,
     "in": "header",
     "required": False,
-    "description": "From the response to a command: the answer has at least what that has changed.",
+    "description": "The token from a command's response. The read then includes that write (read-your-writes).",
     "schema": TEXT,
 }
-CORRELATION = {"X-Correlation-Id": {"description": "The request's name in logs and traces.", "schema": UUID}}
-BODY = "JSON in UTF-8, not compressed, at most 65536 bytes. No member twice, no integer beyond 2^53 - 1."
+CORRELATION = {"X-Correlation-Id": {"description": "The request's ID in logs and traces.", "schema": UUID}}
+BODY = "JSON in UTF-8, not compressed, at most 65536 bytes. No duplicate keys, no integer beyond 2^53 - 1."
 
 
 def complete(operation: dict[str, Any], route: APIRoute) -> None:
@@ -43,8 +43,8 @@ def complete(operation: dict[str, Any], route: APIRoute) -> None:
         operation["parameters"] = [*operation.get("parameters", []), *added]
     answered = dict(CORRELATION)
     if reads:
-        answered[SERVED_BY_HEADER] = {"description": "The database node, or the cache, that answered.", "schema": TEXT}
+        answered[SERVED_BY_HEADER] = {"description": "The database node or cache that served it.", "schema": TEXT}
     else:
-        answered[consistency.HEADER] = {"description": "For queries that must see this change.", "schema": TEXT}
+        answered[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
     success = operation["responses"][str(route.status_code or 200)]
     success["headers"] = {**success.get("headers", {}), **answered}

@@ -21,9 +21,9 @@ from quicksand.dev.generate.headers import TEXT, complete
 PATTERNS = ["docs/openapi/*.json"]
 PAGES = "infra/edge/pages"
 ABOUT = """\
-Every error is a problem document (RFC 9457) whose `detail` says what to do. A command answers with an
-`X-Consistency-Token`; who sends it with a query sees what the command has changed. A query parameter that a path does
-not have is refused if it would select, sort or page; others are ignored. A slash at the end of a path means nothing.
+Every error is a problem document (RFC 9457) whose `detail` says what to do. A command responds with an
+`X-Consistency-Token`: send it with later queries to read your writes. An unknown query parameter is rejected if it
+would filter, sort or paginate, and ignored otherwise. A trailing slash is ignored.
 """
 BEARER = {
     "type": "http",
@@ -38,7 +38,7 @@ PROBLEM = {
     "properties": {"type": TEXT, "title": TEXT, "status": {"type": "integer"}, "detail": TEXT},
 }
 REFUSED = {
-    "description": "Refused, or failed.",
+    "description": "The request was rejected, or failed.",
     "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}},
 }
 WITHOUT_ROUTES = {"app", "__main__", "migrations"}  # the first two read the environment when they are imported

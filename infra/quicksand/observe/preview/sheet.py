@@ -119,7 +119,7 @@ def _named(faults: Lines) -> str:
     found = sorted((run.start, run.end, name) for name, series in faults for run in runs(series))
     shown = [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[:MOST_FAULTS]]
     more = [f"{len(found) - MOST_FAULTS} more"] if len(found) > MOST_FAULTS else []
-    return ", ".join(shown + more) or "faults at work, of which there were none"
+    return ", ".join(shown + more) or "active faults (none)"
 
 
 def _clock(time: float) -> str:

@@ -59,7 +59,7 @@ def _management(addresses: Addresses, repair: str) -> list[Finding]:
     except ManagementError as error:
         advice = "correct MANAGEMENT_URL, or import the definitions below"
         return [Finding(ok=False, sentence=f"{server} cannot be used: {error}; {advice}", repair=repair)]
-    return [Finding(ok=True, sentence=f"{server} answers {drift.USER}")]
+    return [Finding(ok=True, sentence=f"{server} accepts {drift.USER}")]
 
 
 def main() -> None:

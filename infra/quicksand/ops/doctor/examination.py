@@ -148,7 +148,7 @@ async def _databases(
     except StackError as error:
         found.append(broken("postgres", str(error), "NoPrimary"))
     except FAILURES as error:
-        what = f"the {PROJECT.subjects} cannot be read: {str(error) or 'no answer'}"
+        what = f"the {PROJECT.subjects} cannot be read: {str(error) or 'no response'}"
         found.append(broken("postgres", what, "PoolExhausted"))
     return found, None
 

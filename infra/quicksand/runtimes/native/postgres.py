@@ -144,7 +144,7 @@ def execute(
     except subprocess.CalledProcessError as error:
         raise StackError(f"{node} refused: {error.stderr.strip()}") from None
     except subprocess.TimeoutExpired:
-        raise StackError(f"{node} did not answer within {timeout_seconds:.0f} s") from None
+        raise StackError(f"{node} did not respond within {timeout_seconds:.0f} s") from None
     return done.stdout
 
 

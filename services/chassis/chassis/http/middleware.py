@@ -83,7 +83,7 @@ class Telemetry:
                 metrics.HTTP_DURATION.labels(route, method, status).observe(seconds, tracing.exemplar())
                 self._failures.record(scope, route, method, status)
                 found: tracing.Attributes = {"http.route": route, "http.response.status_code": status}
-                failure = f"answered {status}" if status >= 500 else None
+                failure = f"responded {status}" if status >= 500 else None
                 tracing.annotate(found, name=f"{method} {route}", error=failure)
 
 

@@ -31,7 +31,7 @@ POLICY = Policy(
 
 class PeerError(aiohttp.ClientError):
     def __init__(self, name: str, status: int) -> None:
-        super().__init__(f"{name} answered {status}")
+        super().__init__(f"{name} responded {status}")
         self.at_fault = status >= 500 or status == 429
 
 

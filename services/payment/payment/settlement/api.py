@@ -16,7 +16,7 @@ Kind = Literal["capture", "refund"]
 
 
 class TotalOut(BaseModel):
-    """What one book says: ours, or theirs."""
+    """The totals of one ledger: ours or the provider's."""
 
     book: Literal["ours", "theirs"]
     kind: Kind
@@ -26,7 +26,7 @@ class TotalOut(BaseModel):
 
 
 class Difference(BaseModel):
-    """One payment that the two books do not agree on. Its amount is `None` where a book does not have it."""
+    """A payment on which our ledger and the provider's differ. Its amount is null in a ledger that lacks it."""
 
     key: str
     kind: Kind
@@ -48,7 +48,7 @@ class SettlementOut(BaseModel, from_attributes=True):
 
 @router.get("/{day}")
 async def read_settlement(_: AdminId, day: Annotated[date, typed(plain)], query: CurrentQuery) -> SettlementOut:
-    """What was found when the day was settled last."""
+    """The result of the day's latest settlement."""
     settlement = await query.get(Settlement, day)
     if settlement is None:
         raise ProblemError(404, f"{day} is not settled: python -m payment settle {day}")
