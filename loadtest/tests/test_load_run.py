@@ -2,6 +2,7 @@
 # ruff: noqa: S608  the statements are the tests' own
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -123,6 +124,20 @@ def skus(finished: Path) -> list[str]:
     """What the run had to sell."""
     found: list[str] = json.loads((finished / "plan.json").read_text())["data"]
     return found
+
+
+def test_a_run_can_be_a_background_job_of_a_terminal(stack):
+    name = f"{NAME}-background"
+    shell = ["setsid", "--ctty", "--wait", "bash", "-mc", '"$@" 2>&1 & wait $!', "bash"]
+    command = [*shell, PYTHON, "-c", COMMAND, *WORDS, "--id", name, "--stack", stack.name]
+    keyboard, terminal = os.openpty()  # Bash has job control only with a terminal as its stderr
+    try:
+        done = subprocess.run(command, stdin=terminal, stdout=subprocess.PIPE, stderr=terminal, text=True, check=False)
+    finally:
+        os.close(terminal)
+        os.close(keyboard)
+        shutil.rmtree(RUNS / name, ignore_errors=True)
+    assert done.returncode == 0, done.stdout
 
 
 def test_a_run_is_not_overwritten_and_serves_others(stack: Stack, finished: Path, load: Load) -> None:

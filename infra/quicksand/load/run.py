@@ -5,7 +5,7 @@ import json
 import os
 import sys
 import time
-from asyncio.subprocess import Process
+from asyncio.subprocess import DEVNULL, Process
 from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -126,7 +126,11 @@ async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> 
     _allow_files(plan.most_in_flight + CLOSED)
     with log.open("w") as words:
         process = await asyncio.create_subprocess_exec(
-            *command, env={**os.environ, VARIABLE: str(file)}, stderr=words, stdout=words if act else None
+            *command,
+            env={**os.environ, VARIABLE: str(file)},
+            stdin=DEVNULL,  # Locust changes a terminal's mode to read keys, which suspends a background job
+            stdout=words if act else None,
+            stderr=words,
         )
         try:
             checks = await _beside(act, plan, process) if act else []
