@@ -127,7 +127,8 @@ def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project
 
 def test_the_clones_command_acts_on_the_project_that_it_is_called_in(project):
     (project / TEMPO).write_text("edited")
-    assert TEMPO in run(project / "services", *OURS, "generate", "--check", status=1)
+    for folder in ("services", ".quicksand/infra"):
+        assert TEMPO in run(project / folder, *OURS, "generate", "--check", status=1)
 
 
 def test_the_command_follows_a_pin_that_git_has_changed(project, tmp_path):

@@ -63,8 +63,9 @@ def follow_working_directory() -> None:
         if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises in a closed directory
             import launcher  # noqa: PLC0415  only a project pays for it
 
-            launcher.clone_around(place)  # exits if it is another user's
-            _become([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
+            # This exits if it is another user's. A project's `.quicksand` has a lock, too, but is no project.
+            if launcher.clone_around(place) == place:
+                _become([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
 
 
 def _follow_pin() -> bool:
