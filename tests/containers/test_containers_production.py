@@ -182,6 +182,15 @@ def test_a_copy_from_before_a_rotation_is_not_current(made, tmp_path, monkeypatc
     assert secret.first_outdated(after, copy, ["postgres"]) == "", "an external server's password may change"
 
 
+def test_the_public_webhook_secret_does_not_replace_a_deployed_one_in_development(made, monkeypatch):
+    shared = SHARED_SECRETS[0]
+    monkeypatch.setenv(shared.variable, str(made / shared.place))
+    deployed = secret.contents(made, environment="development")
+    monkeypatch.delenv(shared.variable)
+    assert secret.contents(made, environment="development") != deployed
+    assert secret.contents(made, environment="development", deployed=deployed) == deployed
+
+
 @pytest.mark.usefixtures("production")
 def test_a_deployed_cookie_and_webhook_secret_outlast_a_shell_that_lacks_them(made, monkeypatch):
     shared = SHARED_SECRETS[0]

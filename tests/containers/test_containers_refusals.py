@@ -325,6 +325,8 @@ def test_the_confirmation_for_one_stack_deletes_no_other(monkeypatch):
     with pytest.raises(StackError, match="--confirm names 'shop', but this would stop 'mine': add --stack shop"):
         lifecycle._down(Namespace(stack=None, volumes=True, confirm="shop"))
     assert Layout.of("mine").root.exists()
+    lifecycle._down(Namespace(stack=None, volumes=True, confirm=""))  # a script's unset variable
+    assert not Layout.of("mine").root.exists()
 
 
 @pytest.mark.usefixtures("remembering")

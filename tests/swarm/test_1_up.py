@@ -22,6 +22,11 @@ async def test_every_edge_takes_an_order(swarm: Stack, shop: EveryEdge) -> None:
         assert (await shop.ended(customer, await shop.placed(customer, {sku: 1})))["status"] == "confirmed"
 
 
+def test_the_services_decide_whether_it_is_in_production_not_the_shell(swarm, monkeypatch):
+    monkeypatch.setenv("ENVIRONMENT", "production")
+    assert not swarm.in_production
+
+
 async def test_parked_events_can_be_listed(swarm: Stack) -> None:
     done = await run(swarm, "quicksand parked list payment")
     assert (done.status, done.said.strip()) == (0, "0 parked")

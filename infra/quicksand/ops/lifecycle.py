@@ -116,7 +116,7 @@ def _up(arguments: argparse.Namespace) -> None:
 
 def _down(arguments: argparse.Namespace) -> None:
     name = arguments.stack or remembered.name_or_default()
-    if arguments.confirm not in {None, name}:
+    if arguments.confirm and arguments.confirm != name:
         raise StackError(
             f"--confirm names '{arguments.confirm}', but this would stop '{name}': add --stack {arguments.confirm}"
         )

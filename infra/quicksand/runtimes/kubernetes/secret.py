@@ -61,13 +61,14 @@ def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes]
         add_cookie(directory, token_hex(32))
     files = {place: directory / place for place in (*REQUIRED, SIGNING_KEY) if (directory / place).is_file()}
     files[BACKUP_CONF] = backup_settings.file_for_containers()
-    for shared in SHARED_SECRETS:
-        file = preflight.shared_file(shared)
-        if environment == preflight.DEVELOPMENT or file != CHECKOUT / DEFAULT.format(preflight.environment()):
-            files[shared.place] = file
     forgotten = [shared.place for shared in SHARED_SECRETS if shared.variable not in os.environ]
     kept = {key(place): deployed.get(key(place), b"") for place in (COOKIE, *forgotten)}
     kept = {name: content for name, content in kept.items() if not flaw(name, content, production=True)}
+    for shared in SHARED_SECRETS:
+        file = preflight.shared_file(shared)
+        is_default = file == CHECKOUT / DEFAULT.format(preflight.environment())
+        if not is_default or (environment == preflight.DEVELOPMENT and not kept.get(key(shared.place))):
+            files[shared.place] = file
     data = kept | {key(place): file.read_bytes() for place, file in files.items()}
     return {name: content for name, content in sorted(data.items()) if content.strip()}
 

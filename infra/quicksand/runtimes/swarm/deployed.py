@@ -17,7 +17,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker import container_stack
 from quicksand.runtimes.docker.container_stack import CLIENT_SECONDS
 from quicksand.runtimes.docker.containers import Container
-from quicksand.runtimes.docker.preflight import TOKEN_KEYS
+from quicksand.runtimes.docker.preflight import PRODUCTION, TOKEN_KEYS
 from quicksand.runtimes.swarm import jobs
 from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.retries import ASK_SECONDS, insist
@@ -42,6 +42,12 @@ class DeployedStack(container_stack.ContainerStack):
     @abstractmethod
     def manager(self) -> Sequence[str]:
         """Tells the `docker` command of an engine that answers for the swarm."""
+
+    @property
+    def in_production(self) -> bool:
+        variables = "{{range .Spec.TaskTemplate.ContainerSpec.Env}}{{println .}}{{end}}"
+        printed = docker.run(*self.manager, "service", "inspect", "--format", variables, f"{self.name}_edge")
+        return f"ENVIRONMENT={PRODUCTION}" in printed.splitlines()
 
     def server(self, name: str) -> Container:
         serving = self._brokers() if name == "rabbitmq" else self.containers
