@@ -19,6 +19,7 @@ LINK = re.compile(r"^```.*?^```|\]\((?P<path>[^):#\s]+)(?=[)#])", re.MULTILINE |
 ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
 VERBATIM = {".gif", ".html", ".png", ".svg"}  # browsers show these themselves
 UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"
+DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # for pages that mention many topics, and explain few
 MOVED = MANUAL / "your-own-service.md"  # it only forwards, for services that earlier releases generated
 
 
@@ -40,7 +41,7 @@ def on_config(config: MkDocsConfig) -> None:
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     """The theme's files, the manual, and all that they link to."""
     site = Files([file for file in files if file.src_dir != config.docs_dir])
-    for name in ("questions.js", "tables.css"):
+    for name in ("questions.js", "theme.css"):
         site.append(File.generated(config, name, abs_src_path=str(Path(__file__).with_name(name))))
     waiting, added = [HOME, *MANUAL.rglob("*.md")], {MOVED}
     while waiting:
@@ -72,7 +73,10 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
 
     # A page of the manual that the index omits fails the build.
     inclusion = InclusionLevel.INCLUDED if path.is_relative_to(MANUAL) else InclusionLevel.NOT_IN_NAV
-    return File.generated(config, _uri(path), content=LINK.sub(to_site, path.read_text()), inclusion=inclusion)
+    text = LINK.sub(to_site, path.read_text())
+    if path.name == "CHANGELOG.md" or path.is_relative_to(ROOT / "services"):
+        text = DEMOTED + text
+    return File.generated(config, _uri(path), content=text, inclusion=inclusion)
 
 
 def _source(path: Path) -> str:

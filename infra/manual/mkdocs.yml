@@ -5,7 +5,7 @@ site_dir: ../../.site
 use_directory_urls: false
 hooks: [hooks.py]
 extra_javascript: [questions.js]
-extra_css: [tables.css]
+extra_css: [theme.css]
 
 theme:
   name: material
@@ -18,6 +18,9 @@ theme:
 plugins:
   - search:
       separator: '[\s\-_/,.:;!?=()\[\]"]+'  # finds a word inside QS_DATABASE_POOL_SIZE, and before a question mark
+      pipeline: [stopWordFilter, stemmer]
+      fields:
+        title: {boost: 3}  # with the default, 1000, one common word in a heading outranks a section that has all words
 
 markdown_extensions:
   - pymdownx.highlight

@@ -1,11 +1,18 @@
-// Material searches for each word as a prefix, so the "do" and "I" of a question would match "Docker" and "inbox".
-// This removes such words from a query on its way to the search worker.
+// Material searches for each word as a prefix, and a prefix bypasses the stemmer: "set" would match "settlement", and
+// "rotate" would miss "rotation". This rewrites a query on its way to the search worker. A word with a weight is stemmed
+// and matched whole. A query with quotes or a wildcard stays as it is.
 {
   const QUERY = 2; // the worker's message type
-  const FILLERS = /(?<!\S)(a|an|are|can|do|does|for|from|how|i|in|is|my|not|of|the|to|what|when|why|with)(?!\S)/gi;
+  const STEM_LETTERS = 5; // the index has stems, so "idempoten" is a prefix of nothing
+  const rewritten = (query) => {
+    const words = query.match(/[\p{L}\p{N}']+/gu);
+    if (!words || /["*]/.test(query)) return query;
+    const last = words.at(-1);
+    const unfinished = query.endsWith(last) ? new Set([last, last.slice(0, STEM_LETTERS)]) : [];
+    return [...words.map((word) => `${word}^100`), ...unfinished].join(" ");
+  };
   const post = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (message) {
-    const words = message.type === QUERY && message.data.replaceAll("?", " ").replace(FILLERS, "").trim();
-    post.call(this, words ? { ...message, data: words } : message);
+    post.call(this, message.type === QUERY ? { ...message, data: rewritten(message.data) } : message);
   };
 }

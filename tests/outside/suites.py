@@ -1,4 +1,4 @@
-"""A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (CONTRIBUTING.md, "Tests")."""
+"""A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (see CONTRIBUTING.md)."""
 
 import os
 from pathlib import Path
