@@ -24,7 +24,7 @@ DECLARED = {  # instead of what the template says
     "replicas = 1": "replicas = 2",
     "256m": "128m",
     "cpus = 1.0": "cpus = 0.5",
-    "is told\n": """is told
+    "[environment]": """[environment]
 QS_LABELS_URL = "http://{edge}/labels"
 QS_CARRIER_URL = "http://{host}:9000"
 QS_LOG_LEVEL = "error"

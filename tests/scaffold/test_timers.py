@@ -39,7 +39,7 @@ async def test_a_timer_that_fails_fires_the_alert_and_takes_effect_after_the_rep
     handlers, declaration = (copy / "services/shipping" / name for name in ("shipping/handlers.py", "service.toml"))
     handlers.write_text(handlers.read_text().replace("minutes=10", "seconds=1"))
     # The mail server speaks no HTTP, so the calls to the carrier never get an outcome.
-    declaration.write_text(declaration.read_text().replace("is told\n", 'is told\nQS_CARRIER_URL = "http://{mail}/"\n'))
+    declaration.write_text(declaration.read_text() + 'QS_CARRIER_URL = "http://{mail}/"\n')
     python(copy, "-m", "quicksand.dev.generate")
     variables = {"RUNTIME": "native", "STACK": NAME, "BASE_PORT": str(free_base())}
     Stack(NAME).down(volumes=True)
