@@ -40,7 +40,7 @@ def make(clone: Path, commit: str) -> None:
     run(clone.parent, "git", "clone", "--quiet", "--no-checkout", str(CHECKOUT), str(clone))
     run(clone, "git", "checkout", "--quiet", "-b", "mine", commit)
     with_environment(clone)
-    page, service = clone / "docs" / "your-own-service.md", clone / "services" / "shipping"
+    page, service = _page(clone, "how-to/services.md", "your-own-service.md"), clone / "services" / "shipping"
     new_service = examples.command(("make new-service", "quicksand new-service"), page)
     run(clone, *([] if new_service[0] == "make" else [".venv/bin/python", "-m"]), *new_service)
     if commit.startswith(FIRST):
@@ -49,7 +49,7 @@ def make(clone: Path, commit: str) -> None:
     else:
         for example in examples.of_page(page):
             example.follow(service)
-        one_more_event.follow(clone, clone / "docs" / "tutorial.md")
+        one_more_event.follow(clone, _page(clone, "tutorials/first-service.md", "tutorial.md"))
     run(clone, "make", "generate")
     _commit(clone)
 
@@ -67,6 +67,11 @@ def upgrade(clone: Path) -> None:
     run(clone, "make", "generate")
     assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)
+
+
+def _page(clone: Path, *names: str) -> Path:
+    """A page of the manual, which has one of these names in each release."""
+    return next(page for name in names if (page := clone / "docs" / name).exists())
 
 
 def _commit(clone: Path) -> None:

@@ -18,6 +18,7 @@ from quicksand.dev.compatibility.__main__ import CORRECTIONS
 IMPORT = re.compile(r"\bfrom ((?:quicksand|chassis)[\w.]*) import (\w[\w, ]*)")
 NAME = re.compile(r"`(quicksand(?:\.\w+)+)`")
 SPAN_ATTRIBUTES = {"quicksand.result", "quicksand.subject"}
+FILES = {"quicksand.lock", "quicksand.toml"}
 # As `python -m NAME --help` for each name, all in one process.
 HELP_OF_EACH = """
 import contextlib, io, runpy, sys
@@ -81,7 +82,7 @@ def test_the_containers_former_entry_point_runs():
 def test_each_name_that_the_docs_of_a_release_showed_can_be_imported(trees):
     text = "\n".join(page.read_text() for tree in trees for page in tree.rglob("*.md"))
     names = {f"{module}:{name.split()[0]}" for module, each in IMPORT.findall(text) for name in each.split(",")}
-    names |= {*NAME.findall(text)} - SPAN_ATTRIBUTES
+    names |= {*NAME.findall(text)} - SPAN_ATTRIBUTES - FILES
     assert {"quicksand.native:Stack", "quicksand.verify.told.Recorder"} <= names
     for name in sorted(names):
         pkgutil.resolve_name(name)
