@@ -3,8 +3,12 @@
 from collections.abc import Sequence
 from typing import Any
 
+from pydantic.json_schema import GenerateJsonSchema
+from pydantic_core.core_schema import ModelSchema
+
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, Event
+from chassis.messaging.payloads import read_keys, written_keys
 from chassis.messaging.publishing.message import ONE, SEVERAL
 from quicksand.topology.contracts import publishers
 
@@ -43,10 +47,23 @@ def envelope() -> dict[str, Any]:
     return schema
 
 
+class AsSent(GenerateJsonSchema):
+    """Names each model's fields as `emit` does: by alias only if that model has `serialize_by_alias`."""
+
+    def model_schema(self, schema: ModelSchema) -> dict[str, Any]:
+        outer, self.by_alias = self.by_alias, schema["cls"].model_config.get("serialize_by_alias", False)
+        try:
+            return super().model_schema(schema)
+        finally:
+            self.by_alias = outer
+
+
 def schemas(event: type[Event]) -> dict[str, Any]:
     """The schema of an event's data as it is sent, and those of the models inside it."""
     name = f"{event.type}.data"
-    schema = event.model_json_schema(mode="serialization", ref_template=f"{SCHEMAS}/{name}.{{model}}")
+    schema = event.model_json_schema(
+        mode="serialization", schema_generator=AsSent, ref_template=f"{SCHEMAS}/{name}.{{model}}"
+    )
     nested = schema.pop("$defs", {})
     return {name: schema} | {f"{name}.{inner}": definition for inner, definition in nested.items()}
 
@@ -135,8 +152,8 @@ def operations(contracts: Sequence[Contract]) -> dict[str, Any]:
             }
         for vhost, events in contract.consumes.items():
             for event in events:
-                known = published[vhost, event.type].model_fields
-                reads = [name for name, field in event.model_fields.items() if name in known and not field.exclude]
+                known = written_keys(published[vhost, event.type])
+                reads = [key for each in event.model_fields.items() for key in read_keys(*each) if key in known]
                 found[f"{contract.service}.consumes.{event.type}"] = operation(contract, event, "receive") | {
                     "x-reads": reads
                 }

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pydantic import create_model
 
 from chassis.messaging.events import Contract, Event
+from chassis.messaging.payloads import read_keys, written_keys
 from quicksand.base.services import DECLARED, Service
 
 
@@ -114,8 +115,9 @@ def _deaf(
         return
     if issubclass(source, Undescribed):
         return
-    required = {name for name, field in event.model_fields.items() if field.is_required()}
-    if lacking := sorted(required - set(source.model_fields)):
+    sent = {"subject", *written_keys(source)}
+    required = {name: read_keys(name, field) for name, field in event.model_fields.items() if field.is_required()}
+    if lacking := sorted(name for name, keys in required.items() if sent.isdisjoint(keys)):
         yield (
             f"{contract.service}'s copy of {event.type} requires {', '.join(lacking)}, which the publisher does not"
             " send: give it a default or let the publisher add it"

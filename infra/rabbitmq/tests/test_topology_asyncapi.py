@@ -8,11 +8,13 @@ from uuid import uuid4
 
 import jsonschema_rs
 import pytest
+from pydantic import BaseModel, Field
 
-from chassis.messaging.events import Envelope
+from chassis.messaging.events import Contract, Envelope, Event
+from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.message import Message, Stored
-from quicksand.topology.asyncapi import build
-from quicksand.topology.contracts import load
+from quicksand.topology.asyncapi import build, schemas
+from quicksand.topology.contracts import _deaf, load
 
 
 @pytest.fixture(scope="module")
@@ -100,3 +102,21 @@ def test_what_a_subscriber_reads_is_in_the_data(document: dict[str, Any]) -> Non
     for operation in reading:
         type_ = operation["channel"]["$ref"].rpartition("/")[2]
         assert set(operation["x-reads"]) <= set(document["components"]["schemas"][f"{type_}.data"]["properties"])
+
+
+def test_schemas_and_contracts_have_the_keys_that_are_sent() -> None:
+    class Door(BaseModel, serialize_by_alias=True):
+        pin_code: str = Field("", alias="pinCode")
+
+    class Sent(Event, type="parcel.sent.v1"):
+        front_door: Door = Field(Door(), alias="frontDoor")
+        note: str = Field("", exclude=True)
+
+    class Copy(Event, type="parcel.sent.v1"):
+        door: Door = Field(alias="front_door")
+        note: str
+
+    assert json.loads(dump(Sent(subject=uuid4()))) == {"front_door": {"pinCode": ""}}
+    assert [[*each["properties"]] for each in schemas(Sent).values()] == [["front_door"], ["pinCode"]]
+    [mistake] = _deaf(Contract("courier", "couriers", (), {}), "parcels", Copy, {("parcels", Sent.type): Sent})
+    assert "requires note, which" in mistake

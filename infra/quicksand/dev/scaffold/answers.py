@@ -10,6 +10,7 @@ from typing import TypedDict
 
 import yaml
 
+from chassis.messaging.payloads import written_keys
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.compose_files import merged
 from quicksand.base.errors import StackError
@@ -152,7 +153,7 @@ def _published() -> Mapping[str, Heard]:
             type=event.type,
             publisher=contract.service,
             vhost=contract.vhost,
-            fields=[name for name, field in event.model_fields.items() if not field.exclude],
+            fields=written_keys(event),
         )
         for contract in load()
         for event in contract.publishes

@@ -5,19 +5,15 @@ from dataclasses import dataclass, field
 from typing import ClassVar
 from uuid import UUID
 
-from pydantic import BaseModel
-
 from chassis.data import Cause
-from chassis.messaging.events import MODEL
+from chassis.messaging.payloads import StoredPayload
 
 
-class Effect(BaseModel):
+class Effect(StoredPayload):
     """A call to an external system that a transaction requests.
 
     It is stored as JSON, which another release may read. So changes to a kind must be additive.
     """
-
-    model_config = MODEL
 
     kind: ClassVar[str]
 

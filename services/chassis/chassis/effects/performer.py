@@ -10,6 +10,7 @@ from pydantic import Field, model_validator
 from chassis.data import ParkError, Transaction
 from chassis.data.shims import deprecated
 from chassis.effects.effect import Attempt, Effect
+from chassis.messaging.payloads import parse
 from chassis.resilience import BreakerPolicy, Guard, Policy
 from chassis.runtime import SettingsGroup
 
@@ -104,7 +105,7 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
     def read(self, attempt: Attempt) -> EffectT:
         """Parse the attempt's effect. Raises `ValidationError` if another release has stored it incompatibly."""
-        return self.effect.model_validate_json(attempt.payload)
+        return parse(self.effect, attempt.payload)
 
     @abstractmethod
     async def perform(self, effect: EffectT, attempt: Attempt) -> OutcomeT | Unanswered[OutcomeT]:

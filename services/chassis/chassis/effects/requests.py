@@ -16,6 +16,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.data.ids import uuid7
 from chassis.data.writes import Rows
 from chassis.effects.effect import Attempt, Effect
+from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.outbox import columns
 from chassis.telemetry import tracing
 
@@ -94,7 +95,7 @@ def request(session: Changes, aggregate: Aggregate, effect: Effect, *, supersede
         kind=effect.kind,
         subject=aggregate.subject,
         aggregate_id=aggregate.id,
-        payload=effect.model_dump_json(),
+        payload=dump(effect),
         partition=aggregate.partition,
         correlation_id=session.cause.correlation_id,
         causation_id=session.cause.event_id,

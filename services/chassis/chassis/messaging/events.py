@@ -14,13 +14,12 @@ from functools import cached_property
 from typing import Any, ClassVar, Self, TypeVar
 from uuid import UUID
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator
+from pydantic import BaseModel, Field, ValidationError, field_validator
 
 from chassis.data import Cause
 from chassis.data.aggregate import Aggregate
+from chassis.messaging.payloads import MODEL, parse, read_keys
 
-# Validation errors are logged and stored, so they must not contain the input, which may be personal data.
-MODEL = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 PLAIN = r"^[^\x00-\x1f]+$"  # without control characters, so that columns, log lines and labels can hold it
 
 
@@ -45,9 +44,10 @@ class Event(BaseModel):
     def of(cls, aggregate: Aggregate, **others: object) -> Self:
         """The event about this row. Fields that are not given are taken from the row's attributes of the same name."""
         fields: dict[str, Any] = dict(others)
-        for name in cls.model_fields.keys() - others.keys():
-            fields[name] = getattr(aggregate, name)
-        return cls(**fields)
+        for name, info in cls.model_fields.items():
+            if name not in others and not (info.validation_alias and others.keys() & read_keys(name, info)):
+                fields[name] = getattr(aggregate, name)
+        return cls.model_validate(fields, by_name=True)
 
 
 EventT = TypeVar("EventT", bound=Event)
@@ -103,7 +103,7 @@ class Envelope(BaseModel):
 def read(envelope: Envelope, event_type: type[EventT]) -> EventT:
     """Parse the envelope's data as the consumer's copy of the event. Raises `MalformedEventError`."""
     try:
-        return event_type.model_validate({**envelope.data, "subject": envelope.subject})
+        return parse(event_type, {**envelope.data, "subject": envelope.subject})
     except ValidationError as error:
         raise MalformedEventError(f"{envelope.type} {envelope.id} cannot be read: {error}") from None
 

@@ -3,6 +3,7 @@
 Everything runs in the fixture `transaction`, on a real database. It is rolled back (`chassis.fixtures`).
 """
 
+import json
 from datetime import UTC, datetime, timedelta
 from types import ModuleType
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -15,6 +16,7 @@ from chassis.effects import Attempt, Performer
 from chassis.effects.requests import Request, Requests
 from chassis.messaging import Consumer, Envelope, Event, emitted
 from chassis.messaging.consuming.handling import handle
+from chassis.messaging.payloads import dump
 from chassis.testing.routes import Answer, call
 
 if TYPE_CHECKING:  # importing it declares the table `timers`, which most services do not have
@@ -44,7 +46,7 @@ def _received(event: Event) -> Envelope:
         type=event.type,
         subject=event.subject,
         time=datetime.now(UTC),
-        data=event.model_dump(mode="json"),
+        data=json.loads(dump(event)),
         correlationid=uuid7(),
         partition=0,
         sequence=1,

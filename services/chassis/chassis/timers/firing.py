@@ -17,6 +17,7 @@ from chassis.data import Cause, Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.isolation import Progress, isolating
 from chassis.messaging.parked.parking import described
+from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, tracing
 from chassis.timers.scheduling import Schedule, Timer
@@ -123,7 +124,7 @@ class Firing:
             try:
                 async with asyncio.timeout(self.timeout_seconds) as timeout:
                     with failing_on_foreign_cancellation():
-                        await handler(kind.model_validate_json(stored.payload), row, transaction)
+                        await handler(parse(kind, stored.payload), row, transaction)
             except TimeoutError as error:
                 if timeout.expired():
                     raise TimeoutError(f"the handler did not end within {self.timeout_seconds:g} s") from error

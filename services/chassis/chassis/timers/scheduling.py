@@ -5,11 +5,9 @@ from datetime import timedelta
 from typing import ClassVar
 from uuid import UUID
 
-from pydantic import BaseModel
-
 from chassis.data import Changes, Write
 from chassis.data.aggregate import Aggregate
-from chassis.messaging.events import MODEL
+from chassis.messaging.payloads import StoredPayload, dump
 from chassis.telemetry import tracing
 
 SCHEDULE = """
@@ -29,13 +27,11 @@ CANCEL = """
 MAX_AFTER = timedelta(days=36_500)  # the driver cannot read a time after the year 9999
 
 
-class Timer(BaseModel):
+class Timer(StoredPayload):
     """What happens to a row at a later time. Its fields are passed to its handler.
 
     It is stored as JSON, which another release may read. So changes to a kind must be additive.
     """
-
-    model_config = MODEL
 
     kind: ClassVar[str]
     aggregate: ClassVar[type[Aggregate]] = Aggregate  # the model of its rows, once its handler is registered
@@ -107,7 +103,7 @@ async def _insertions(changes: Changes) -> Write:
     parameters = {
         "id": [each.aggregate_id for each in new],
         "kind": [each.timer.kind for each in new],
-        "payload": [each.timer.model_dump_json() for each in new],
+        "payload": [dump(each.timer) for each in new],
         "correlation_id": [each.correlation_id for each in new],
         "traceparent": [each.traceparent for each in new],
         "seconds": [each.after.total_seconds() for each in new],

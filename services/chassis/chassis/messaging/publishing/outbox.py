@@ -19,6 +19,7 @@ from chassis.data.database import Aggregate
 from chassis.data.ids import uuid7
 from chassis.data.writes import Rows
 from chassis.messaging.events import Event
+from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, UNKNOWN, Stored, size_bytes
 from chassis.telemetry import tracing
 
@@ -88,7 +89,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 
     Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB.
     """
-    data = event.model_dump_json()
+    data = dump(event)
     spaces = data.count(",") + data.count(":")  # at most so many are added by Postgres' `jsonb`
     if (size := size_bytes(data) + spaces + ATTRIBUTES_BYTES) > MAX_EVENT_BYTES:
         raise ValueError(

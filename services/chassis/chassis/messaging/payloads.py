@@ -1,0 +1,273 @@
+"""Writes and reads the JSON of events, effects and timers, so that a field arrives as it was sent.
+
+The format is that of `model_dump_json`, but for secrets and floats, which it would lose. Whether other fields survive
+depends on their values. So a payload is read back when it is written, unless its class has only plain fields.
+"""
+
+import math
+import re
+import warnings
+from collections import deque
+from collections.abc import Iterator, Mapping
+from dataclasses import fields, is_dataclass
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from functools import cache
+from types import NoneType, UnionType
+from typing import Any, Literal, TypeVar, Union, get_args, get_origin
+from uuid import UUID
+
+import pydantic
+from pydantic import AliasChoices, AliasPath, BaseModel, ConfigDict, RootModel, ValidationError
+from pydantic.fields import FieldInfo
+from pydantic_core import from_json, to_json, to_jsonable_python
+
+# Validation errors are logged and stored, so they must not contain the input, which may be personal data.
+MODEL = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True, validate_by_name=True)
+PLAIN = (str, int, bool, NoneType, UUID, Decimal, datetime, date, time, timedelta, list, Literal, Union, UnionType)
+SECRETS = (pydantic.Secret, pydantic.SecretStr, pydantic.SecretBytes)
+SERIALIZERS = (pydantic.PlainSerializer, pydantic.WrapSerializer)
+SEQUENCES = (list, tuple, deque)
+NUL = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
+STRING_OR_LARGE_FLOAT = re.compile(r'"(?:[^"\\]++|\\.)*+"|(\d[\d.]*+e\+?\d+)')
+
+ModelT = TypeVar("ModelT", bound=BaseModel)
+
+
+def written_keys(model: type[BaseModel]) -> list[str]:
+    """The keys of this class' JSON."""
+    aliases = {name: field.serialization_alias for name, field in model.model_fields.items() if not field.exclude}
+    aliases |= {name: field.alias for name, field in model.model_computed_fields.items()}
+    by_alias = model.model_config.get("serialize_by_alias")
+    return [alias if alias and by_alias else name for name, alias in aliases.items()]
+
+
+def read_keys(name: str, field: FieldInfo) -> list[str]:
+    """The keys from which this field is read. The first that is present counts."""
+    alias = field.validation_alias
+    choices = alias.choices if isinstance(alias, AliasChoices) else [alias] if alias else []
+    keys = [str(each.path[0]) if isinstance(each, AliasPath) else each for each in choices]
+    return keys if name in keys else [*keys, name]
+
+
+def dump(payload: BaseModel) -> str:
+    """The payload as JSON for a `jsonb` column, with secrets in clear text.
+
+    Raises `ValueError` that names a field which cannot be stored, or which its class would read as another value. For
+    an event the latter is a `RuntimeWarning`, because its consumers read it with other classes.
+    """
+    model = type(payload)
+    try:
+        text = _write(payload)
+    except ValueError:
+        for name in model.model_fields:
+            try:
+                _write(payload, include={name})
+            except ValueError as error:
+                raise ValueError(
+                    f"{model.__name__}.{name} cannot be stored as JSON ({error}): send text, or `Base64Bytes`"
+                ) from None
+        raise
+    if not _is_plain(model) and (loss := next(_read_back(payload, text), None)):
+        if isinstance(payload, StoredPayload):
+            raise ValueError(loss)
+        warnings.warn(loss, RuntimeWarning, stacklevel=3)
+    return text
+
+
+def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
+    """Read a payload from JSON, or from what was parsed from it. Raises `ValidationError`."""
+    try:
+        if isinstance(data, str):
+            return model.model_validate_json(data, by_name=True)
+        return model.model_validate(data, by_name=True)
+    except ValidationError as error:
+        mended = from_json(data if isinstance(data, str) else to_json(data))
+        own = {key for each in _models(model) for key in written_keys(each)}
+        for each in error.errors():
+            parent, key = _locate(mended, each["loc"])
+            if each["type"] == "extra_forbidden" and key == each["loc"][-1] and key in own:  # a computed field
+                del parent[key]
+            elif each["type"] == "json_type" and key is not None:  # a `Json` field is written as its parsed value
+                parent[key] = to_json(each["input"]).decode()
+    return model.model_validate_json(to_json(mended), by_name=True)  # a strict field takes a time only from JSON
+
+
+def _locate(data: Any, location: tuple[int | str, ...]) -> tuple[Any, int | str | None]:
+    """The container and key at an error's location. Other steps in it are the names of a union's members."""
+    parent, key = None, None
+    for step in location:
+        if step in (data if isinstance(data, dict) else range(len(data)) if isinstance(data, list) else ()):
+            parent, key, data = data, step, data[step]
+    return parent, key
+
+
+def _write(payload: BaseModel, **options: Any) -> str:
+    text = payload.model_dump_json(**options)
+    if not _is_plain(type(payload)):
+        text = to_json(_restore(payload, from_json(text), MODEL), inf_nan_mode="strings").decode()
+        # `jsonb` would return 1e30 as an integer.
+        text = STRING_OR_LARGE_FLOAT.sub(lambda found: f"{Decimal(found[1]):.1f}" if found[1] else found[0], text)
+    if "\\u0000" in text and NUL.search(text):
+        raise ValueError("Postgres rejects the character U+0000")
+    return text
+
+
+def _restore(value: Any, data: Any, config: ConfigDict) -> Any:
+    """`data`, which is the parsed JSON of `value`, with the secrets and the floats that Pydantic has replaced."""
+    if isinstance(value, SECRETS) and data in (str(value), "**********"):
+        return _json_of(value.get_secret_value(), config)
+    if isinstance(value, float) and data is None and not math.isfinite(value):
+        return value
+    if isinstance(value, RootModel):
+        return _restore(value.root, data, value.model_config)
+    if isinstance(value, (*SEQUENCES, set, frozenset)) and isinstance(data, list) and len(value) == len(data):
+        return [_restore(item, written, config) for item, written in zip(value, data, strict=True)]
+    if isinstance(data, dict):
+        config = getattr(value, "model_config", config)
+        for name, item in (_members(value) or {}).items():
+            field = _fields(value).get(name)
+            key = field.serialization_alias if field and name not in data else name
+            if key in data and not (field and _has_field_serializer(value.__class__, name)):  # it may mask on purpose
+                data[key] = _restore(item, data[key], config)
+    return data
+
+
+def _json_of(value: Any, config: ConfigDict) -> Any:
+    mode = config.get("ser_json_bytes", "utf8")
+    return _restore(value, to_jsonable_python(value, by_alias=False, bytes_mode=mode, serialize_unknown=True), config)
+
+
+def _fields(value: Any) -> Mapping[str, FieldInfo]:
+    return getattr(type(value), "__pydantic_fields__", {})
+
+
+def _members(value: Any) -> dict[str, Any] | None:
+    """The members of a value that is an object in JSON; else `None`."""
+    if isinstance(value, BaseModel):
+        return {name: getattr(value, name, None) for name in _fields(value)} | (value.model_extra or {})
+    if is_dataclass(value):
+        return {field.name: getattr(value, field.name) for field in fields(value)}
+    if isinstance(value, Mapping):
+        return {key if isinstance(key, str) else _text(key).strip('"'): item for key, item in value.items()}
+    return None
+
+
+def _text(value: Any) -> str:
+    return to_json(_json_of(value, ConfigDict(ser_json_bytes="hex")), inf_nan_mode="strings").decode()
+
+
+def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
+    """A sentence for each field that its own class reads differently."""
+    model, stored = type(payload), isinstance(payload, StoredPayload)
+    try:
+        got = parse(model, text if stored else {**from_json(text), "subject": vars(payload)["subject"]})
+    except ValidationError as error:
+        first = error.errors()[0]
+        # An event's fields may be excluded, renamed or serialized for its consumers' classes.
+        if stored or not (first["type"] == "missing" or any(map(_has_serializers, _models(model)))):
+            path = ".".join(map(str, (model.__name__, *first["loc"][:1])))
+            yield f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
+    else:
+        yield from _losses(payload, got, model.__name__, None)
+
+
+def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  # noqa: C901  a branch for each shape
+    """Compare two values of a field. The sentences have neither values nor a mapping's keys."""
+    before, after = _members(sent), _members(got)
+    retyped = f"{path} is sent as {type(sent).__name__} and would arrive as {type(got).__name__}"
+    parts = [*_parts(annotation)]
+    if not isinstance(sent, type(got)) and sent != got and any(map(_is_choice, parts)) and Any not in parts:
+        yield f"{retyped}: declare one type, or a discriminated union"
+    elif before is not None and after is not None:
+        for name, item in before.items():
+            field = _fields(sent).get(name)
+            if field and (field.exclude or field.exclude_if or _has_serializer(type(sent), name)):
+                continue
+            if name in after:
+                inner = (f"{path}.{name}", field.annotation) if field else (path, annotation)
+                yield from _losses(item, after[name], *inner)
+            elif not isinstance(got, Mapping):
+                yield f"{retyped}, without {name}: declare that class, or convert the value"
+            elif isinstance(sent, Mapping) and (len(sent) != len(got) or any(isinstance(k, SECRETS) for k in sent)):
+                yield f"{path} would lose a key: use strings as keys"
+    elif isinstance(sent, SEQUENCES) and isinstance(got, SEQUENCES) and len(sent) == len(got):
+        for item, read in zip(sent, got, strict=True):
+            yield from _losses(item, read, path, annotation)
+    # An untyped value arrives as its JSON. NaN, and a time in the hour that the clocks repeat, equal no copy of theirs.
+    elif type(sent) is type(got) and (sent != got) is True and _text(sent) != _text(got):
+        yield f"{path} would arrive with another value: its validators and aliases must not change what was written"
+
+
+def _parts(annotation: Any) -> Iterator[Any]:
+    """An annotation, and all that are nested in it."""
+    yield annotation
+    if get_origin(annotation) is not Literal:
+        for each in get_args(annotation):
+            yield from _parts(each)
+
+
+def _is_choice(annotation: Any) -> bool:
+    members = get_args(annotation) if get_origin(annotation) in (Union, UnionType) else ()
+    return sum(each is not NoneType for each in members) > 1
+
+
+def _models(model: type[BaseModel]) -> list[type[BaseModel]]:
+    """This class, and those that are nested in it."""
+    found = [model]
+    for each in found:
+        parts = [part for field in each.model_fields.values() for part in _parts(field.annotation)]
+        found.extend(part for part in parts if isinstance(part, type(BaseModel)) and part not in found)
+    return found
+
+
+@cache
+def _has_field_serializer(model: Any, name: str) -> bool:
+    methods = model.__pydantic_decorators__.field_serializers.values()
+    annotated = _parts(model.__pydantic_fields__[name].rebuild_annotation())
+    return any({name, "*"} & {*each.info.fields} for each in methods) or any(
+        isinstance(each, SERIALIZERS) for each in annotated
+    )
+
+
+def _has_serializer(model: Any, name: str) -> bool:
+    """Whether the class has its own code that may write this field."""
+    encoders = getattr(model, "model_config", {}).get("json_encoders")
+    return bool(encoders or model.__pydantic_decorators__.model_serializers) or _has_field_serializer(model, name)
+
+
+def _has_serializers(model: type[BaseModel]) -> bool:
+    return any(_has_serializer(model, name) for name in model.model_fields)
+
+
+def _has_validators(model: type[BaseModel]) -> bool:
+    return bool(model.__pydantic_decorators__.field_validators or model.__pydantic_decorators__.model_validators)
+
+
+@cache
+def _is_plain(model: type[BaseModel]) -> bool:
+    """Whether every value of this class survives `model_dump_json`."""
+    if model.model_config != MODEL or model.model_computed_fields or _has_validators(model) or _has_serializers(model):
+        return False
+    return all(
+        not field.validation_alias and (get_origin(part) or part) in PLAIN and part is not list and not _is_choice(part)
+        for field in model.model_fields.values()
+        for part in _parts(field.rebuild_annotation())
+    )
+
+
+class StoredPayload(BaseModel):
+    """A payload that its own class reads. Defining one with a field that can never be read raises `TypeError`."""
+
+    model_config = MODEL
+
+    @classmethod
+    def __pydantic_on_complete__(cls) -> None:
+        if any(_has_validators(model) or _has_serializers(model) for model in _models(cls)):
+            return  # they may supply or rename a field, which only `dump` can tell
+        for model in _models(cls):
+            written = written_keys(model)
+            for name, field in model.model_fields.items():
+                if {*read_keys(name, field)}.isdisjoint(written) and (field.is_required() or not field.exclude):
+                    advice = "remove `exclude`, or give it a default" if field.exclude else "give it one `alias`"
+                    raise TypeError(f"{model.__name__}.{name} cannot be read from a stored {cls.__name__}: {advice}")
