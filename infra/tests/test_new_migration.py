@@ -67,6 +67,17 @@ def draft(tmp_path, monkeypatch, database_address):
         sys.modules.pop(name, None)
 
 
+async def value_of(database_address, query):
+    settings = settings_at(database_address, "test_inn")
+    [(host, port)] = settings.nodes
+    login = {"user": settings.user, "password": settings.password.get_secret_value(), "database": settings.name}
+    connection = await asyncpg.connect(host=host, port=port, **login)
+    try:
+        return await connection.fetchval(query)
+    finally:
+        await connection.close()
+
+
 def test_what_migrations_alone_say_of_types_indexes_and_constraints_is_no_difference(draft):
     assert draft(rooms()) == (None, [])
 
@@ -93,17 +104,46 @@ async def test_additions_are_compatible_and_fill_the_existing_rows(draft, databa
             ("id", "run this before the migration"),
         )
     ]
+    assert 'server_default="new"' in file.read_text()
     assert migrations.revisions("inn")["0002"] == "0001"
     assert "ix_guests_name" in {index.name for index in indexes.left_by(indexes.rendered("inn")[0])}
 
     assert await asyncio.to_thread(draft, models) == (None, [])
-    settings = settings_at(database_address, "test_inn")
-    [(host, port)] = settings.nodes
-    login = {"user": settings.user, "password": settings.password.get_secret_value(), "database": settings.name}
-    connection = await asyncpg.connect(host=host, port=port, **login)
-    row = json.loads(await connection.fetchval("SELECT to_json(rooms) FROM rooms"))
-    await connection.close()
+    row = json.loads(await value_of(database_address, "SELECT to_json(rooms) FROM rooms"))
     assert row == {"id": 1, "name": "blue", "note": None, "price": None, "stay": "2 days", "view": "SEA", **defaults}
+
+
+async def test_a_child_table_gets_its_keys_and_decimals_and_shares_an_enum_type(draft, database_address):
+    models = rooms(view=sa.Column(sa.Enum(View), nullable=False, default=View.YARD))
+    bills = sa.Sequence("bills", start=100)
+    sa.Table(
+        "stays",
+        models,
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("number", sa.BigInteger, sa.Identity(start=7)),
+        sa.Column("room", sa.ForeignKey("rooms.id", ondelete="CASCADE")),
+        sa.Column("price", sa.Numeric(6, 2)),
+        sa.Column("twice", sa.Numeric, sa.Computed("2 * price", persisted=True)),
+        sa.Column("bill", sa.Integer, bills, server_default=bills.next_value()),
+        sa.Column("got", sa.Enum(View)),
+        sa.Column("wanted", sa.ARRAY(sa.Enum(View))),
+    )
+    await asyncio.to_thread(draft, models)
+    insert = "INSERT INTO stays (room, price, got, wanted) SELECT id, 1.5, view, '{SEA}' FROM rooms"
+    assert await value_of(database_address, f"{insert} RETURNING stays::text") == "(1,7,1,1.50,3.00,100,YARD,{SEA})"
+
+
+async def test_an_enum_gets_new_values_in_their_places_and_keeps_old_ones(draft, database_address):
+    await asyncio.to_thread(draft, rooms(view=sa.Column(sa.Enum(View))))
+    values = ["PARK", "it's :a 1%", "YARD", "WALL"]
+    _, notes = await asyncio.to_thread(draft, rooms(view=sa.Column(sa.Enum(*values, name="view"))))
+    assert await value_of(database_address, "SELECT enum_range(NULL::view)::text[]") == ["SEA", *values]
+    assert notes[0].startswith("older code cannot read PARK")
+    assert notes[-1].startswith("SEA stays in the enum type view")
+
+
+def test_a_text_column_does_not_hold_an_enum_type(draft):
+    assert "the type of rooms.note is not changed" in draft(rooms(note=sa.Column(sa.Enum(View))))[1][0]
 
 
 def test_a_table_is_dropped_after_the_column_that_refers_to_it(draft):
@@ -152,7 +192,8 @@ def test_what_would_lock_a_table_or_lose_data_is_left_out_with_a_note(draft, mod
         (rooms(), {"drop": ["rooms.note"]}, "--drop rooms.note: name a TABLE"),
         (rooms(), {"drop": ["outbox"]}, "--drop outbox: name a TABLE"),
         (rooms(sa.Index("rooms_name", "name", unique=True)), {}, "rooms_name has changed: give it a new name"),
-        (rooms(view=sa.Column(sa.Enum(View))), {}, "rooms.view needs an enum type"),
+        (rooms(view=sa.Column(sa.Enum("a"))), {}, "rooms.view needs a unique name"),
+        (rooms(a=sa.Column(sa.Enum(View)), b=sa.Column(sa.Enum("a", name="view"))), {}, "rooms.b needs a unique name"),
         (rooms(beds=sa.Column(sa.Integer, server_default="two")), {}, "a migration of inn fails, so none was written"),
         (rooms(), {"what": " ?"}, "say what changes"),
     ],

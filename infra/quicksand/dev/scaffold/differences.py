@@ -6,7 +6,7 @@ Models declare columns. Indexes, constraints and exact types may stand in migrat
 import json
 import math
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any
@@ -18,6 +18,7 @@ from alembic.operations import ops
 from sqlalchemy.dialects import postgresql
 
 from quicksand.base.errors import StackError
+from quicksand.dev.scaffold import enums
 
 DIALECT: Any = postgresql.dialect(paramstyle="named")  # type: ignore[no-untyped-call]  # SQLAlchemy's own
 UNCHECKED = (
@@ -46,7 +47,6 @@ class Differences:
         options = {
             "include_name": lambda name, kind, _: kind != "table" or name not in ignored,
             "compare_type": lambda *asked: not _holds(*asked[-2:]),
-            "compare_server_default": _lacks_default,
         }
         found = produce_migrations(MigrationContext.configure(connection, opts=options), models).upgrade_ops
         assert found is not None
@@ -54,7 +54,8 @@ class Differences:
         every.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
         _reject_changed_indexes(every)
         new = {each.table_name for each in every if isinstance(each, ops.CreateTableOp)}
-        differences = cls()
+        differences = cls(*enums.changes(connection, models))
+        differences.operations += [*_new_sequences(connection, models), *_new_defaults(connection, models, ignored)]
         for operation in every:
             differences._judge(operation, new, drop=drop)
         if wrong := sorted({*drop} - {*map(_dropped, differences.operations)}):
@@ -86,9 +87,7 @@ class Differences:
     def _create(self, operation: ops.CreateTableOp, new_tables: Collection[str]) -> None:
         self.operations.append(operation)
         for each in operation.columns:
-            if isinstance(each, sa.Column):
-                _reject_native_enum(operation.table_name, each)
-            elif isinstance(each, sa.ForeignKeyConstraint) and each.referred_table.name not in new_tables:
+            if isinstance(each, sa.ForeignKeyConstraint) and each.referred_table.name not in new_tables:
                 self.notes.append(
                     f"{operation.table_name} refers to {each.referred_table.name}: if older code deletes rows there,"
                     " give the key an `ondelete`, or delete compatible_from"
@@ -112,11 +111,6 @@ class Differences:
         name = f"{operation.table_name}.{operation.column_name}"
         if operation.modify_type is not None:
             self.notes.append(f"the type of {name} is not changed, because that locks the table: add a new column")
-        if operation.modify_server_default:
-            default = operation.modify_server_default
-            self.operations.append(
-                ops.AlterColumnOp(operation.table_name, operation.column_name, modify_server_default=default)
-            )
         if operation.modify_nullable:
             self._allow_null(operation.table_name, operation.column_name)
         elif operation.modify_nullable is not None:
@@ -144,14 +138,6 @@ def _reject_changed_indexes(operations: Collection[ops.MigrateOperation]) -> Non
             raise StackError(f"the index {each.index_name} has changed: give it a new name, and drop the old one later")
 
 
-def _reject_native_enum(table: str, column: sa.Column[Any]) -> None:
-    if getattr(getattr(column.type, "item_type", column.type), "native_enum", False):
-        raise StackError(
-            f"{table}.{column.name} needs an enum type of Postgres, whose changes are not generated: declare it as"
-            " Enum(.., native_enum=False), or write this migration by hand"
-        )
-
-
 def _dropped(operation: ops.MigrateOperation) -> str | None:
     if isinstance(operation, ops.DropColumnOp):
         return f"{operation.table_name}.{operation.column_name}"
@@ -162,7 +148,6 @@ def _addable(operation: ops.AddColumnOp) -> sa.Column[Any]:
     """The column, with a constant default as the server's, for the existing rows and the inserts of older code."""
     column, name = operation.column, f"{operation.table_name}.{operation.column.name}"
     default = getattr(column.server_default, "arg", None)
-    _reject_native_enum(operation.table_name, column)
     if default is None and column.default is not None and column.default.is_scalar:
         default = _constant(name, column)
     is_call = isinstance(default, sa.ClauseElement) and "(" in str(default)
@@ -194,6 +179,8 @@ def stored_as(declared: Any) -> Any:
 def _holds(stored: Any, declared: Any) -> bool:
     """Whether the column holds the model's values. A plain `int` may be any integer type, and a `str` any text."""
     declared = stored_as(declared)
+    if (enum := enums.native(declared)) is not None:
+        return getattr(enums.native(stored), "name", None) == enum.name
     if isinstance(stored, sa.Enum) and isinstance(declared, sa.Enum):
         return {*declared.enums} <= {*stored.enums}
     for limit in ("length", "precision", "scale"):
@@ -208,7 +195,24 @@ def _holds(stored: Any, declared: Any) -> bool:
     return len(kinds - {object}) <= 1
 
 
-def _lacks_default(*asked: Any) -> bool:
-    """Whether only the model has a `server_default`. Two expressions are not compared: Postgres rewrites them."""
-    _, stored, declared, *_ = asked
-    return stored.server_default is None and isinstance(declared.server_default, sa.DefaultClause)
+def _new_sequences(connection: sa.Connection, models: sa.MetaData) -> Iterator[ops.MigrateOperation]:
+    """The missing sequences that columns name with `Sequence(..)`. Alembic ignores them."""
+    defaults = (column.default for table in models.tables.values() for column in table.columns)
+    for name, sequence in {each.name: each for each in defaults if isinstance(each, sa.Sequence)}.items():
+        if not sequence.optional and not sa.inspect(connection).has_sequence(name, sequence.schema):
+            yield ops.ExecuteSQLOp(str(sa.schema.CreateSequence(sequence).compile(dialect=DIALECT)))
+
+
+def _new_defaults(
+    connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
+) -> Iterator[ops.MigrateOperation]:
+    """Each `server_default` that only the model has. Two expressions are not compared: Postgres rewrites them.
+
+    Alembic's hook for this comparison fails on a table with an identity or a generated column.
+    """
+    for (_, table), columns in sorted(sa.inspect(connection).get_multi_columns().items()):
+        for stored in columns if table in models.tables and table not in ignored else ():
+            declared = {column.name: column.server_default for column in models.tables[table].columns}
+            default = declared.get(stored["name"])
+            if isinstance(default, sa.DefaultClause) and not any(map(stored.get, ("default", "identity", "computed"))):
+                yield ops.AlterColumnOp(table, stored["name"], modify_server_default=default)

@@ -28,6 +28,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.services import SERVICES
+from quicksand.dev.scaffold import enums
 from quicksand.dev.scaffold.differences import DIALECT, Differences, stored_as
 from quicksand.runtimes.native.temporary import temporary_postgres
 
@@ -128,6 +129,9 @@ def _render_type(kind: str, item: Any, context: Any) -> str | Literal[False]:
         return False
     if (stored := stored_as(item)) is not item:
         return render._repr_type(stored, context)  # noqa: SLF001  no public way
+    if (enum := enums.native(item)) is not None:  # an earlier statement creates it, once for all columns
+        existing = f"postgresql.ENUM(name={enum.name!r}, create_type=False)"
+        return existing if enum is item else f"sa.ARRAY({existing})"
     return "sa.Text()" if type(item) is sa.String and item.length is None else False
 
 
