@@ -70,19 +70,21 @@ def _ratios(results: Results) -> Iterator[str]:
     """Each is the median of the rounds' ratios, so that a change of the host's speed affects both sides."""
     pairs = [(each.load, each.usual) for each in results.rounds if each.usual]
     if pairs:
-        faster = _middle(load.sagas_per_second / usual.sagas_per_second for load, usual in pairs)
-        dearer = _middle(usual.cpu_ms / load.cpu_ms for load, usual in pairs)
+        faster = median_and_range(load.sagas_per_second / usual.sagas_per_second for load, usual in pairs)
+        dearer = median_and_range(usual.cpu_ms / load.cpu_ms for load, usual in pairs)
         yield f"Quicksand has {faster} times the throughput of the baseline."
         yield f"The baseline needs {dearer} times the CPU per order."
     else:
         yield "The baseline is measured only on the native runtime: quicksand up --runtime native"
-    reached = _middle((100 * each.load.sagas_per_second / each.limit.sagas_per_second for each in results.rounds), 0)
+    reached = median_and_range(
+        (100 * each.load.sagas_per_second / each.limit.sagas_per_second for each in results.rounds), 0
+    )
     yield f"It reaches {reached} % of the SQL alone."
-    relative = _middle((each.load.relative_cpu for each in results.rounds), 2)
+    relative = median_and_range((each.load.relative_cpu for each in results.rounds), 2)
     yield f"An order's CPU is {relative} times that of edge, simulators and generator: compare versions by this."
 
 
-def _middle(ratios: Iterable[float], digits: int = 1) -> str:
+def median_and_range(ratios: Iterable[float], digits: int = 1) -> str:
     """The median, with the range."""
     found = sorted(ratios)
     return f"{median(found):.{digits}f} ({found[0]:.{digits}f} to {found[-1]:.{digits}f})"

@@ -1,0 +1,47 @@
+"""The tables and events, which are the same for all three consumers."""
+
+from uuid import UUID
+
+from sqlalchemy import ForeignKey
+from sqlalchemy.orm import Mapped, mapped_column
+
+from chassis.data.aggregate import Aggregate
+from chassis.data.ids import uuid7
+from chassis.messaging import Contract, Event
+
+
+class Debit(Aggregate):
+    """A child row of a wallet. It is an aggregate so that `Changes` can create it."""
+
+    __tablename__ = "bench_debits"
+
+    wallet_id: Mapped[UUID] = mapped_column(ForeignKey("bench_wallets.id"))
+    balance_cents: Mapped[int]  # after it
+
+
+class Wallet(Aggregate):
+    __tablename__ = "bench_wallets"
+
+    balance_cents: Mapped[int]
+
+    def debit(self, cents: int) -> Debit:
+        """Lower the balance. Returns the child row to add."""
+        self.balance_cents -= cents
+        return Debit(id=uuid7(), partition=self.partition, wallet_id=self.id, balance_cents=self.balance_cents)
+
+
+class DebitRequested(Event, type="debit.requested.v1"):
+    cents: int
+
+
+class WalletDebited(Event, type="wallet.debited.v1"):
+    balance_cents: int
+
+
+CONTRACT = Contract(
+    service="shop.bench.wallet",  # the package that has the migrations
+    vhost="bench_wallets",
+    publishes=(DebitRequested, WalletDebited),
+    consumes={"bench_wallets": (DebitRequested,)},
+    without_subscribers=(WalletDebited,),
+)

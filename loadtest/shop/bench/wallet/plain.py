@@ -1,0 +1,66 @@
+"""The baseline: aio-pika and a default SQLAlchemy session, with one commit for each event.
+
+It has the chassis' guarantees: an inbox row and an outbox row in the transaction, the acknowledgement after the commit,
+and each partition in order. The partitions run concurrently. It has no relay, metrics or retries, which favours it.
+"""
+
+import asyncio
+
+import aio_pika
+from aio_pika.abc import AbstractConnection, AbstractQueue
+from sqlalchemy import URL, text
+from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
+
+from chassis.data.ids import uuid7
+from chassis.messaging import BrokerSettings
+from chassis.messaging.consuming.subscription import PREFETCH
+from chassis.messaging.events import Envelope
+from chassis.schema.tables import PARTITIONS
+from chassis.service import ServiceSettings
+from shop.bench.wallet.models import CONTRACT, Wallet, WalletDebited
+
+INBOX = text("""
+    INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:id, :source, :type, :subject, :sequence)
+    ON CONFLICT (id) DO UPDATE SET seen = inbox.seen + 1 RETURNING seen
+""")
+OUTBOX = text("""
+    INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, causation_id)
+    VALUES (:new_id, :partition, :new_type, :subject, :version, :new_data, :correlationid, :id)
+""")
+
+
+async def debit(event: Envelope, session: AsyncSession) -> None:
+    if await session.scalar(INBOX, vars(event)) > 1:
+        return
+    wallet = await session.get_one(Wallet, event.subject, with_for_update=True)
+    session.add(wallet.debit(event.data["cents"]))
+    wallet.version += 1
+    debited = WalletDebited.of(wallet)
+    new = {"new_id": uuid7(), "new_type": debited.type, "new_data": debited.model_dump_json()}
+    await session.execute(OUTBOX, {**vars(event), **new, "version": wallet.version})
+
+
+async def consume(queue: AbstractQueue, sessions: async_sessionmaker[AsyncSession]) -> None:
+    async with queue.iterator() as messages:
+        async for message in messages:
+            async with sessions.begin() as session:
+                await debit(Envelope.parse(message.body), session)
+            await message.ack()
+
+
+async def connect(broker: BrokerSettings) -> AbstractConnection:
+    password = broker.password.get_secret_value()
+    return await aio_pika.connect(
+        host=broker.host, port=broker.port, login=broker.user, password=password, virtualhost=CONTRACT.vhost
+    )
+
+
+async def run(settings: ServiceSettings) -> None:
+    [(host, port)] = settings.database.nodes
+    url = URL.create("postgresql+asyncpg", settings.database.user, None, host, port, settings.database.name)
+    sessions = async_sessionmaker(create_async_engine(url), expire_on_commit=False)
+    async with await connect(settings.broker) as connection:
+        channel = await connection.channel()
+        await channel.set_qos(PREFETCH)
+        queues = [await channel.get_queue(CONTRACT.queue(partition)) for partition in range(PARTITIONS)]
+        await asyncio.gather(*(consume(queue, sessions) for queue in queues))
