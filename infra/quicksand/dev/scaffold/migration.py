@@ -21,7 +21,7 @@ from alembic.autogenerate import render, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations import ops
 
-from chassis.data import Base
+from chassis.data.registries import registry_of
 from chassis.schema import migrations, tables
 from chassis.testing import databases
 from quicksand.base.checkout import CHECKOUT
@@ -57,7 +57,7 @@ def models_of(service: str) -> sa.MetaData:
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
         if module.name.split(".")[1] not in NOT_IMPORTED:
             importlib.import_module(module.name)
-    return Base.metadata
+    return registry_of(importlib.import_module(service).__path__[0]).metadata
 
 
 def write(

@@ -1,17 +1,34 @@
 """The tables' base classes."""
 
-from datetime import datetime
 from typing import Any, ClassVar
 from uuid import UUID
 
-from sqlalchemy import DateTime, event
+from sqlalchemy import event
 from sqlalchemy.orm import DeclarativeBase, Mapped, Mapper, mapped_column
+
+from chassis.data import registries
 
 
 class Base(DeclarativeBase):
-    """The declarative base of all tables. Times are stored with a time zone."""
+    """The declarative base of all tables. Times are stored with a time zone.
 
-    type_annotation_map: ClassVar = {datetime: DateTime(timezone=True)}
+    Each service has its own `metadata` and `registry`, so two services may have tables and models of the same name.
+    """
+
+    __abstract__ = True
+    registry = registries.DEFAULT
+    type_annotation_map: ClassVar[Any]
+
+    def __init_subclass__(cls, **options: Any) -> None:
+        registries.assign(cls)
+        super().__init_subclass__(**options)
+        registries.share(cls)
+
+
+# Set afterwards, because SQLAlchemy needs the default registry to set up the class, and rejects a map beside it.
+Base.registry = registries.OfService(metadata=False)  # type: ignore[assignment]  # a descriptor of that type
+Base.metadata = registries.OfService(metadata=True)  # type: ignore[assignment]  # likewise
+Base.type_annotation_map = registries.DEFAULT.type_annotation_map
 
 
 class Aggregate(Base):

@@ -1,0 +1,81 @@
+"""A registry of models for each service, so that services with the same table names can be imported together.
+
+Tests and generators do that. The first service uses the default registry, so a process with one service has no other.
+Models that belong to no service, such as the chassis' or a library's, are known in every registry.
+"""
+
+import inspect
+from datetime import datetime
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import DateTime, Table
+from sqlalchemy.orm import clsregistry, registry
+
+DEFAULT = registry(type_annotation_map={datetime: DateTime(timezone=True)})
+_by_service: dict[Path, registry] = {}
+_common: list[Any] = []
+
+
+@cache
+def _service_of(file: str) -> Path | None:
+    """The folder of the service that has this file, in its package or in its tests."""
+    for folder in Path(file).resolve().parents if file else ():
+        if (folder / folder.name / "migrations").is_dir():
+            return folder
+        if folder.match("services/*/tests"):
+            return folder.parent
+    return None
+
+
+def registry_of(file: str) -> registry:
+    """The registry for the code in this file."""
+    if (service := _service_of(file)) is None:
+        return DEFAULT
+    if service not in _by_service:
+        new = _by_service[service] = registry() if _by_service else DEFAULT
+        new.type_annotation_map = DEFAULT.type_annotation_map
+        for model in _common:
+            _add(new, model)
+    return _by_service[service]
+
+
+def assign(model: Any) -> None:
+    """Choose the registry of a class that is about to be mapped. A mapped class' subclass stays with it."""
+    if not hasattr(model, "__mapper__"):
+        model._sa_registry = registry_of(_file_of(model))  # noqa: SLF001  no public way
+
+
+def share(model: Any) -> None:
+    """If this class is mapped and belongs to no service, let all services refer to it and to its table by name."""
+    if "__mapper__" in vars(model) and _service_of(_file_of(model)) is None:
+        _common.append(model)
+        for each in _by_service.values():
+            _add(each, model)
+
+
+def _file_of(model: type) -> str:
+    return getattr(inspect.getmodule(model), "__file__", None) or ""
+
+
+def _add(target: registry, model: Any) -> None:
+    if target is model.__mapper__.registry:
+        return
+    if model.__name__ not in (classes := target._class_registry):  # noqa: SLF001  no public way
+        clsregistry._add_class(model.__name__, model, classes)  # noqa: SLF001  likewise
+    if isinstance(table := model.__table__, Table) and table.key not in target.metadata.tables:
+        target.metadata._add_table(table.name, table.schema, table)  # noqa: SLF001  likewise
+
+
+class OfService:
+    """The attribute `registry` or `metadata`: a model's own, and for a base class that of the calling code."""
+
+    def __init__(self, *, metadata: bool) -> None:
+        self._metadata = metadata
+
+    def __get__(self, _: object, model: Any) -> Any:
+        frame: Any = inspect.currentframe()
+        is_base = vars(model).get("__abstract__")
+        found = registry_of(frame.f_back.f_globals.get("__file__") or "") if is_base else model._sa_registry  # noqa: SLF001  no public way
+        return found.metadata if self._metadata else found
