@@ -25,6 +25,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 from chassis.data.cluster import Cluster, ask
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.pool import Connection, FairPool
+from chassis.data.reports import execute_report
 from chassis.data.settings import DatabaseSettings
 from chassis.resilience.timer import FairTimer
 from chassis.runtime import NotOfferedError, TlsError, tls
@@ -47,6 +48,7 @@ TCP_OPTIONS = {
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
 # A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
 # the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
+# `reports` exempts the queries that read whole tables.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
 SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
 # PgBouncer has one SQLSTATE for all its refusals. These are their words, and what Postgres would have raised.
@@ -273,6 +275,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
         hide_parameters=True,  # errors are logged, and parameters may be personal data
     )
     _watch(engine, connector.role)
+    event.listen(engine.sync_engine, "do_execute", execute_report)
     return engine
 
 

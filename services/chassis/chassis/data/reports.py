@@ -1,0 +1,43 @@
+"""Lets reporting queries use sequential scans, which a service's connections otherwise avoid (`connect.PLANNER`)."""
+
+import re
+from contextlib import suppress
+from functools import lru_cache
+from typing import Any
+
+# A report is planned for each execution, so that it keeps no plan from when its tables were small.
+ALLOW = "SELECT set_config('enable_seqscan', 'on', $1), set_config('plan_cache_mode', 'force_custom_plan', $1)"
+RESTORE = "SELECT set_config('enable_seqscan', 'off', $1), set_config('plan_cache_mode', NULL, $1)"
+
+
+@lru_cache(maxsize=1000)
+def is_report(sql: str) -> bool:
+    """Whether this is a read that may group, join or sort whole tables. A wrong guess costs only time."""
+
+    def has(words: str) -> bool:
+        return re.search(rf"(?<!')\b({words})\b", sql, re.IGNORECASE) is not None
+
+    if has("INSERT|UPDATE|DELETE|SHARE"):
+        return False
+    return (
+        has(r"GROUP\s+BY|OVER|DISTINCT(?!\s+(ON|FROM)\b)")
+        or (has("JOIN") and has(r"(count|sum|avg|min|max|\w+_agg)(?=\()"))
+        or (has(r"JOIN|ORDER\s+BY") and not has("WHERE|LIMIT"))
+    )
+
+
+def execute_report(cursor: Any, sql: str, parameters: Any, context: Any) -> bool:
+    """A listener of `do_execute` that runs a report, with two more round trips. Returns whether it was one."""
+    if context is None or not context.execution_options.get("report", is_report(sql)):
+        return False
+    connection = context.root_connection.connection.dbapi_connection
+    settings, local = connection.cursor(), not connection.autocommit
+    settings.execute(ALLOW, (local,))
+    try:
+        cursor.execute(sql, parameters)
+    except Exception:  # after a cancellation SQLAlchemy discards the connection
+        with suppress(context.dialect.loaded_dbapi.Error):  # the rollback of a failed transaction restores them
+            settings.execute(RESTORE, (local,))
+        raise
+    settings.execute(RESTORE, (local,))
+    return True
