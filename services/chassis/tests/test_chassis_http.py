@@ -56,7 +56,7 @@ async def _commit_waits(sql: Sql) -> bool:
     return bool(await sql.fetchval("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted"))
 
 
-@pytest.mark.parametrize(("act", "status"), [(fail_at_commit, 500), (fail_before_commit, 409), (refuse, 409)])
+@pytest.mark.parametrize(("act", "status"), [(fail_at_commit, 409), (fail_before_commit, 409), (refuse, 409)])
 async def test_what_fails_to_commit_is_never_answered_with_success(
     shop: Shop, database: Database, sql: Sql, act: Any, status: int
 ) -> None:

@@ -29,7 +29,6 @@ from chassis_kit import (
 )
 from chassis_wire import Wire
 from sqlalchemy import func, select
-from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data import Cause, Changes, Database, DatabaseSettings, Transaction
@@ -38,6 +37,7 @@ from chassis.data.database import unavailable
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
 from chassis.effects.results import Result, Results
+from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, transact
 from chassis.http.idempotency import Key
 from chassis.http.routes import _alone
@@ -78,7 +78,7 @@ async def command(database: Database) -> Run:
     key, shared = new_key(), Shared()
     shared.put(database)
     app = SimpleNamespace(state=SimpleNamespace(shared=shared))
-    request = Request({"type": "http", "app": app})
+    request = JsonRequest({"type": "http", "app": app})
     return partial(_alone, request, lambda request: endpoint(request.state.changes), Cause.new(), key)
 
 

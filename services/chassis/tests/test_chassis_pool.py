@@ -95,7 +95,8 @@ async def test_a_connection_with_a_statement_in_flight_is_not_handed_out(
         await lone_sql.execute(waits)
         async with lone.query("api") as query:
             first = await query.driver()
-            stray = asyncio.create_task(query.execute(text(waits)) if how == "by SQLAlchemy" else first.fetch(waits))
+            session = query._session  # the query itself would keep the connection until its statement ends
+            stray = asyncio.create_task(session.execute(text(waits)) if how == "by SQLAlchemy" else first.fetch(waits))
             await eventually(lambda: lone_sql.fetchval("SELECT count(*) FROM pg_locks WHERE NOT granted"))
             if how == "cancelled":
                 stray.cancel()

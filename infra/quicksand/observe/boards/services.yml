@@ -82,10 +82,11 @@ rows:
       stacked: true
       needs: requests
     - title: Requests in flight
-      normal: A few, below the adaptive limit. The limit falls when responses get slow.
+      normal: A few, below the adaptive limit. The limit falls when responses get slow. Streams do not count for it.
       unit: none
       queries:
         "{{service}}": sum by (service) (http_server_active_requests{service=~"$service",instance=~"$instance"})
+        "{{service}} streams": sum by (service) (http_server_active_streams{service=~"$service",instance=~"$instance"})
         "{{service}} limit": sum by (service) (http_concurrency_limit{service=~"$service",instance=~"$instance"})
     - title: Slowest routes
       normal: The p95 of the last five minutes, in the service.

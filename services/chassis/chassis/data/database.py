@@ -130,14 +130,15 @@ class Database:
         Each statement is a transaction of its own, which saves the round trips for BEGIN and COMMIT. So a single
         statement may also write here, if no harm is done when its COMMIT is cancelled (`Transaction`).
         """
-        async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
-            query = Query(session)
-            try:
-                yield query
-            except DRIVER_ERRORS as error:
-                if query.is_lost:  # whatever the driver calls it
-                    raise asyncpg.ConnectionDoesNotExistError(f"the connection was lost: {error}") from error
-                raise
+        query = Query(AsyncSession(self._queries[pool], close_resets_only=False, **SESSION_OPTIONS))
+        try:
+            yield query
+        except DRIVER_ERRORS as error:
+            if query.is_lost:  # whatever the driver calls it
+                raise asyncpg.ConnectionDoesNotExistError(f"the connection was lost: {error}") from error
+            raise
+        finally:
+            await query.release()
 
     def retrying(self, systemic_seconds: float = math.inf) -> AsyncRetrying:
         """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for.

@@ -1,88 +1,181 @@
 """Reading. A `Query` cannot write: `emit` and `request` do not take it, and it has no `create`."""
 
-from collections.abc import Callable, Iterable
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm.attributes import instance_state
 
-from chassis.data.access import SessionAccess
+from chassis.data.access import SESSION_LISTENERS, SessionAccess
 from chassis.data.compiled import DIALECT, converts_input, needs_server_type
 from chassis.data.rows import find
 from chassis.data.shims import of_query
 
+CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
+NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
+
 RowT = TypeVar("RowT", bound=DeclarativeBase)
+T = TypeVar("T")
+Read = Callable[["Query"], Awaitable[T]]
+
+
+def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
+    async def method(self: "Query", *args: Any, **options: Any) -> Any:
+        return await self._run(lambda query: getattr(query._session, name)(*args, **options))  # noqa: SLF001  its class
+
+    return method
 
 
 class Query:
     """Reads rows. Each statement is a transaction of its own, and sees what was committed before it.
 
-    `execute`, `scalar`, `scalars` and `get_one` are those of SQLAlchemy's session. Changes of a row are not written.
+    `execute`, `scalar`, `scalars`, `get` and `get_one` are those of SQLAlchemy's session. Changes of a row are not
+    written. After the end of its request or block, every method raises `RuntimeError`.
     """
 
     def __init__(self, session: AsyncSession) -> None:
         self._session = session
         self._driver: Any = None
-        self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
-        self.get_one = session.get_one
+        self._busy = asyncio.Lock()
+        self._reads = 0  # in flight, or waiting for the lock
+        self._released = False
+        self._closing: asyncio.Task[None] | None = None
+        self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # after `release`, runs a read elsewhere
+        if TYPE_CHECKING:
+            self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
+            self.get_one = session.get_one
 
     async def get(self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
         """The row with this primary key, or `None`.
 
         A model that has only columns is read by the driver itself, which takes half of the CPU.
         """
-        reader = None if options else _reader(inspect(model))
-        if reader is None:
-            return await self._session.get(model, key, **options)
-        statement, make = reader
-        row = await (await self.driver()).fetchrow(statement, key)
-        return None if row is None else make(row)
+        return await self._run(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
 
     async def find(self, model: type[DeclarativeBase], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key. Returns those that exist, by key."""
-        return await find(SessionAccess(self._session), model, keys)
+        wanted = list(keys)  # the read may be retried
+        return await self._run(lambda query: find(SessionAccess(query._session), model, wanted))  # noqa: SLF001  this class
 
     async def driver(self) -> Any:
         """The driver's connection. It stays the same until the session ends."""
-        if self._driver is None:
-            self._driver = await self._session.run_sync(lambda each: each.connection().connection.driver_connection)
-        return self._driver
+        self._require_session("driver")
+        return await self._run(Query._connect)
 
     @property
     def is_lost(self) -> bool:
         """Whether the driver was used directly, and has lost its connection. SQLAlchemy does not know that."""
         return self._driver is not None and self._driver.is_closed()
 
+    async def release(self) -> None:
+        """Return the connection, even if cancelled. If another task is reading, it is returned after that read."""
+        self._released = True
+        self._closing = asyncio.create_task(self._close())
+        if not self._reads:
+            await asyncio.shield(self._closing)
+
+    async def _close(self) -> None:
+        async with self._busy:
+            self._driver = None
+            await self._session.close()
+
+    async def _run(self, read: Read[T]) -> T:
+        if not self._released:
+            self._reads += 1
+            try:
+                async with self._busy:
+                    return await read(self)
+            finally:
+                self._reads -= 1
+        if self.borrow is None:
+            raise RuntimeError(CLOSED)
+        result: T = await self.borrow(read)
+        return result
+
+    def _require_session(self, name: str) -> None:
+        if self._released:
+            raise RuntimeError(CLOSED if self.borrow is None else NO_CONNECTION.format(name=name))
+
+    async def _connect(self) -> Any:
+        if self._driver is None:
+            self._driver = await self._session.run_sync(lambda each: each.connection().connection.driver_connection)
+        return self._driver
+
+    async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
+        mapper: Any = inspect(model)
+        session = self._session.sync_session
+        reader = None if options or not _is_plain(mapper) else _reader(mapper)
+        if reader is None or not isinstance(key, reader.key_type) or (model, (key,), None) in session.identity_map:
+            return await self._session.get(model, key, **options)
+        if (record := await (await self._connect()).fetchrow(reader.sql, key)) is None:
+            return None
+        row: RowT = reader.make(record)
+        identity = (model, (vars(row)[reader.key_name],), None)  # `citext` may have matched another spelling
+        if (known := session.identity_map.get(identity)) is not None:
+            return known
+        # As SQLAlchemy's loader attaches a row. `session.add` does more, which every GET would pay for.
+        state = instance_state(row)
+        state.key, state.session_id = identity, session.hash_key
+        session.identity_map.add(state)
+        return row
+
     if not TYPE_CHECKING:
+        execute, scalar, scalars, get_one = map(_of_session, ("execute", "scalar", "scalars", "get_one"))
 
         def __getattr__(self, name: str) -> Any:
-            return of_query(self, name)
+            found = of_query(self, name)
+            self._require_session(name)
+            return found
 
         def __contains__(self, row: object) -> bool:
             return bool(of_query(self, "__contains__")(row))
 
 
+class _Reader(NamedTuple):
+    """The SQL that reads one row by its key, and the function that makes an object of the result."""
+
+    sql: str
+    key_name: str
+    key_type: type
+    make: Callable[[Any], Any]
+
+
+def _is_plain(mapper: Any) -> bool:
+    """Whether loading a row runs no code of the service. It is not cached: listeners can be added at any time."""
+    alone = mapper.is_mapper and mapper.inherits is None and mapper.polymorphic_on is None
+    return alone and not mapper.class_manager.dispatch.load and not any(SESSION_LISTENERS)
+
+
 @cache
-def _reader(mapper: Any) -> tuple[str, Callable[[Any], Any]] | None:
-    """The SQL that reads one row by its key, and what makes an object of it; `None` if it takes more than that."""
+def _reader(mapper: Any) -> _Reader | None:
+    """`None` unless each attribute is the column of the same name, and the driver can read them all."""
     columns, keys = mapper.local_table.c, mapper.primary_key
-    if {*mapper.attrs.keys()} != {*columns.keys()} or len(keys) != 1:
+    names = columns.keys()
+    if {*mapper.attrs.keys()} != {*names} or len(keys) != 1:
+        return None
+    if any(mapper.columns.get(name) is not columns[name] or mapper.attrs[name].deferred for name in names):
         return None
     if converts_input(keys[0].type) or any(needs_server_type(column.type) for column in columns):
         return None
-    query = select(*columns).where(keys[0] == bindparam("key"))
+    statement = select(*columns).where(keys[0] == bindparam("key")).compile(dialect=DIALECT)
+    if statement.positiontup != ["key"] or keys[0].type.python_type is object:
+        return None
     converters = {
         column.key: convert
         for column in columns
         if (convert := column.type.dialect_impl(DIALECT).result_processor(DIALECT, None)) is not None
     }
 
-    def make(row: Any) -> Any:
-        values = dict(row)
+    def make(record: Any) -> Any:
+        row = mapper.class_manager.new_instance()  # as SQLAlchemy loads it: no constructor, no validators
+        values = vars(row)
+        values.update(zip(names, record, strict=True))
         for name, convert in converters.items():
             values[name] = convert(values[name])
-        return mapper.class_(**values)
+        return row
 
-    return str(query.compile(dialect=DIALECT)), make
+    return _Reader(str(statement), keys[0].key, keys[0].type.python_type, make)

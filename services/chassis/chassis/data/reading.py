@@ -2,21 +2,28 @@
 
 If a query fails on the replica, or takes too long, it is repeated on the primary. So a failing replica delays queries,
 but causes no errors.
+
+A stream or a background task reads after its endpoint has returned. Each such *late read* borrows a connection for one
+statement, and is retried by itself.
 """
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
-from typing import Literal, Protocol, TypeVar
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from functools import partial
+from typing import Any, Literal, Protocol, TypeVar
+
+from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.data import metrics
 from chassis.data.connect import NoNodeError, role_of
 from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position, replayed
 from chassis.data.database import Database, transient
-from chassis.data.query import Query
+from chassis.data.query import CLOSED, Query, Read
 
 POLL_SECONDS = 0.001  # between checks of the replica's position
 CANCEL_SECONDS = 0.25  # for the replica to cancel a query that has timed out; then its connection is terminated
+LATE_READS = 4  # at a time, so that streams leave the rest of the pool to requests
 
 ServedBy = Literal["cache", "replica", "primary"]
 T = TypeVar("T")
@@ -44,10 +51,50 @@ class Reading:
         self._reads = reads
         self._avoid = "token" if need == PRIMARY_ONLY else avoid  # the reason for not using the replica
         self._deadline = deadline
+        self._late = self._closed = False
+
+    def session(self) -> AbstractAsyncContextManager[Query]:
+        """A query on the replica if it is fresh enough, else on the primary."""
+        return self._unconnected(Reading.session) if self._late else self._on_any()
+
+    def fresh(self) -> AbstractAsyncContextManager[Query]:
+        """A query on the primary, for data that must be current."""
+        return self._unconnected(Reading.fresh) if self._late else self._on_primary("primary", "fresh")
+
+    def extend(self, query: Query, opener: "Opener") -> None:
+        """Let a query make late reads after its block, until `close`."""
+        query.borrow = partial(self._borrow, opener)
+
+    def end_attempt(self) -> None:
+        """Queries that are opened from now on make late reads."""
+        self._late = True
+
+    def close(self) -> None:
+        """Reads raise `RuntimeError` from now on."""
+        self._late = self._closed = True
+
+    async def _borrow(self, opener: "Opener", read: Read[T]) -> T:
+        if self._closed:
+            raise RuntimeError(CLOSED)
+
+        async def attempt(reading: Reading) -> T:
+            async with opener(reading) as query:
+                return await read(query)
+
+        return await self._reads.run_late(self.need, attempt)
 
     @asynccontextmanager
-    async def session(self) -> AsyncIterator[Query]:
-        """A query on the replica if it is fresh enough, else on the primary."""
+    async def _unconnected(self, opener: "Opener") -> AsyncIterator[Query]:
+        query = Query(AsyncSession())
+        await query.release()
+        self.extend(query, opener)
+        try:
+            yield query
+        finally:
+            query.borrow = None
+
+    @asynccontextmanager
+    async def _on_any(self) -> AsyncIterator[Query]:
         reason = self._avoid
         if reason is None:
             async with self._on_replica() as query:
@@ -57,12 +104,6 @@ class Reading:
                     yield query
                     return
         async with self._on_primary("replica", reason) as query:
-            yield query
-
-    @asynccontextmanager
-    async def fresh(self) -> AsyncIterator[Query]:
-        """A query on the primary, for data that must be current."""
-        async with self._on_primary("primary", "fresh") as query:
             yield query
 
     @asynccontextmanager
@@ -104,6 +145,9 @@ class Reading:
         return None
 
 
+Opener = Callable[[Reading], AbstractAsyncContextManager[Query]]  # `Reading.session` or `Reading.fresh`
+
+
 class Reads:
     """Runs queries, with retries."""
 
@@ -113,6 +157,8 @@ class Reads:
     def __init__(self, database: Database) -> None:
         self.database = database
         self.replica: Replica | None = None  # without the part `ReplicaReads` there is none
+        self._late_slots = asyncio.Semaphore(LATE_READS)
+        self._late: set[asyncio.Task[Any]] = set()
 
     async def run(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
         """Run a query and return its result. After a transient error it is repeated as a whole on the primary."""
@@ -122,6 +168,25 @@ class Reads:
             if not transient(error):
                 raise
         return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
+
+    async def run_late(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
+        """As `run`, for a late read.
+
+        It has a task of its own, which is cancelled only once. Starlette cancels a stream again at every `await`, which
+        would interrupt SQLAlchemy while it returns the connection.
+        """
+        await self._late_slots.acquire()
+        task = asyncio.create_task(self.run(need, query))
+        self._late.add(task)
+        task.add_done_callback(self._end_late)
+        try:
+            return await asyncio.shield(task)
+        finally:
+            task.cancel()
+
+    def _end_late(self, task: "asyncio.Task[Any]") -> None:
+        self._late.remove(task)
+        self._late_slots.release()
 
     async def _attempt(self, need: Position, avoid: str | None, query: Callable[[Reading], Awaitable[T]]) -> T:
         deadline = asyncio.timeout(None)

@@ -4,11 +4,12 @@ The keys come from a file, from an OpenID Connect issuer, or from both. The `kid
 the algorithm, whatever the token's header says. PyJWT checks the signature and the times.
 """
 
+import math
 import re
 import time
 from collections import OrderedDict
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 import jwt
@@ -39,6 +40,7 @@ class Caller:
     principal: str
     token: str
     scopes: frozenset[str] = frozenset()
+    expires_at: float = field(default=math.inf, compare=False)  # Unix time from which the token is rejected
 
     def require(self, scope: str) -> None:
         """Raise `ProblemError` (403) if the token lacks this scope."""
@@ -62,7 +64,6 @@ class _Checked(NamedTuple):
     """A token's caller, valid until the token expires or its key is replaced."""
 
     caller: Caller
-    expires_at: float
     keys: KeyFile | Issuer
     kid: str
     key: jwt.PyJWK
@@ -104,7 +105,7 @@ class Authenticator:
         if len(token) > MAX_TOKEN_LENGTH:
             raise _rejected(f"is longer than {MAX_TOKEN_LENGTH} characters")
         if known := self._known.get(token):
-            if known.keys.find(known.kid) is known.key and known.expires_at > time.time():
+            if known.keys.find(known.kid) is known.key and known.caller.expires_at > time.time():
                 self._known.move_to_end(token)
                 return known.caller
             del self._known[token]
@@ -153,7 +154,7 @@ class Authenticator:
             )
         scope = _claim(claims, source.scope_claim)
         scopes = frozenset(scope.split() if isinstance(scope, str) else _strings(scope))
-        return _Checked(Caller(claims["sub"], token, scopes), int(claims["exp"]) + leeway, source.keys, kid, key)
+        return _Checked(Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway), source.keys, kid, key)
 
     def _other_algorithm(self) -> ProblemError:
         return _rejected(f"is not signed with an accepted algorithm ({', '.join(self._algorithms)})")

@@ -29,6 +29,15 @@ class UnreadableError(HTTPException):
 class JsonRequest(Request):
     """A request whose JSON is parsed once, after the rules above. `1.0` is an integer, as in JSON Schema."""
 
+    _attempted = False
+
+    def rewind(self) -> None:
+        """Begin an attempt. The body is parsed again, because the last one may have read its files or changed it."""
+        if self._attempted:
+            self._form = None
+            vars(self).pop("_json", None)
+        self._attempted = True
+
     async def json(self) -> Any:
         """The body's content. Raises `json.JSONDecodeError`, or `UnreadableError` if it is no text or too deep."""
         if not hasattr(self, "_json"):  # Starlette's name for it

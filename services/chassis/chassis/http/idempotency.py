@@ -7,8 +7,10 @@ with the same key. After the IETF draft *The Idempotency-Key HTTP Header Field*.
 
 import hashlib
 import json
+import re
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from itertools import product
 from typing import Any
 from uuid import UUID
 
@@ -24,7 +26,9 @@ from chassis.http.problems import ProblemError
 HEADER = "Idempotency-Key"
 MEANING = "__meaning__"  # an endpoint's function that reads a text as it is meant
 MAX_LENGTH = 255
-STORED_HEADERS = ("content-type", "location")
+BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
+COOKIE = "set-cookie"
+STREAMED = "an `@idempotent` command stores its response, so it cannot send a stream or a file: serve that from a GET"
 
 LOCK = "hashtextextended(key, hashtextextended(caller || ' ' || route, 0))"
 CLAIM = text(f"""
@@ -102,11 +106,12 @@ class Key:
         return _answer(claimed, replayed=claimed.command_id != self.command_id)
 
     def store(self, changes: Changes, response: Response) -> None:
-        """Store the response in the command's transaction."""
-        headers = {name: response.headers[name] for name in STORED_HEADERS if name in response.headers}
+        """Store the response in the command's transaction. Raises `TypeError` for a stream or a file."""
+        if not hasattr(response, "body"):
+            raise TypeError(STREAMED)
         answer = {
             "status": [response.status_code],
-            "headers": [to_json(headers).decode()],
+            "headers": [to_json(_headers(response)).decode()],
             "body": [bytes(response.body)],
         }
         write = Write("answer", STORE, {**_columns([self]), **answer})
@@ -156,12 +161,15 @@ def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:
 async def canonical(request: Request, meaning: Callable[[str], str] | None = None) -> bytes:
     """The request's JSON in canonical form, after RFC 8785, with its texts as they are meant.
 
-    Invalid JSON, which no endpoint accepts, is unchanged.
+    A multipart form counts without its boundary, which a client chooses anew for a retry. Other bodies are unchanged.
     """
     try:
         body = await request.json()
         return json.dumps(_meant(body, meaning) if meaning else body, sort_keys=True, separators=(",", ":")).encode()
     except (ValueError, UnreadableError):
+        if boundary := BOUNDARY.match(request.headers.get("Content-Type", "")):
+            parts = (await request.body()).split(f"--{boundary[1]}".encode("latin-1"))
+            return b"".join(hashlib.sha256(part).digest() for part in parts)
         return await request.body()
 
 
@@ -171,6 +179,24 @@ def _meant(value: Any, meaning: Callable[[str], str]) -> Any:
     if isinstance(value, list):
         return [_meant(each, meaning) for each in value]
     return {name: _meant(each, meaning) for name, each in value.items()} if isinstance(value, dict) else value
+
+
+def _headers(response: Response) -> dict[str, str]:
+    """The headers as an object of strings, which is what instances of every release can replay.
+
+    Repeated headers are joined (RFC 9110, 5.3). Cookies cannot be, so each gets another capitalization of the name.
+    """
+    headers: dict[str, str] = {}
+    cookies = []
+    for name, value in response.headers.items():
+        if name == COOKIE:
+            cookies.append(value)
+        elif name != "content-length":
+            headers[name] = f"{headers[name]}, {value}" if name in headers else value
+    if cookies:
+        names = map("".join, product(*(sorted({letter.upper(), letter}) for letter in COOKIE)))  # in jsonb's sort order
+        headers.update(zip(names, cookies, strict=False))
+    return headers
 
 
 def _answer(row: Row[Any], *, replayed: bool) -> Response:

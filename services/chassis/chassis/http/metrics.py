@@ -8,11 +8,19 @@ METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
 
 HTTP_DURATION = Histogram(
     "http_server_request_duration_seconds",
-    "Time from a request's first byte to its response's last, by route template.",
+    "Time from a request's first byte to its response's headers, by route template.",
     ("route", "method", "status"),
     buckets=HTTP_BUCKETS,
 )
-HTTP_ACTIVE = Gauge("http_server_active_requests", "Requests that are being processed.")
+HTTP_ACTIVE = Gauge("http_server_active_requests", "Requests whose response has not begun.")
+STREAMS_ACTIVE = Gauge("http_server_active_streams", "Streamed responses that are open.")
+STREAM_OUTCOMES = ("completed", "disconnected", "ended", "failed", "rejected")
+STREAMS_TOTAL = Counter(
+    "http_server_streams_total",
+    "Streamed responses, by outcome: `completed`, `disconnected` by the client, `ended` by a shutdown or an expired"
+    " token, `failed`, or `rejected` at the limit.",
+    ("outcome",),
+)
 ROUTE_FAILING = Gauge(
     "http_route_failing",
     "1 for 15 s after five or more requests in a row to a route have got 500.",

@@ -5,11 +5,12 @@ It is a plain ASGI middleware, because Starlette's base class starts a task and 
 
 import asyncio
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import Any
 from uuid import UUID
 
+from fastapi.routing import RouteContext
 from opentelemetry.trace import SpanKind
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
@@ -25,7 +26,7 @@ CORRELATION_HEADER = b"x-correlation-id"
 CLIENT_LEFT = 499  # nginx's status for it, in metrics and traces only, because no client receives it
 
 MAX_BODY_BYTES = 64 * 1024
-TOO_LONG = f"a request body may have at most {MAX_BODY_BYTES} bytes"
+TOO_LONG = "a request body may have at most {limit} bytes"
 OWN_BODY_LIMIT = "__own_body_limit__"  # marks an endpoint that limits its body itself
 STOPPING = "this instance is stopping; try again"
 
@@ -40,51 +41,73 @@ class Telemetry:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         correlation_id = _correlation_id(scope)
         scope.setdefault("state", {})["correlation_id"] = correlation_id
-        status, started = 0, time.perf_counter()
-        whole = left = False  # whether the body is complete; whether the client disconnected before that
-
-        async def listen() -> Message:
-            nonlocal whole, left
-            message = await receive()
-            left = left or (message["type"] == "http.disconnect" and not whole)
-            whole = whole or (message["type"] == "http.request" and not message.get("more_body", False))
-            return message
-
-        async def answer(message: Message) -> None:
-            nonlocal status
-            if message["type"] == "http.response.start":
-                status = message["status"]
-                message["headers"] = [*message["headers"], (CORRELATION_HEADER, str(correlation_id).encode())]
-            await send(message)
-
-        method = metrics.method(scope["method"])
-        with (
-            bound(correlation_id=correlation_id),
-            metrics.HTTP_ACTIVE.track_inprogress(),
-            _span(scope, method, correlation_id),
-        ):
+        exchange = Exchange(scope, receive, send, correlation_id, self._failures)
+        with bound(correlation_id=correlation_id), _span(scope, exchange.method, correlation_id):
             try:
-                await self._app(scope, listen, answer)
+                await self._app(scope, exchange.receive, exchange.send)
             except asyncio.CancelledError:
-                if not status:  # the server cancels requests that outlast its drain, and would respond 500
-                    await problem(503, STOPPING, headers=LATER)(scope, receive, answer)
+                if not exchange.status:  # the server cancels requests that outlast its drain, and would respond 500
+                    await problem(503, STOPPING, headers=LATER)(scope, receive, exchange.send)
                 raise
             except Exception as error:
-                if status and not left:
+                if exchange.responded:  # the server would close the connection, which may serve another request by now
+                    get_logger().error("a request failed after its response was sent", exc_info=error)
+                elif exchange.status and not exchange.left:
                     raise
-                if not left:
-                    await (await of_bug(Request(scope), error))(scope, receive, answer)
+                elif not exchange.left:
+                    await (await of_bug(Request(scope), error))(scope, receive, exchange.send)
             finally:
-                if left:  # no client reads the response, and the error is not the service's
-                    status = CLIENT_LEFT
-                    get_logger().info("the client disconnected before its request was complete")
-                route = _template(scope)
-                seconds = time.perf_counter() - started
-                metrics.HTTP_DURATION.labels(route, method, status).observe(seconds, tracing.exemplar())
-                self._failures.record(scope, route, method, status)
-                found: tracing.Attributes = {"http.route": route, "http.response.status_code": status}
-                failure = f"responded {status}" if status >= 500 else None
-                tracing.annotate(found, name=f"{method} {route}", error=failure)
+                exchange.end()
+
+
+class Exchange:
+    """A request and its response. It is measured when the response begins, so that streams do not count as slow."""
+
+    def __init__(self, scope: Scope, receive: Receive, send: Send, correlation_id: UUID, failures: Failures) -> None:
+        self.method = metrics.method(scope["method"])
+        self.status = 0
+        self.left = False  # whether the client disconnected before its request was complete
+        self.responded = False  # whether the response is complete
+        self._scope, self._receive, self._send = scope, receive, send
+        self._correlation_id = correlation_id
+        self._failures = failures
+        self._received = False
+        self._route = ""
+        self._started = time.perf_counter()
+        metrics.HTTP_ACTIVE.inc()
+
+    async def receive(self) -> Message:
+        message = await self._receive()
+        if message["type"] == "http.disconnect":
+            self.left = not self._received
+        elif not message.get("more_body", False):
+            self._received = True
+        return message
+
+    async def send(self, message: Message) -> None:
+        if message["type"] == "http.response.start":
+            message["headers"] = [*message.get("headers", ()), (CORRELATION_HEADER, str(self._correlation_id).encode())]
+            self._measure(message["status"])
+        await self._send(message)
+        self.responded = message["type"] == "http.response.body" and not message.get("more_body", False)
+
+    def end(self) -> None:
+        """Describe the request in its span. Measure it, if there was no response."""
+        if not self.status:
+            self._measure(0)
+        found: tracing.Attributes = {"http.route": self._route, "http.response.status_code": self.status}
+        failure = f"responded {self.status}" if self.status >= 500 else None
+        tracing.annotate(found, name=f"{self.method} {self._route}", error=failure)
+
+    def _measure(self, status: int) -> None:
+        if self.left:  # no client reads the response, and the error is not the service's
+            status = CLIENT_LEFT
+            get_logger().info("the client disconnected before its request was complete")
+        self.status, self._route = status, _template(self._scope)
+        seconds = time.perf_counter() - self._started
+        metrics.HTTP_ACTIVE.dec()
+        metrics.HTTP_DURATION.labels(self._route, self.method, status).observe(seconds, tracing.exemplar())
+        self._failures.record(self._scope, self._route, self.method, status)
 
 
 def _template(scope: Scope) -> str:
@@ -121,27 +144,50 @@ def _span(scope: Scope, method: str, correlation_id: UUID) -> AbstractContextMan
 class BodyLimit:
     """Answers 413 if a body exceeds the limit: before it is read, if its declared size is too large.
 
-    A POST to one of the paths in `exempt` is left to its endpoint's own limit.
+    A POST to one of the paths in `exempt` is left to its endpoint's own limit. FastAPI's `max_body_size` of one of
+    the `routes` replaces the default limit.
     """
 
-    def __init__(self, app: ASGIApp, exempt: Collection[str] = ()) -> None:
+    def __init__(self, app: ASGIApp, exempt: Collection[str] = (), routes: Sequence[RouteContext] = ()) -> None:
         self._app = app
+        self._routes = routes if any(route.max_body_size is not None for route in routes) else ()
         self._exempt = {path.removesuffix("/") + end for path in exempt for end in ("", "/")}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["path"] in self._exempt and scope["method"] == "POST":
             return await self._app(scope, receive, send)
+        limit = self._limit(scope) if self._routes else MAX_BODY_BYTES
         declared = dict(scope["headers"]).get(b"content-length", b"0")
-        if declared.isdigit() and int(declared) > MAX_BODY_BYTES:
-            return await problem(413, TOO_LONG)(scope, receive, send)
+        if declared.isdigit() and int(declared) > limit:
+            return await problem(413, TOO_LONG.format(limit=limit))(scope, receive, send)
         read = 0
 
         async def counted() -> Message:
             nonlocal read
             message = await receive()
             read += len(message.get("body", b""))
-            if read > MAX_BODY_BYTES:
-                raise HTTPException(413, TOO_LONG)
+            if read > limit:
+                raise HTTPException(413, TOO_LONG.format(limit=limit))
             return message
 
         return await self._app(scope, counted, send)
+
+    def _limit(self, scope: Scope) -> int:
+        sent: str = scope["path"]
+        for path in (sent, sent[:-1] if sent.endswith("/") else f"{sent}/"):
+            for route in self._routes:
+                if scope["method"] in (route.methods or ()) and route.path_regex.match(path):
+                    return MAX_BODY_BYTES if route.max_body_size is None else int(route.max_body_size)
+        return MAX_BODY_BYTES
+
+
+class LifespanState:
+    """Copies what the routers' lifespans have yielded into each request's state."""
+
+    def __init__(self, app: ASGIApp, state: Mapping[str, Any]) -> None:
+        self._app = app
+        self._state = state
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        scope.setdefault("state", {}).update(self._state)
+        await self._app(scope, receive, send)

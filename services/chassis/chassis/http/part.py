@@ -1,8 +1,10 @@
 """The part that serves the HTTP API."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
 from itertools import product
+from typing import Any
 
 from fastapi import APIRouter, FastAPI
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
@@ -12,25 +14,48 @@ from chassis.data.metrics import QUERIES_TOTAL
 from chassis.http import metrics, problems
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator
+from chassis.http.checks import check_handlers, check_routes
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
-from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, Telemetry
+from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, Telemetry
+from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
 from chassis.telemetry.metrics import preset
 
 REFUSED = (429, 500, 503)  # for each route a metric starts at 0 for these and for the status of success
 
+Handlers = Mapping[Any, Callable[..., Any]]  # by class of exception or by status
+
 
 class Http(Part):
-    """Serves these routers, whose routes are `ServiceRoute`s or receive webhooks."""
+    """Serves these routers, whose routes are `ServiceRoute`s or receive webhooks.
+
+    `middleware` and `exception_handlers` are those of `FastAPI(..)`. The middleware runs after load shedding, and
+    before authentication. `max_streams` limits the open streamed responses of an instance; one caller gets a quarter.
+    """
 
     stage = Stage.TRAFFIC
     grace_seconds = 10.0  # the server waits `server.DRAIN_SECONDS` for running requests
 
-    def __init__(self, *routers: APIRouter) -> None:
+    def __init__(
+        self,
+        *routers: APIRouter,
+        middleware: Sequence[Middleware] = (),
+        exception_handlers: Handlers | None = None,
+        max_streams: int = MAX_STREAMS,
+    ) -> None:
+        """Raises `TypeError` for a route or a handler that cannot work, and `ValueError` for a limit below 1."""
+        check_routes([route for router in routers for route in router.routes])
+        check_handlers(exception_handlers or {})
+        if max_streams < 1:
+            raise ValueError(f"`max_streams` is {max_streams}: it must be at least 1")
         self._routers = routers
+        self._middleware = middleware
+        self._handlers = exception_handlers
+        self._streams = Streams(max_streams)
+        self._lifespan = AsyncExitStack()
 
     def join(self, shared: Shared) -> None:
         """Register `Admission`, where other parts add admission checks."""
@@ -49,7 +74,17 @@ class Http(Part):
     async def open(self) -> None:
         """Create the application. All parts have joined by now, so that their checks and middleware are known."""
         settings = self._shared.get(BaseProcessSettings)
-        self._server = Server(create_api(self._shared, self._routers), settings.http_host, settings.http_port)
+        api = await self._lifespan.enter_async_context(self.application())
+        self._server = Server(api, settings.http_host, settings.http_port)
+
+    @asynccontextmanager
+    async def application(self) -> AsyncIterator[FastAPI]:
+        """The application, inside the lifespans of its routers."""
+        api = create_api(self._shared, self._routers, self._middleware, self._handlers, self._streams)
+        async with api.router.lifespan_context(api) as state:
+            if state:
+                api.add_middleware(LifespanState, state)
+            yield api
 
     async def run(self) -> None:
         if self._issuer is None:
@@ -62,32 +97,51 @@ class Http(Part):
 
     async def stop(self) -> None:
         self._server.should_exit = True
+        self._streams.stop()
+
+    async def close(self) -> None:
+        await self._lifespan.aclose()
 
 
-def create_api(shared: Shared, routers: Sequence[APIRouter]) -> FastAPI:
+def create_api(
+    shared: Shared,
+    routers: Sequence[APIRouter],
+    middleware: Sequence[Middleware] = (),
+    handlers: Handlers | None = None,
+    streams: Streams | None = None,
+) -> FastAPI:
     """The public application, with problem documents, limited bodies and correlation ids."""
     failures = Failures(shared)
     if health := shared.find(Health):
         health.reports("requests", failures.describe, ejects=True)
-    exempt = [str(route.path) for route in _routes(routers) if getattr(route.endpoint, OWN_BODY_LIMIT, False)]
+    routes = _routes(routers)
+    exempt = [str(route.path) for route in routes if getattr(route.endpoint, OWN_BODY_LIMIT, False)]
     api = FastAPI(
         docs_url=None,
         redoc_url=None,
         openapi_url=None,
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # chassis.http.middleware does this
-        middleware=[Middleware(Telemetry, failures), *shared.get(Admission).middleware, Middleware(BodyLimit, exempt)],
+        middleware=[
+            Middleware(Telemetry, failures),
+            *shared.get(Admission).middleware,
+            *middleware,
+            Middleware(BodyLimit, exempt, routes),  # inside, because `BaseHTTPMiddleware` would wrap its error
+            Middleware(Streaming, Streams() if streams is None else streams),
+        ],
     )
     for router in routers:
         api.include_router(router)
     api.state.shared = shared
     problems.install(api)
+    api.exception_handlers.update(handlers or {})
     return api
 
 
 def _preset(routers: Sequence[APIRouter]) -> None:
     metrics.TRANSACTION_RETRIES.labels("http")
     preset(metrics.TOKEN_KEY_FETCHES, ("ok", "failed"))
+    preset(metrics.STREAMS_TOTAL, metrics.STREAM_OUTCOMES)
     QUERIES_TOTAL.labels("primary", "primary", "fresh")
     for route in _routes(routers):
         methods = (route.methods or set()) - {"HEAD"}  # too rare for 16 series each

@@ -5,8 +5,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from fastapi import FastAPI, Request
+from fastapi.encoders import jsonable_encoder
 from fastapi.exceptions import RequestValidationError
-from fastapi.responses import JSONResponse
+from fastapi.responses import JSONResponse, Response
+from fastapi.utils import is_body_allowed_for_status_code
+from sqlalchemy.exc import IntegrityError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
@@ -25,6 +28,15 @@ MAX_MISTAKES = 20  # that a response names
 MAX_MESSAGE = 500  # characters
 MAX_SHOWN = 100  # characters of a name or a value that the client has sent
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
+TITLES = {status.value: status.phrase for status in http.HTTPStatus}
+# By SQLSTATE, the constraints that depend on other rows, so that no validation of a request can replace them.
+# A violated CHECK or NOT NULL stays a 500: the service has let a wrong value pass, which is a bug.
+CONFLICTS = {
+    "23001": "other records still refer to this one; remove those first",
+    "23503": "a record that this request refers to does not exist, or one that it removes is still in use",
+    "23505": "a record with the same unique value exists already; use that record, or send another value",
+    "23P01": "this request overlaps with an existing record; send other values",
+}
 
 
 class ProblemError(DomainError):
@@ -38,7 +50,7 @@ class ProblemError(DomainError):
 
 def problem(status: int, detail: str, *, headers: Mapping[str, str] | None = None, **extensions: Any) -> JSONResponse:
     """A response with a problem document. `extensions` are added to its members."""
-    body = {"type": "about:blank", "title": http.HTTPStatus(status).phrase, "status": status, "detail": detail}
+    body = {"type": "about:blank", "title": TITLES.get(status, "Error"), "status": status, "detail": detail}
     return JSONResponse(
         {**body, **extensions}, status, media_type=MEDIA_TYPE, headers=dict(headers) if headers else None
     )
@@ -49,6 +61,7 @@ def install(app: FastAPI) -> None:
     app.add_exception_handler(DomainError, _of_domain)
     app.add_exception_handler(RequestValidationError, _of_validation)
     app.add_exception_handler(HTTPException, _of_http)
+    app.add_exception_handler(IntegrityError, _of_constraint)
     for unavailable in (OSError, PoolTimeoutError):
         app.add_exception_handler(unavailable, _of_unavailable)
 
@@ -56,6 +69,16 @@ def install(app: FastAPI) -> None:
 async def _of_domain(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, DomainError)
     return problem(error.status, str(error), headers=error.headers, **error.members)
+
+
+async def _of_constraint(_: Request, error: Exception) -> JSONResponse:
+    """The server's message is neither sent nor logged, because it has the values of another row."""
+    assert isinstance(error, IntegrityError)
+    if (detail := CONFLICTS.get(getattr(error.orig, "sqlstate", ""))) is None:
+        raise error
+    constraint = getattr(getattr(error.orig, "__cause__", None), "constraint_name", None)
+    get_logger().info("a request violates a constraint", constraint=constraint)
+    return problem(409, detail)
 
 
 async def _of_validation(request: Request, error: Exception) -> JSONResponse:
@@ -102,12 +125,16 @@ def shortened(text: str, length: int = MAX_SHOWN) -> str:
     return text if len(text) <= length else f"{text[:length]}..."
 
 
-async def _of_http(request: Request, error: Exception) -> JSONResponse:
+async def _of_http(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
     if error.status_code == http.HTTPStatus.METHOD_NOT_ALLOWED:
         allowed = ", ".join(method for method in METHODS if _answers(request, method))
         return problem(error.status_code, f"this path allows {allowed}", headers={"Allow": allowed})
-    return problem(error.status_code, str(error.detail), headers=error.headers)
+    if not is_body_allowed_for_status_code(error.status_code):
+        return Response(status_code=error.status_code, headers=error.headers)
+    detail: object = error.detail  # FastAPI allows any JSON, and RFC 9457 only a string
+    members = {} if isinstance(detail, str) else {"data": jsonable_encoder(detail)}
+    return problem(error.status_code, str(detail), headers=error.headers, **members)
 
 
 def _answers(request: Request, method: str) -> bool:

@@ -9,35 +9,40 @@ commit too late: after the response, so that a failed commit answers 200, or out
 repeated.
 """
 
-from collections.abc import Callable, Collection, Coroutine
-from contextlib import AbstractAsyncContextManager, AsyncExitStack, nullcontext, suppress
+from collections.abc import AsyncGenerator, AsyncIterator, Callable, Collection, Coroutine
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, TypeVar, overload
 from uuid import UUID
 
 from fastapi import Depends, Request
-from fastapi.dependencies.models import Dependant
-from fastapi.routing import APIRoute
-from starlette.responses import Response
+from fastapi.dependencies.models import Dependant, _is_async_gen_callable, _is_gen_callable
+from fastapi.dependencies.utils import get_typed_return_annotation
+from fastapi.routing import APIRoute, _effective_route_context_var
+from starlette.responses import FileResponse, Response, StreamingResponse
 
 from chassis.data import Cause, Changes, Database, Query, Transaction, consistency
 from chassis.data.group import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
-from chassis.data.reading import Reading, Reads
+from chassis.data.reading import Opener, Reading, Reads
 from chassis.data.shims import deprecated
 from chassis.http import authentication, metrics
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator, Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, Commands
-from chassis.http.idempotency import MEANING, Key, claim
+from chassis.http.idempotency import MEANING, STREAMED, Key, claim
 from chassis.http.parameters import Parameters
+from chassis.http.streams import COMMITTED
 from chassis.runtime import Shared
 
 KEYED = "__keyed__"
 ALONE = "__alone__"
 ANONYMOUS = "__anonymous__"
 SERVED_BY_HEADER = "X-Served-By"
+# Where FastAPI keeps the exit stacks of dependencies with `yield`, by their scope.
+FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack"
+SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
 T = TypeVar("T")
@@ -45,24 +50,31 @@ EndpointT = TypeVar("EndpointT", bound=Callable[..., Any])
 
 
 class ServiceRoute(APIRoute):
-    """A route: GET and HEAD are queries, other methods commands. It needs a token, unless marked as `@anonymous`."""
+    """A route: a query if it has GET or takes a `Query`, else a command. It needs a token, unless it is `@anonymous`.
 
-    def __init__(self, path: str, endpoint: Callable[..., Any], *, methods: Collection[str] = (), **options: Any):
-        head = {"HEAD"} if "GET" in methods else set()  # RFC 9110, 9.1: a resource with GET also has HEAD
-        super().__init__(path, endpoint, methods={*methods} | head, **options)
+    Raises `TypeError` for an endpoint that could only fail.
+    """
+
+    def __init__(
+        self, path: str, endpoint: Callable[..., Any], *, methods: Collection[str] | None = None, **options: Any
+    ):
+        named = {method.upper() for method in methods or ["GET"]}
+        head = {"HEAD"} if "GET" in named else set()  # RFC 9110, 9.1: a resource with GET also has HEAD
+        super().__init__(path, endpoint, methods=named | head, **options)
 
     def get_route_handler(self) -> Endpoint:
         """Wrap the endpoint in authentication, admission, the transaction and retries."""
-        endpoint = super().get_route_handler()
+        endpoint, dependant = super().get_route_handler(), self._included_dependant()
+        self._check(dependant)
         keyed = getattr(self.endpoint, KEYED, False)
-        shares = keyed and not (getattr(self.endpoint, ALONE, False) or depends_on(self.dependant, _transaction))
+        writes, yields = depends_on(dependant, *WRITING), _yields(dependant)
+        # A shared command runs in another task, and a dependency with `yield` must end in the task that began it.
+        shares = keyed and not (getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, _transaction))
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
-        is_query = "GET" in (self.methods or ())
-        if anonymous_:
-            self._check_anonymous(keyed=keyed and not is_query)
-        parameters = Parameters(self.dependant, self.response_model if is_query else None)
+        reads_only = is_query(self.methods, dependant)
+        parameters = Parameters(dependant, self.response_model if reads_only else None)
 
-        async def command(request: Request) -> Response:
+        async def command(request: JsonRequest) -> Response:
             shared = shared_of(request)
             request.state.command_id = id_ = uuid7()
             cause = Cause.new(request.state.correlation_id)
@@ -77,17 +89,12 @@ class ServiceRoute(APIRoute):
                         run = partial(_run, request, endpoint)
                         with suppress(NeedsOwnTransactionError):
                             return await shared.get(Commands).answer(Command(key, cause, run))
-                    async with shared.get(Admission).places if keyed else nullcontext():
+                    places = shared.get(Admission).places if keyed else nullcontext()
+                    async with _dependencies(request) if yields else nullcontext(), places:
                         return await _alone(request, endpoint, cause, key)
             raise AssertionError("retrying() returns or raises")
 
-        async def query(request: Request) -> Response:
-            reads = shared_of(request).get(Reads)
-            token = request.headers.get(consistency.HEADER)
-            need = consistency.needed(token, reads.database.cluster.identifier)
-            return await reads.run(need, lambda reading: _answer(request, endpoint, reading))
-
-        attempts = query if is_query else command
+        attempts = partial(_read, endpoint, yields=yields) if reads_only else command
 
         async def admitted(received: Request) -> Response:
             request = JsonRequest(received.scope, received.receive)
@@ -98,12 +105,45 @@ class ServiceRoute(APIRoute):
                 await shared.get(Admission).admit(caller, begins_work=keyed)
             if request.scope["query_string"]:
                 request.keep(parameters.checked(request.query_params))
-            return await attempts(request)
+            if request.method != "GET":
+                await request.body()  # every attempt needs it, and none should hold a connection while it arrives
+            response = await attempts(request)
+            if isinstance(response, StreamingResponse):
+                _prepare_stream(request, response, committed=writes)
+            return response
 
         return admitted
 
-    def _check_anonymous(self, *, keyed: bool) -> None:
-        if keyed or any(depends_on(self.dependant, each) for each in (caller_of, admin_of)):
+    def _included_dependant(self) -> Dependant:
+        """The endpoint with all its dependencies, also those that `include_router` adds."""
+        included = _effective_route_context_var.get()
+        if included is None or included.original_route is not self:
+            return self.dependant
+        dependant: Dependant = included.dependant
+        return dependant
+
+    def _check(self, dependant: Dependant) -> None:
+        keyed = getattr(self.endpoint, KEYED, False) and self.methods != {"GET", "HEAD"}
+        if keyed or depends_on(dependant, *WRITING, _command_id):
+            if "GET" in (self.methods or ()):
+                raise TypeError(
+                    f"{self.name} serves GET, so it has no transaction, `CommandId` or idempotency key:"
+                    " read with `CurrentQuery`, and write in a route without GET"
+                )
+            if depends_on(dependant, *READING):
+                raise TypeError(
+                    f"{self.name} is a command, and a query would not see its changes: read with `CurrentTransaction`"
+                )
+        generator = _is_generator(dependant)
+        if generator and any(each.name and each.call in WRITING for each in dependant.dependencies):
+            raise TypeError(
+                f"{self.name} is a generator, which runs after its transaction has ended:"
+                " write in a plain function that returns a `StreamingResponse`"
+            )
+        returned = get_typed_return_annotation(self.endpoint)
+        if keyed and (generator or returned in (StreamingResponse, FileResponse)):
+            raise TypeError(f"{self.name}: {STREAMED}")
+        if getattr(self.endpoint, ANONYMOUS, False) and (keyed or depends_on(dependant, caller_of, admin_of)):
             raise TypeError(
                 f"{self.name} is `@anonymous`, so it has no caller, which `@idempotent`, `CallerId` and `Admin` need:"
                 " remove `@anonymous`, or the other"
@@ -122,7 +162,8 @@ def idempotent(
     """Mark a command that requires an `Idempotency-Key`. Repeated requests get the first response.
 
     Commands that arrive together share a transaction (`chassis.http.commands`), unless they take a
-    `CurrentTransaction` or lock a row. Requests whose texts have the same `meaning` are the same request.
+    `CurrentTransaction`, lock a row, or have a dependency with `yield`. Requests whose texts have the same `meaning`
+    are the same request.
     """
 
     def mark(endpoint: EndpointT) -> EndpointT:
@@ -156,14 +197,39 @@ def provided(kind: type[T]) -> Any:
     return Depends(find)
 
 
-async def _run(request: Request, endpoint: Endpoint, changes: Changes) -> Response:
+@asynccontextmanager
+async def _dependencies(request: Request) -> AsyncIterator[None]:
+    """An attempt's dependencies with `yield` end with its error, before a retry; after a success, with the request."""
+    outer: AsyncExitStack = request.scope[REQUEST_STACK]
+    stack = request.scope[REQUEST_STACK] = AsyncExitStack()
+    try:
+        yield
+    except BaseException as error:
+        await stack.__aexit__(type(error), error, error.__traceback__)
+        raise
+    else:
+        outer.push_async_exit(stack)
+    finally:
+        request.scope[REQUEST_STACK] = outer
+
+
+def _prepare_stream(request: Request, response: StreamingResponse, *, committed: bool) -> None:
+    if committed:
+        request.scope[COMMITTED] = True
+    if isinstance(response.body_iterator, AsyncGenerator):  # Starlette leaves an unfinished one to the collector
+        request.scope[REQUEST_STACK].push_async_callback(response.body_iterator.aclose)
+
+
+async def _run(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Response:
+    request.rewind()
     async with AsyncExitStack() as stack:
-        request.scope["fastapi_function_astack"] = stack
+        request.scope[FUNCTION_STACK] = stack
         request.state.changes = changes
         return await endpoint(request)
+    raise RuntimeError(SWALLOWED)
 
 
-async def _alone(request: Request, endpoint: Endpoint, cause: Cause, key: Key | None) -> Response:
+async def _alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key: Key | None) -> Response:
     database = shared_of(request).get(Database)
     async with database.command(cause) as transaction:
         response = key.answer(await claim(transaction, key)) if key is not None else None
@@ -175,36 +241,46 @@ async def _alone(request: Request, endpoint: Endpoint, cause: Cause, key: Key | 
     return response
 
 
-async def _answer(request: Request, endpoint: Endpoint, reading: Reading) -> Response:
-    async with AsyncExitStack() as stack:
-        request.scope["fastapi_function_astack"] = stack
+async def _read(endpoint: Endpoint, request: JsonRequest, *, yields: bool) -> Response:
+    reads = shared_of(request).get(Reads)
+    need = consistency.needed(request.headers.get(consistency.HEADER), reads.database.cluster.identifier)
+    return await reads.run(need, partial(_answer, request, endpoint, yields=yields))
+
+
+async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool) -> Response:
+    request.rewind()
+    request.scope[REQUEST_STACK].callback(reading.close)
+    async with _dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:
+        request.scope[FUNCTION_STACK] = stack
         request.state.reading = reading
         response = await endpoint(request)
-    if reading.served_by is not None:
-        response.headers[SERVED_BY_HEADER] = reading.served_by
-    return response
+        reading.end_attempt()
+        if reading.served_by is not None:
+            response.headers[SERVED_BY_HEADER] = reading.served_by
+        return response
+    raise RuntimeError(SWALLOWED)
 
 
-def _of_request(name: str) -> Any:
+def _of_request(name: str) -> Callable[[Request], Any]:
     """A FastAPI dependency: what the route has put into the request's state."""
 
     async def find(request: Request) -> Any:
         return getattr(request.state, name)
 
-    return Depends(find)
+    return find
 
 
-CurrentReading = Annotated[Reading, _of_request("reading")]  # the current attempt of a query
-
-
-def _query_of(opened: Callable[[Reading], AbstractAsyncContextManager[Query]]) -> Any:
-    """A FastAPI dependency: a query that `_answer` closes. One with `yield` costs a query a tenth more CPU."""
+def _query_of(opener: Opener) -> Callable[[Request], Any]:
+    """A FastAPI dependency: a query that `_answer` releases. One with `yield` costs a query a tenth more CPU."""
 
     async def find(request: Request) -> Query:
-        stack: AsyncExitStack = request.scope["fastapi_function_astack"]
-        return await stack.enter_async_context(opened(request.state.reading))
+        stack: AsyncExitStack = request.scope[FUNCTION_STACK]
+        reading: Reading = request.state.reading
+        query = await stack.enter_async_context(opener(reading))
+        reading.extend(query, opener)
+        return query
 
-    return Depends(find)
+    return find
 
 
 async def caller_of(request: Request) -> str:
@@ -220,22 +296,42 @@ async def admin_of(request: Request) -> str:
     return caller.principal
 
 
-async def _transaction(request: Request) -> Transaction:
-    transaction: Transaction = request.state.changes
-    return transaction
+_changes, _transaction, _command_id = _of_request("changes"), _of_request("changes"), _of_request("command_id")
+_reading, _query, _fresh_query = _of_request("reading"), _query_of(Reading.session), _query_of(Reading.fresh)
+WRITING = (_changes, _transaction)
+READING = (_reading, _query, _fresh_query)
 
 
-def depends_on(dependant: Dependant, dependency: Callable[..., Any]) -> bool:
-    """Whether a route has this dependency, directly or through another one."""
-    return dependant.call is dependency or any(depends_on(each, dependency) for each in dependant.dependencies)
+def depends_on(dependant: Dependant, *dependencies: Callable[..., Any]) -> bool:
+    """Whether a route has one of these dependencies, directly or through another one."""
+    return dependant.call in dependencies or any(depends_on(each, *dependencies) for each in dependant.dependencies)
 
 
-CurrentChanges = Annotated[Changes, _of_request("changes")]  # of a command; it may share its transaction with others
+def is_query(methods: Collection[str] | None, dependant: Dependant) -> bool:
+    """Whether a route only reads: a GET, or for example a search by POST."""
+    return "GET" in (methods or ()) or depends_on(dependant, *READING)
+
+
+def needs_service_route(dependant: Dependant) -> bool:
+    """Whether an endpoint uses what only a `ServiceRoute` provides."""
+    return hasattr(dependant.call, KEYED) or depends_on(dependant, *WRITING, *READING, _command_id, caller_of, admin_of)
+
+
+def _is_generator(dependant: Dependant) -> bool:
+    return _is_gen_callable(dependant.call) or _is_async_gen_callable(dependant.call)
+
+
+def _yields(dependant: Dependant) -> bool:
+    return _is_generator(dependant) or any(map(_yields, dependant.dependencies))
+
+
+CurrentReading = Annotated[Reading, Depends(_reading)]  # the current attempt of a query
+CurrentChanges = Annotated[Changes, Depends(_changes)]  # of a command; it may share its transaction with others
 CurrentTransaction = Annotated[Transaction, Depends(_transaction)]  # of a command that runs SQL; it shares it with none
 # The replica may serve it, once it has replayed the position of the request's consistency token.
-CurrentQuery = Annotated[Query, _query_of(Reading.session)]
-FreshQuery = Annotated[Query, _query_of(Reading.fresh)]  # on the primary, for data that must be current
-CommandId = Annotated[UUID, _of_request("command_id")]  # for what the command creates; the same in every attempt
+CurrentQuery = Annotated[Query, Depends(_query)]
+FreshQuery = Annotated[Query, Depends(_fresh_query)]  # on the primary, for data that must be current
+CommandId = Annotated[UUID, Depends(_command_id)]  # for what the command creates; the same in every attempt
 CallerId = Annotated[str, Depends(caller_of)]  # who is asking: the subject of the bearer token
 Admin = Depends(admin_of)  # for a router's `dependencies`: all its routes need the scope `admin`
 AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the scope `admin`
@@ -248,7 +344,7 @@ if TYPE_CHECKING:
     QuerySession: TypeAlias = Session
     FreshQuerySession: TypeAlias = Session
 else:
-    TransactionSession = Annotated[Transaction, _of_request("changes")]  # it may be shared
+    TransactionSession = Annotated[Transaction, Depends(_changes)]  # it may be shared
     QuerySession = CurrentQuery
     FreshQuerySession = FreshQuery
 Principal = CallerId

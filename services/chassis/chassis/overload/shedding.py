@@ -8,7 +8,7 @@ reserved for commands.
 import time
 from collections.abc import Callable
 
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.http.problems import LATER, problem
 from chassis.overload import metrics
@@ -61,7 +61,10 @@ class AdaptiveLimit:
 
 
 class Shedding:
-    """Answers 503 above the limit, before the request's body is read. Refused requests do not influence the limit."""
+    """Answers 503 above the limit, before the request's body is read. Refused requests do not influence the limit.
+
+    A request counts until its response begins. A stream, a slow download or a background task is no sign of overload.
+    """
 
     def __init__(self, app: ASGIApp, target_seconds: float) -> None:
         self._app = app
@@ -71,8 +74,19 @@ class Shedding:
         if not self._limit.begin(reading=scope["method"] in READING):
             metrics.REFUSED_TOTAL.labels("overload").inc()
             return await BUSY(scope, receive, send)
-        began = time.monotonic()
+        began, counted = time.monotonic(), True
+
+        def end() -> None:
+            nonlocal counted
+            if counted:
+                counted = False
+                self._limit.end(began)
+
+        async def respond(message: Message) -> None:
+            end()
+            await send(message)
+
         try:
-            return await self._app(scope, receive, send)
+            return await self._app(scope, receive, respond)
         finally:
-            self._limit.end(began)
+            end()

@@ -1,14 +1,22 @@
 """What means the same in a request is taken as the same by every server: services, health ports, simulators."""
 
+import asyncio
+
 from starlette.routing import Router
 from starlette.types import Receive, Scope, Send
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
+ABORT = "quicksand.abort"  # in a request's state: the function that closes its connection at once
 SEEN = "quicksand.slash"  # in the scope of a request whose path was tried both ways
 
 
 class Connection(HttpToolsProtocol):
     """uvicorn's HTTP connection, without the blanks after a header's value."""
+
+    def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]  # as uvicorn's
+        """Let requests abort their connection, for which ASGI has no message."""
+        super().connection_made(transport)
+        self.app_state = {**self.app_state, ABORT: transport.abort}
 
     def on_header(self, name: bytes, value: bytes) -> None:
         """Called by the parser, which removes the blanks before a value only (RFC 9110, 5.5: neither belong to it)."""

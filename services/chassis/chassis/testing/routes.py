@@ -34,7 +34,6 @@ from chassis.data.reading import Reads
 from chassis.effects.requests import Request, Requests
 from chassis.http import Http
 from chassis.http.keys import ALGORITHM, TokenSettings
-from chassis.http.part import create_api
 from chassis.messaging import Emission, Partitions, emitted
 from chassis.runtime import BaseProcessSettings, Shared
 from chassis.schema.tables import PARTITIONS
@@ -60,13 +59,14 @@ class Answer:
 
 async def call(
     transaction: Transaction,
-    router: APIRouter,
+    router: APIRouter | Http,
     method: str,
     path: str,
     *,
     caller: str | None = None,
     scope: str = "",
     json: object = None,
+    content: bytes = b"",
     headers: Mapping[str, str] | None = None,
     provide: Iterable[object] = (),
 ) -> Answer:
@@ -75,6 +75,9 @@ async def call(
     `caller` and `scope` go into a bearer token; without a caller there is none. Each call has a new `Idempotency-Key`,
     unless `headers` has one. `provide` are the objects that routes get by `provided`, such as settings and clients.
     A bug in the route is answered with 500, and its traceback is logged.
+
+    `content` is a body that is not JSON, such as a form; name its `Content-Type` in `headers`. Pass an `Http` as the
+    router to include its middleware and exception handlers. A streamed response is read to its end.
     """
     await transaction.prepare()
     connection = await transaction.session.connection()
@@ -83,9 +86,9 @@ async def call(
     with _bearer(caller, scope) as (tokens, authorization):
         sent = {"content-type": "application/json", "idempotency-key": str(uuid7()), **authorization}
         sent |= {name.lower(): value for name, value in (headers or {}).items()}
-        api = _api(router, database, tokens, *provide)
-        async with connection.begin_nested():  # inside a savepoint, each session of SQLAlchemy makes one of its own
-            start, *parts = await _exchange(api, method, path, sent, b"" if json is None else to_json(json))
+        # Inside a savepoint, each session of SQLAlchemy makes one of its own.
+        async with _http(router, database, tokens, *provide).application() as api, connection.begin_nested():
+            start, *parts = await _exchange(api, method, path, sent, content if json is None else to_json(json))
     await _read_again(transaction)
     return Answer(
         status=start["status"],
@@ -127,13 +130,14 @@ async def _read_again(transaction: Transaction) -> None:
             await transaction.session.refresh(row)
 
 
-def _api(router: APIRouter, database: Database, *others: object) -> ASGIApp:
+def _http(router: APIRouter | Http, database: Database, *others: object) -> Http:
     shared = Shared()
     for each in (BaseProcessSettings.model_construct(), Reads(database), Partitions(PARTITIONS), *others):
         shared.put(each, *type(each).__mro__)  # a test's stand-in for a client is a subclass of it
     shared.put(database, Database)
-    Http(router).join(shared)
-    return create_api(shared, [router])
+    http = router if isinstance(router, Http) else Http(router)
+    http.join(shared)
+    return http
 
 
 async def _exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
@@ -156,6 +160,8 @@ async def _exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str
 
     async def send(message: Message) -> None:
         messages.append(message)
+        if message["type"] == "http.response.body" and not message.get("more_body", False):
+            received.put_nowait({"type": "http.disconnect"})
 
     await api(scope, received.get, send)
     return messages

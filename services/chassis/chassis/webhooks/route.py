@@ -13,6 +13,7 @@ from weakref import WeakValueDictionary
 from fastapi import APIRouter, Request
 from fastapi.responses import JSONResponse
 from pydantic import ValidationError
+from sqlalchemy.exc import IntegrityError
 from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 
@@ -106,7 +107,7 @@ class Receiver:
             try:
                 async with asyncio.timeout(HANDLE_SECONDS), turn, self._slots:
                     return await self._commit(request, id_, delivery)
-            except (DomainError, HTTPException) as error:
+            except (DomainError, HTTPException, IntegrityError) as error:
                 if isinstance(error, DomainError) and error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
                     raise
                 raise RuntimeError("a webhook's handler has rejected it") from error  # some senders do not retry a 4xx

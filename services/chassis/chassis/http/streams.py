@@ -1,0 +1,194 @@
+"""Streamed responses, which have no `Content-Length`: their limit, their heartbeat, and how they end.
+
+Nothing here cancels a route. A stream is ended by completing its response or by aborting its connection. After either,
+the server reports a disconnect, and Starlette stops the generator as it does when a client leaves.
+"""
+
+import asyncio
+import math
+import time
+from collections import Counter
+from contextlib import suppress
+from http import HTTPStatus
+
+from anyio import BrokenResourceError
+from starlette.datastructures import Headers
+from starlette.responses import Response
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from chassis.http import metrics
+from chassis.http.problems import LATER, problem
+from chassis.runtime.requests import ABORT
+from chassis.runtime.server import DRAIN_SECONDS
+
+MAX_STREAMS = 200  # half of the connections that the edge opens to an instance
+CALLER_SHARE = 0.25  # of the limit, for one caller
+COMMITTED = "quicksand.committed"  # in the scope of a command that may have changed something
+PING = b": ping\n\n"
+EVENT_ENDS = (b"\n\n", b"\r\r", b"\n\r\n")
+WITHOUT_BODY = (HTTPStatus.NO_CONTENT, HTTPStatus.NOT_MODIFIED)
+
+
+class Streams:
+    """The open streams of an instance."""
+
+    heartbeat_seconds = 3.0  # the edge closes a connection after 10 s of silence
+    drain_seconds = DRAIN_SECONDS - 0.5  # for a download to complete, before the server would cancel it
+
+    def __init__(self, limit: int = MAX_STREAMS) -> None:
+        self._limit = limit
+        self._callers = Counter[str | None]()
+        self._open: set[Stream] = set()
+        self.stopping = asyncio.Event()
+
+    def __len__(self) -> int:
+        return len(self._open)
+
+    def rejection(self, caller: str | None) -> Response | None:
+        """The response in place of one more stream, if a limit is reached."""
+        if caller is not None and self._callers[caller] >= self._limit * CALLER_SHARE:
+            return problem(429, "you have too many open streams; close one, then try again", headers=LATER)
+        if len(self) >= self._limit:
+            # Without `X-Unavailable` the edge would assume overload, and shed other requests.
+            return problem(503, "too many streams are open; try again", headers={**LATER, "X-Unavailable": "streams"})
+        return None
+
+    def add(self, stream: "Stream") -> None:
+        self._open.add(stream)
+        self._callers[stream.caller] += 1
+        metrics.STREAMS_ACTIVE.inc()
+
+    def remove(self, stream: "Stream") -> None:
+        self._open.remove(stream)
+        self._callers -= Counter([stream.caller])
+        metrics.STREAMS_ACTIVE.dec()
+
+    def stop(self) -> None:
+        """End event streams now, so that their clients reconnect. Abort the others after `drain_seconds`."""
+        self.stopping.set()
+        asyncio.get_running_loop().call_later(self.drain_seconds, self._abort_all)
+
+    def _abort_all(self) -> None:
+        for stream in self._open:
+            stream.abort("ended")
+
+
+class Stream:
+    """One streamed response. Once it has an outcome, the route's further messages are dropped."""
+
+    def __init__(self, streams: Streams, scope: Scope, send: Send) -> None:
+        caller = scope["state"].get("caller")
+        self.caller: str | None = getattr(caller, "principal", None)
+        self._expires_at: float = getattr(caller, "expires_at", math.inf)
+        self._streams = streams
+        self._scope = scope
+        self._send = send
+        self._admitted = False
+        self._outcome: str | None = None
+        self._sending = asyncio.Lock()
+        self._tail = EVENT_ENDS[0]  # the last bytes that were sent
+        self._heartbeat: asyncio.Task[None] | None = None
+
+    async def start(self, message: Message, receive: Receive) -> None:
+        """Send the headers, or a rejection. A command that has committed is never rejected: its client would retry."""
+        if COMMITTED not in self._scope and (rejection := self._streams.rejection(self.caller)):
+            self._outcome = "rejected"
+            await rejection(self._scope, receive, self._send)
+            return
+        self._admitted = True
+        self._streams.add(self)
+        headers = Headers(raw=list(message.get("headers", ())))
+        await self._send(message)
+        if self._scope["method"] == "HEAD":
+            await self._complete("completed")
+        elif headers.get("content-type", "").startswith("text/event-stream") and "content-encoding" not in headers:
+            self._heartbeat = asyncio.create_task(self._beat())
+
+    async def send(self, message: Message) -> None:
+        """Send a part of the body. Waits while the client is slow."""
+        async with self._sending:
+            if self._outcome is None:
+                self._tail = (self._tail + bytes(message.get("body", b"")[-3:]))[-3:]
+                await self._send(message)
+                if not message.get("more_body", False):
+                    self._outcome = self._outcome or "completed"
+                    return
+        await asyncio.sleep(0)  # a generator that never waits would block the event loop, also after a disconnect
+
+    def abort(self, outcome: str) -> None:
+        """Close the connection without the last chunk, so that the client cannot take the body for complete."""
+        if self._outcome is None:
+            self._outcome = outcome
+            if abort := self._scope["state"].get(ABORT):
+                abort()
+
+    def close(self) -> None:
+        """Free the stream's slot, after its route has ended."""
+        if self._heartbeat is not None:
+            self._heartbeat.cancel()
+        if self._admitted:
+            self._streams.remove(self)
+        metrics.STREAMS_TOTAL.labels(self._outcome or "disconnected").inc()
+
+    async def _complete(self, outcome: str) -> None:
+        await self._send({"type": "http.response.body", "body": b""})
+        self._outcome = outcome
+
+    async def _beat(self) -> None:
+        """Send comments between events. End a GET, which clients repeat, at a stop and when its token expires."""
+        reconnects = self._scope["method"] == "GET"
+        stopping = self._streams.stopping if reconnects else asyncio.Event()
+        while True:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(self._streams.heartbeat_seconds):
+                    await stopping.wait()
+            async with self._sending:
+                if self._outcome is not None:
+                    return
+                if stopping.is_set() or (reconnects and time.time() > self._expires_at):
+                    await self._complete("ended")
+                elif self._tail.endswith(EVENT_ENDS):
+                    await self._send({"type": "http.response.body", "body": PING, "more_body": True})
+
+
+class Streaming:
+    """The middleware that passes each streamed response through a `Stream`."""
+
+    def __init__(self, app: ASGIApp, streams: Streams) -> None:
+        self._app = app
+        self._streams = streams
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        stream: Stream | None = None
+
+        async def forward(message: Message) -> None:
+            nonlocal stream
+            if stream is not None:
+                await stream.send(message)
+            elif message["type"] == "http.response.start" and _is_streamed(message):
+                stream = Stream(self._streams, scope, send)
+                await stream.start(message, receive)
+            else:
+                await send(message)
+
+        try:
+            await self._app(scope, receive, forward)
+        except BaseException as error:
+            if stream is None:
+                raise
+            left = _is_unread_event(error)
+            stream.abort("disconnected" if left else "failed")  # a service's middleware might complete the response
+            if not left:
+                raise
+        finally:
+            if stream is not None:
+                stream.close()
+
+
+def _is_unread_event(error: BaseException) -> bool:
+    """Whether FastAPI raised this because an event stream ended while an event was waiting for a slow client."""
+    return isinstance(error, ExceptionGroup) and error.split(BrokenResourceError)[1] is None
+
+
+def _is_streamed(start: Message) -> bool:
+    return b"content-length" not in dict(start.get("headers", ())) and start["status"] not in WITHOUT_BODY
