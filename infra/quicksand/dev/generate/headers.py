@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from fastapi.routing import APIRoute
+from fastapi.routing import RouteContext
 
 from chassis.data import consistency
 from chassis.http import idempotency
-from chassis.http.routes import ANONYMOUS, KEYED, SERVED_BY_HEADER, admin_of, depends_on
+from chassis.http.middleware import MAX_BODY_BYTES
+from chassis.http.routes import ANONYMOUS, KEYED, SERVED_BY_HEADER, admin_of, depends_on, is_query
 
 TEXT = {"type": "string"}
 UUID = {"type": "string", "format": "uuid"}
@@ -25,16 +26,19 @@ SEEN = {
     "schema": TEXT,
 }
 CORRELATION = {"X-Correlation-Id": {"description": "The request's ID in logs and traces.", "schema": UUID}}
-BODY = "JSON in UTF-8, not compressed, at most 65536 bytes. No duplicate keys, no integer beyond 2^53 - 1."
+BODY = "JSON in UTF-8, not compressed, at most {limit} bytes. No duplicate keys, no integer beyond 2^53 - 1."
 
 
-def complete(operation: dict[str, Any], route: APIRoute) -> None:
+def complete(operation: dict[str, Any], route: RouteContext) -> None:
     """Add who may ask, how a body is written, and the headers of the request and of a successful response."""
-    reads = "GET" in (route.methods or ())
+    reads = is_query(route.methods, route.dependant)
     if "requestBody" in operation:
-        operation["requestBody"] = {"description": BODY, **operation["requestBody"]}
+        limit = MAX_BODY_BYTES if route.max_body_size is None else route.max_body_size
+        about = BODY if "application/json" in operation["requestBody"].get("content", ()) else "At most {limit} bytes."
+        operation["requestBody"] = {"description": about.format(limit=limit), **operation["requestBody"]}
     if not getattr(route.endpoint, ANONYMOUS, False):
-        operation["security"] = [{"bearer": ["admin"] if depends_on(route.dependant, admin_of) else []}]
+        bearer = {"bearer": ["admin"] if depends_on(route.dependant, admin_of) else []}
+        operation["security"] = [own | bearer for own in operation.get("security") or [{}]]
     for parameter in operation.get("parameters", []):
         if parameter["in"] == "query" and not parameter["required"]:
             parameter["allowEmptyValue"] = True  # it counts as absent
@@ -46,5 +50,5 @@ def complete(operation: dict[str, Any], route: APIRoute) -> None:
         answered[SERVED_BY_HEADER] = {"description": "The database node or cache that served it.", "schema": TEXT}
     else:
         answered[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
-    success = operation["responses"][str(route.status_code or 200)]
+    success = next(iter(operation["responses"].values()))  # FastAPI lists it first
     success["headers"] = {**success.get("headers", {}), **answered}

@@ -1,7 +1,7 @@
 """What is generated from the services' routes: an OpenAPI document for each service, and the edge's, which has all."""
 
-import copy
 import importlib
+import inspect
 import json
 import pkgutil
 from collections.abc import Iterator
@@ -13,6 +13,7 @@ from fastapi.openapi.utils import get_openapi
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
 from chassis.http.middleware import OWN_BODY_LIMIT
+from chassis.http.routes import ServiceRoute
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.dev.generate import webhooks
@@ -59,7 +60,9 @@ def merged(documents: dict[str, Document]) -> Document:
     """All operations in one document, as the edge answers them. Raises `ValueError` for a schema with two meanings."""
     schemas: Document = {}
     paths: Document = {}
+    schemes: Document = {"bearer": BEARER}
     for service, found in documents.items():
+        schemes |= found["components"].get("securitySchemes", {})
         for name, schema in found["components"]["schemas"].items():
             if schemas.setdefault(name, schema) != schema:
                 raise ValueError(f"{service} has a schema {name}, and so has another service: rename one")
@@ -69,24 +72,26 @@ def merged(documents: dict[str, Document]) -> Document:
         "openapi": "3.1.0",
         "info": {"title": PROJECT.name.capitalize(), "version": "1", "description": ABOUT},
         "paths": paths,
-        "components": {"schemas": schemas, "securitySchemes": {"bearer": BEARER}},
+        "components": {"schemas": schemas, "securitySchemes": schemes},
     }
 
 
 def document(service: str) -> Document:
     package = importlib.import_module(service)
-    routes = sorted(map(_described, _routes(service)), key=lambda route: (route.path, route.name))
-    found = get_openapi(title=service, version="1", description=package.__doc__, routes=routes)
+    routes = sorted(_routes(service), key=lambda route: (route.path, route.name))
+    operations = [(route, method, _described(route, method)) for route in routes for method in _methods(route)]
+    described = [each for _, _, each in operations]
+    found = get_openapi(title=service, version="1", description=package.__doc__, routes=described)
     schemas = found.setdefault("components", {}).setdefault("schemas", {})  # a service may have no routes
     for unused in ("HTTPValidationError", "ValidationError"):  # FastAPI's own; ours are problem documents
         schemas.pop(unused, None)
     schemas["Problem"] = PROBLEM
-    found["components"]["securitySchemes"] = {"bearer": BEARER}
-    for route in routes:
-        for method in route.methods or ():
-            operation = found["paths"][route.path][method.lower()]
-            operation["responses"].pop("422", None)
-            operation["responses"]["default"] = REFUSED
+    found["components"].setdefault("securitySchemes", {})["bearer"] = BEARER
+    for route, method, _ in operations:
+        operation = found["paths"][route.path_format][method.lower()]
+        operation["responses"].pop("422", None)
+        operation["responses"]["default"] = REFUSED
+        if isinstance(route.original_route, ServiceRoute):
             complete(operation, route)
     for path, operation in webhooks.operations(Path(package.__path__[0]), REFUSED):
         found["paths"].setdefault(path, {})["post"] = operation
@@ -97,15 +102,23 @@ def _text(document: Document) -> str:
     return json.dumps(document, indent=2) + "\n"
 
 
-def _described(route: APIRoute) -> APIRoute:
+def _methods(route: RouteContext) -> list[str]:
     """Without HEAD, which every GET answers, too."""
-    found = copy.copy(route)
-    found.methods = (route.methods or set()) - {"HEAD"}
-    found.operation_id = route.name
+    return sorted((route.methods or set()) - {"HEAD"}) if route.include_in_schema else []
+
+
+def _described(route: RouteContext, method: str) -> APIRoute:
+    """The route with this method only. FastAPI names schemas after an arbitrary member of its set of methods."""
+    options = {name: getattr(route, name) for name in inspect.signature(APIRoute).parameters if hasattr(route, name)}
+    if route.stream_item_type is not None:
+        del options["response_model"]  # FastAPI then finds the items' type in the return annotation
+    found = APIRoute(**options | {"methods": [method]})
+    name = route.operation_id or route.name
+    found.operation_id = name if len(_methods(route)) == 1 else f"{name}_{method.lower()}"
     return found
 
 
-def _routes(service: str) -> Iterator[APIRoute]:
+def _routes(service: str) -> Iterator[RouteContext]:
     """The routes of every router that a module of the service defines, except those for webhooks."""
     found: dict[int, APIRouter] = {}
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
@@ -122,10 +135,7 @@ def _routes(service: str) -> Iterator[APIRoute]:
             continue
         # An included router's route is found once without the prefix, and once with it.
         if not any(each.original_route is own and _is_below(each, route) for each in routes):
-            included = copy.copy(own)
-            for name in ("path", "path_format", "dependant", "responses", "tags", "include_in_schema"):
-                setattr(included, name, getattr(route, name))
-            yield included
+            yield route
 
 
 def _is_below(route: RouteContext, other: RouteContext) -> bool:
