@@ -56,7 +56,7 @@ class ServiceRoute(APIRoute):
     """
 
     def __init__(
-        self, path: str, endpoint: Callable[..., Any], *, methods: Collection[str] | None = None, **options: Any
+        self, path: str, endpoint: Callable[..., Any], *, methods: Collection[str] | None = (), **options: Any
     ):
         named = {method.upper() for method in methods or ["GET"]}
         head = {"HEAD"} if "GET" in named else set()  # RFC 9110, 9.1: a resource with GET also has HEAD
