@@ -66,7 +66,7 @@ async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
 @pytest.fixture
 async def session(database: "Database") -> "AsyncIterator[Transaction]":
     """The name of `transaction` in the tests of released services."""
-    from chassis.data.shims import deprecated  # noqa: PLC0415  as above
+    from chassis.compat.names import deprecated  # noqa: PLC0415  as above
 
     deprecated("the fixture `session`", "`transaction`")
     async with _rolled_back(database) as transaction:

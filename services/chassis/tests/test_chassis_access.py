@@ -26,7 +26,7 @@ async def id_(lone: Database) -> UUID:
 
 async def test_a_handler_that_takes_changes_needs_no_session_and_three_statements(lone, lone_sql: Sql, id_):
     consumer, sessions = Consumer(contract_of("alone"), Thing), []
-    lone.listeners.append(lambda transaction: sessions.append(transaction.access.has_session))
+    lone.listeners.append(lambda transaction: sessions.append(transaction.rows.in_session))
 
     @consumer.on(Noted)
     async def label(event: Noted, changes: Changes) -> None:
@@ -142,4 +142,4 @@ async def test_a_transaction_whose_connection_was_lost_does_not_go_on_with_anoth
 async def test_what_sqlalchemy_converts_is_left_to_it(lone, column, expected):
     async with lone.transaction("test") as transaction:
         [[value]] = await transaction.access.fetch(select(column), {})
-        assert (value, type(value), transaction.access.has_session) == (expected, type(expected), True)
+        assert (value, type(value)) == (expected, type(expected))

@@ -96,10 +96,9 @@ async def test_a_rolled_back_event_is_not_sent(database, relay, broker, queue, b
 
 async def test_a_second_commit_does_not_hand_an_event_over_again(database, relay, broker, queue):
     async with database.command() as transaction:
-        thing = make(transaction, "once")
+        make(transaction, "once")
         await transaction.commit()
         await relay._step()
-        transaction._created.remove(thing)
     await relay._step()
     assert await sequences(broker, queue) == [1]
 

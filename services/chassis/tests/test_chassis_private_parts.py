@@ -28,7 +28,8 @@ from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 import chassis.messaging.link  # noqa: F401  it sets the size of aiormq's buffer
 from chassis.data import Database
 from chassis.data.ids import uuid7
-from chassis.data.pool import Connection, FairPool
+from chassis.data.internals import Connection
+from chassis.data.pool import FairPool
 from chassis.http.bodies import JsonRequest
 from chassis.schema.migrations import _scripts
 
@@ -91,7 +92,7 @@ def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:
 
 
 def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:
-    """`data/rows.py` writes only these."""
+    """`data/plain.py` writes only these."""
     thing = Thing(id=uuid7(), partition=0, version=0, label="old")
     make_transient_to_detached(thing)
     thing.label = "new"
@@ -119,7 +120,7 @@ async def test_sqlalchemys_pool_hands_out_by_do_get_and_takes_back_by_do_return_
 async def test_asyncpg_asks_about_types_by_introspect_types(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """`data/pool.py` shares the answers among connections."""
+    """`data/internals.py` shares the answers among connections."""
     monkeypatch.setattr(Connection, "_known", {})
     for pool in ("api", "primary"):
         async with database.query(pool) as query:
@@ -128,7 +129,7 @@ async def test_asyncpg_asks_about_types_by_introspect_types(
 
 
 async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Database) -> None:
-    """`data/pool.py` reads `_top_xact`, `_stmt_exclusive_section`, `_cancellations` and `_execute_mutex`."""
+    """`data/internals.py` reads `_top_xact`, `_stmt_exclusive_section`, `_cancellations` and `_execute_mutex`."""
     async with lone.engines["api"].connect() as connection:
         raw = await connection.get_raw_connection()
         driver = raw.driver_connection
@@ -137,7 +138,7 @@ async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Data
 
 
 async def test_sqlalchemy_lets_a_statement_begin_its_transaction_and_translate_its_error(lone: Database) -> None:
-    """`data/access.py` calls `_start_transaction`, `_handle_exception` and `_handle_dbapi_exception`."""
+    """`data/internals.py` calls `_start_transaction`, `_handle_exception` and `_handle_dbapi_exception`."""
     async with lone.engines["api"].connect() as connection:
         adapter = (await connection.get_raw_connection()).dbapi_connection
         assert adapter._transaction is None

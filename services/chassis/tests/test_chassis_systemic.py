@@ -197,7 +197,7 @@ async def test_a_request_does_not_wait_for_a_locked_table_as_long_as_for_a_failo
     shop: Shop, database: Database, sql: Sql
 ) -> None:
     async def impatient(transaction: Transaction) -> None:
-        await transaction.execute(text("SET LOCAL lock_timeout = 1"))
+        await transaction.access.fetch(text("SET LOCAL lock_timeout = 1"), {})  # without an autoflush
 
     database.systemic_seconds = 0
     shop.plan(database, impatient, impatient)

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 import sqlalchemy as sa
-from chassis_kit import Note, Noted, Thing, eventually
+from chassis_kit import Note, Noted, Thing, eventually, make
 
 from chassis.data import Cause, Changes, Database
 from chassis.data.ids import uuid7
@@ -120,6 +120,17 @@ async def test_the_last_call_of_a_committed_transaction_counts(clock, calls, run
                     schedule(transaction, thing, Ring(word=word), after=NOW)
     await clock.step()
     assert (await clock.rung(), await clock.left()) == ([rung] if rung else [], 0)
+
+
+async def test_a_savepoint_restores_the_timer_that_was_scheduled_before_it(clock):
+    async with clock.database.transaction("consumer") as transaction:
+        thing = make(transaction)
+        schedule(transaction, thing, Ring(), after=NOW)
+        savepoint = await transaction.session.begin_nested()
+        cancel(transaction, thing, Ring)
+        schedule(transaction, make(transaction), Ring(), after=NOW)
+        await savepoint.rollback()
+    assert await clock.sql.fetchval("SELECT array_agg(aggregate_id) FROM timers") == [thing.id]
 
 
 @pytest.mark.parametrize("change", ["cancel", "postpone"])

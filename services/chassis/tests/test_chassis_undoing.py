@@ -1,5 +1,6 @@
 """What is rolled back or superseded within a transaction does not happen, and nothing happens twice."""
 
+import asyncio
 from contextlib import suppress
 
 import pytest
@@ -53,16 +54,31 @@ async def test_a_rollback_of_the_session_undoes_everything(database, sql, id_, s
 
 @pytest.mark.parametrize("depth", [1, 2])
 @pytest.mark.parametrize("table", ADDING)
-async def test_what_a_savepoint_cannot_undo_is_not_committed(database, sql, id_, started, table, depth):
+async def test_a_savepoint_undoes_what_was_added_inside(database, sql, id_, table, depth):
+    async with database.command() as transaction:
+        thing = await transaction.locked(Thing, id_)
+        ADDING[table](transaction, thing)
+        outer = await transaction.session.begin_nested()
+        inner = await transaction.session.begin_nested() if depth == 2 else None
+        ADDING[table](transaction, thing)
+        if inner:
+            await inner.commit()
+        await outer.rollback()
+    assert await added(sql) == {table: 1}
+
+
+@pytest.mark.parametrize("call", ["defer", "check", "prepare"])
+async def test_what_a_savepoint_cannot_undo_is_not_committed(database, sql, id_, call):
     with pytest.raises(RuntimeError, match="call them after its block"):
         async with database.command() as transaction:
-            thing, outer = await transaction.locked(Thing, id_), await transaction.session.begin_nested()
-            inner = await transaction.session.begin_nested() if depth == 2 else None
-            ADDING[table](transaction, thing)
-            if inner:
-                await inner.commit()
-            await outer.rollback()
-    assert (await added(sql), started) == ({}, [])
+            make(transaction, "before")
+            savepoint = await transaction.session.begin_nested()
+            if call == "prepare":
+                await transaction.prepare()
+            else:
+                getattr(transaction, call)(lambda *_: asyncio.sleep(0))
+            await savepoint.rollback()
+    assert await added(sql) == {}
 
 
 async def test_a_rollback_before_the_first_statement_undoes_everything(database, sql, id_):
@@ -73,20 +89,17 @@ async def test_a_rollback_before_the_first_statement_undoes_everything(database,
 
 
 async def test_a_failed_flush_rolls_its_savepoint_back(database, sql, id_):
-    with pytest.raises(RuntimeError, match="call them after its block"):
-        async with database.command() as transaction:
-            thing = await transaction.locked(Thing, id_)
-            with suppress(IntegrityError):
-                async with transaction.session.begin_nested():
-                    ADDING["outbox"](transaction, thing)
-                    transaction.session.add(Note(subject=None, word=None))
-                    await transaction.session.flush()
+    async with database.command() as transaction:
+        thing = await transaction.locked(Thing, id_)
+        with suppress(IntegrityError):
+            async with transaction.session.begin_nested():
+                ADDING["outbox"](transaction, thing)
+                transaction.session.add(Note(subject=None, word=None))
+                await transaction.session.flush()
     assert await added(sql) == {}
 
 
-async def test_a_row_that_the_session_has_dropped_with_its_savepoint_is_not_found(database, sql, id_, monkeypatch):
-    for module in ("changes", "transaction"):
-        monkeypatch.setattr(f"chassis.data.{module}.is_plain", lambda _: False)
+async def test_a_row_that_the_session_has_dropped_with_its_savepoint_is_not_found(database, sql, id_):
     async with database.command() as transaction:
         savepoint = await transaction.session.begin_nested()
         thing = make(transaction)

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from chassis.compat.names import former_names
 from chassis.data.aggregate import Base
 from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
@@ -12,7 +13,6 @@ from chassis.data.ids import age_of
 from chassis.data.part import Every, OnCommit
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
-from chassis.data.shims import former_names
 from chassis.data.systemic import SystemicError
 from chassis.data.transaction import Transaction
 from chassis.data.transitions import StateMachine, Verdict, table
@@ -42,6 +42,6 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
-    from chassis.data.session import Session
+    from chassis.data.former import Session
 else:
     __getattr__ = former_names(__name__, {"Session": (Transaction, "`Changes`, or `Transaction` to run SQL")})

@@ -1,15 +1,16 @@
-"""How a transaction reaches the database: through SQLAlchemy's session, or through the driver until it needs one.
+"""How statements reach the database: through the driver, or through a session of SQLAlchemy.
 
 A session costs more CPU than the few statements of a small transaction. So the chassis runs its own statements on the
-driver's connection, and opens a session only for code that asks for it. Both use the same connection and the same
-transaction, and raise the same errors.
+driver. A session can join the same connection and transaction, and both raise the same errors.
 """
 
 import asyncio
 from collections.abc import Mapping, Sequence
-from typing import Any, NoReturn
+from operator import methodcaller
+from typing import Any
+from weakref import WeakSet
 
-from sqlalchemy import Connection, Engine, Row
+from sqlalchemy import Connection, Engine, Row, text
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm import Session, SessionEvents
@@ -17,179 +18,148 @@ from sqlalchemy.util import greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
 from chassis.data.compiled import Statement, compiled, rows_of
+from chassis.data.errors import ClosedError
+from chassis.data.internals import call_driver
 
-SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}
+SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
 # Each is true while a listener of that event is registered for all sessions.
 SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
+OPAQUE_TABLES = """
+    SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
+        SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal
+        UNION SELECT ev_class FROM pg_rewrite WHERE oid >= 16384)))
+"""
+PROBE = text("SELECT 1")
+
+failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each on which a statement has failed
 
 
 class SessionAccess:
-    """Everything goes through this session."""
+    """The connection and the transaction of a session."""
 
     def __init__(self, session: AsyncSession) -> None:
         self._session = session
+        self.engine = session.bind
+        self.driver: Any = None
+        self.opaque_tables: frozenset[str] = frozenset()
 
-    @property
-    def has_session(self) -> bool:
-        return True
-
-    @property
-    def session(self) -> AsyncSession:
-        return self._session
-
-    @property
-    def driver(self) -> Any:
-        """The driver's connection, if one is kept after the commit; else `None`."""
-        return None
+    def bind(self) -> Connection | Engine:
+        session = self._session.sync_session
+        return session.connection() if in_greenlet() else session.get_bind()
 
     async def connect(self) -> None:
-        """Take a connection now, unless there is one."""
-        await self.session.connection()
+        await self._session.connection()
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
-        """Run a statement of columns, not of objects. Returns its rows."""
-        result: Any = await self.session.execute(statement, parameters)
-        return result.all() if getattr(result, "returns_rows", True) else ()
+        return _all(await self._session.execute(statement, parameters))
+
+    async def raise_if_aborted(self) -> None:
+        await self.fetch(PROBE, {})
 
     async def commit(self) -> None:
-        await self.session.commit()
+        await self._session.commit()
 
     async def rollback(self) -> None:
-        await self.session.rollback()
+        await self._session.rollback()
 
     async def close(self) -> None:
-        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
-        await self.session.__aexit__(None, None, None)
+        await self._session.__aexit__(None, None, None)
 
 
-class DriverAccess(SessionAccess):
+class DriverAccess:
     """One connection of the engine's pool, taken at the first statement and kept until `close`.
 
-    With `autocommit`, each `fetch` is a transaction of its own, and `session` must not be used.
+    With `autocommit`, each `fetch` is a transaction of its own, and takes only statements that can be `compiled`.
+
+    `opaque_tables` is set by `connect`: views, and tables with triggers or rules. A write may have consequences there
+    that no model shows.
     """
 
     def __init__(self, engine: AsyncEngine, *, autocommit: bool = False) -> None:
-        self._engine = engine
+        self.engine = engine
+        self.opaque_tables: frozenset[str] = frozenset()
         self._autocommit = autocommit
         self._connection: Connection | None = None
-        self._connecting = False
-        self._opened: AsyncSession | None = None
-        if not autocommit and any(SESSION_LISTENERS):
-            _ = self.session  # they expect to hear of every transaction
-
-    @property
-    def has_session(self) -> bool:
-        return self._opened is not None
-
-    @property
-    def session(self) -> AsyncSession:
-        """The session, created at the first call. It takes over the transaction that has begun."""
-        if self._opened is None:
-            self._opened = AsyncSession(
-                self._engine,
-                sync_session_class=_BoundSession,
-                join_transaction_mode="control_fully",
-                access=self,
-                **SESSION_OPTIONS,
-            )
-            if self._in_transaction:
-                self._opened.sync_session.connection()  # needs no round trip
-        return self._opened
-
-    @property
-    def _in_transaction(self) -> bool:
-        return self._connection is not None and self._connection.in_transaction()
+        self._connecting = self._closed = False
 
     def bind(self) -> Connection | Engine:
-        """The connection. Only inside SQLAlchemy's greenlet can it wait for the pool."""
-        if self._connection is None and in_greenlet():
+        """The connection, for a session. Only inside SQLAlchemy's greenlet can it wait for the pool."""
+        if self._connection is None and not self._closed and in_greenlet():
             if self._connecting:
                 raise InvalidRequestError("a transaction runs one statement at a time: await each before the next")
             self._connecting = True
             try:
-                self._connection = self._engine.sync_engine.connect()
+                self._connection = self.engine.sync_engine.connect()
             finally:
                 self._connecting = False
-        return self._connection or self._engine.sync_engine
+            if self._closed:  # a task has outlived its transaction while it waited for the pool
+                self._connection.close()  # type: ignore[unreachable]  # `connect` has let other tasks run
+        if self._closed:
+            raise ClosedError
+        return self._connection or self.engine.sync_engine
 
     @property
     def driver(self) -> Any:
+        """The driver's connection, which is kept after the commit; `None` if there is none."""
         connection = self._connection
         return None if connection is None or connection.invalidated else connection.connection.driver_connection
 
-    async def connect(self) -> None:
-        await self._adapter()
-
-    async def _adapter(self) -> Any:
-        """SQLAlchemy's adapter of the driver. Raises if the connection was lost within this transaction."""
+    async def connect(self) -> Connection:
+        """Take a connection, unless there is one. Raises if it was lost within this transaction."""
         if self._connection is None:
             await greenlet_spawn(self.bind)
         connection = self._connection
         assert connection is not None
         if connection.invalidated:
             await greenlet_spawn(lambda: connection.connection)
-        return connection.connection.dbapi_connection
+        if not self._autocommit:
+            info = connection.info  # lasts as long as the socket
+            if "opaque_tables" not in info:
+                names = await call_driver(connection, methodcaller("fetchval", OPAQUE_TABLES), begin=False)
+                info["opaque_tables"] = frozenset(names)
+            self.opaque_tables = info["opaque_tables"]
+        return connection
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
-        if self.has_session or (query := compiled(statement)) is None:
-            assert not self._autocommit, "the session would begin a transaction"
-            return await super().fetch(statement, parameters)
-        arguments, adapter = query.arguments(parameters), await self._adapter()
-        assert self._connection is not None
-        if not self._autocommit and not self._in_transaction:
-            self._connection.begin()  # only bookkeeping; the adapter sends BEGIN
-        try:
-            async with adapter._execute_mutex:  # noqa: SLF001  as SQLAlchemy's own cursor does
-                if not self._autocommit and adapter._transaction is None:  # noqa: SLF001  likewise
-                    await adapter._start_transaction()  # noqa: SLF001  likewise
-                return rows_of(await adapter.driver_connection.fetch(query.sql, *arguments))
-        except (Exception, asyncio.CancelledError) as error:
-            await greenlet_spawn(_raise_translated, self._connection, adapter, error)
-            raise
+        """Run a statement of columns, not of objects, and return its rows. It does not see unwritten changes."""
+        connection = await self.connect()
+        if (query := compiled(statement)) is None:
+            assert not self._autocommit, "SQLAlchemy would begin a transaction"
+            return _all(await greenlet_spawn(connection.execute, statement, parameters))
+        if not self._autocommit and not connection.in_transaction():
+            connection.begin()  # only bookkeeping; `call_driver` sends BEGIN
+        fetch = methodcaller("fetch", query.sql, *query.arguments(parameters))
+        return rows_of(await call_driver(connection, fetch, begin=not self._autocommit))
+
+    async def raise_if_aborted(self) -> None:
+        """Raise the server's error if a failed statement has aborted the transaction. COMMIT would not report that."""
+        if self._connection is not None and self._connection in failed_connections:
+            await self.fetch(PROBE, {})
+            failed_connections.discard(self._connection)
 
     async def commit(self) -> None:
-        if self.has_session:
-            await super().commit()
-        elif self._connection is not None:
+        if self._connection is not None:
             await greenlet_spawn(self._connection.commit)
 
     async def rollback(self) -> None:
-        if self.has_session:
-            await super().rollback()
-        elif self._connection is not None:
+        if self._connection is not None:
             await greenlet_spawn(self._connection.rollback)
 
     async def close(self) -> None:
-        if self._in_transaction or self.has_session:
-            await asyncio.shield(asyncio.create_task(greenlet_spawn(self._close)))
-        elif self._connection is not None:
-            await greenlet_spawn(self._close)  # it sends nothing, so it cannot be interrupted
-
-    def _close(self) -> None:
-        try:
-            if self._opened is not None:
-                self._opened.sync_session.close()
-        finally:
-            connection, self._connection = self._connection, None
-            if connection is not None:
-                connection.close()
+        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        connection, self._connection, self._closed = self._connection, None, True
+        if connection is None:
+            return
+        if connection.in_transaction():
+            await asyncio.shield(asyncio.create_task(greenlet_spawn(connection.close)))
+        else:
+            await greenlet_spawn(connection.close)  # it sends nothing, so it cannot be interrupted
 
 
-class _BoundSession(Session):
-    def __init__(self, *, access: DriverAccess, **options: Any) -> None:
-        super().__init__(**options)
-        self._access = access
-
-    def get_bind(self, *_: Any, **__: Any) -> Connection | Engine:
-        return self._access.bind()
+Access = DriverAccess | SessionAccess
 
 
-def _raise_translated(connection: Connection, adapter: Any, error: BaseException) -> NoReturn:
-    """Raise the error as a statement of SQLAlchemy would, and discard a connection that is lost or interrupted."""
-    try:
-        adapter._handle_exception(error)  # noqa: SLF001  no public way
-    except BaseException as translated:  # noqa: BLE001  raised again by the next line
-        connection._handle_dbapi_exception(translated, None, None, None, None)  # noqa: SLF001  no public way
-    raise error
+def _all(result: Any) -> Sequence[Row[Any]]:
+    return result.all() if getattr(result, "returns_rows", True) else ()

@@ -55,3 +55,5 @@ def _compare_versions(mapper: Mapper[Any], _: type) -> None:
     if mapper.inherits is None and mapper.version_id_col is None:
         mapper.version_id_col = mapper.local_table.c.version
         mapper.version_id_generator = False
+    if mapper.eager_defaults == "auto":  # else an `onupdate` column could not be read after an autoflush
+        mapper.eager_defaults = True

@@ -7,6 +7,7 @@ runner. It may write the changes of several commands in one statement, with one 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property, partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from uuid import UUID
@@ -14,10 +15,12 @@ from uuid import UUID
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
 
+from chassis.compat.names import deprecated
 from chassis.data.aggregate import Aggregate, Base
+from chassis.data.cluster import Clock
+from chassis.data.errors import ClosedError, NeedsOwnTransactionError
 from chassis.data.ids import uuid7
-from chassis.data.rows import inserts, is_plain
-from chassis.data.shims import deprecated
+from chassis.data.unit_of_work import Buffer
 from chassis.data.writes import Write
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
@@ -49,10 +52,11 @@ Listener = Callable[["Changes"], None]
 class Changes:
     """Rows that are created or locked, events, effects, and other work just before the commit.
 
-    `now` is the database's time. The consumer sets it, and so do commands with an idempotency key.
+    `state`, `defer` and `check` are for set-wise work: the handlers of one batch share them.
     """
 
-    now: datetime
+    closed = False
+    needs_own_transaction = False  # whether `NeedsOwnTransactionError` was raised, which the command may have caught
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()
@@ -63,8 +67,22 @@ class Changes:
         self._state: dict[type, Any] = dict(self._shared)
         self._deferred: dict[Callable[[Any], Awaitable[Write | None]], None] = {}
         self._rules: dict[Rule, None] = {}
-        self._created: list[Aggregate] = []
-        self._locked: dict[tuple[type[Aggregate], UUID], Aggregate | None] = {}
+        self._validations: dict[Callable[[], None], None] = {}
+        self._undo: list[Callable[[], object] | None] = []  # for savepoints; `None` cannot be undone
+        self._has_hooks = False  # of the service, whose writes the chassis knows nothing about
+
+    @cached_property
+    def _buffer(self) -> Buffer:
+        return Buffer()
+
+    @cached_property
+    def now(self) -> datetime:
+        """The database's time, which stays the same during the transaction.
+
+        In handlers, timers, outcomes and idempotent commands it is SQL's `now()`. Elsewhere it is the time of its
+        first use, by the database's clock.
+        """
+        return self.state(Clock).now()
 
     @property
     def is_ending(self) -> bool:
@@ -80,18 +98,17 @@ class Changes:
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns those that exist, by key."""
-        raise self._unconnected("find")
+        raise self.unconnected()
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock."""
-        raise self._unconnected("lock")
+        raise self.unconnected()
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
-        """The row, locked until the commit, or `None`. Needs no query if the boundary has already locked it."""
-        if (model, id_) not in self._locked:
-            await self.lock(model, [id_])
-        row = self._locked[model, id_]
-        assert row is None or isinstance(row, model)
+        """The row with all changes so far, locked until the commit, or `None`."""
+        row = self._buffer.objects.get((model, id_))
+        if not isinstance(row, model):
+            raise self.unconnected()
         return row
 
     async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
@@ -105,30 +122,46 @@ class Changes:
         return await self.locked_or_draft(model, id_, **fields)
 
     def create(self, row: AggregateT) -> AggregateT:
-        """Add a new aggregate, which is written just before the commit. `locked` finds it from now on."""
-        if is_plain(type(row)):
-            self._created.append(row)
-        else:
-            self._create_otherwise(row)
-        self._locked[type(row), row.id] = row
+        """Add a new aggregate, as `session.add` does."""
+        self._require_open()
+        if not (self._buffer.accepts(row) or self._buffer.has(row)):
+            raise self.unconnected()
+        self._buffer.add(row)
         return row
-
-    def _create_otherwise(self, row: Aggregate) -> None:
-        raise TypeError(
-            f"{type(row).__name__} has a column or a listener that only SQLAlchemy's session can write: take a"
-            " `Transaction` instead of `Changes`"
-        )
 
     def has(self, row: Aggregate) -> bool:
         """Whether the row is written with these changes: it was locked or created, or loaded by the transaction."""
-        return self._locked.get((type(row), row.id)) is row
+        return self._buffer.has(row)
+
+    def holds(self, row: Aggregate) -> bool:
+        """Whether the row is locked or new."""
+        return self._buffer.has(row)
 
     def defer(self, hook: Callable[[Self], Awaitable[Write | None]]) -> None:
         """Call `hook` with these changes once before the commit, inside the transaction.
 
         The writes that hooks return are sent in one round trip, together with new aggregates.
         """
+        self._add_hook()
         self._deferred[hook] = None
+
+    def enqueue(
+        self,
+        hook: Callable[[Self], Awaitable[Write | None]],
+        *,
+        undo: Callable[[], object],
+        validate: Callable[[], None] | None = None,
+    ) -> None:
+        """As `defer`, for the chassis' own tables, which handlers do not read.
+
+        `undo` is called if a savepoint around this call is rolled back. Else `validate` is, when the handler has ended.
+        """
+        self._require_open()
+        self._deferred[hook] = None
+        self._undo.append(undo)
+        if validate:
+            self._validations[validate] = None
+            self._undo.append(partial(self._validations.pop, validate, None))
 
     def check(self, rule: Rule) -> None:
         """Let `rule(transaction, changes)` decide just before the writes what can be committed.
@@ -136,27 +169,51 @@ class Changes:
         It is called once for all commands that share the transaction and have asked for it. `changes` are theirs, in
         order of arrival. It returns the errors of those that are refused.
         """
+        self._add_hook()
         self._rules[rule] = None
+
+    def _add_hook(self) -> None:
+        self._require_open()
+        self._undo.append(None)
+        self._has_hooks = True
 
     async def collect(self) -> tuple[list[Write], Iterable[Rule]]:
         """Run the deferred hooks. Returns what is left to write, and the rules to apply before that."""
         writes: list[Write] = []
+        await self._flush()
         while self._deferred:  # a hook may defer another hook
-            writes += await self._run_deferred()
-        return [*inserts(self._created), *writes], self._rules
+            hooks, self._deferred = self._deferred, {}
+            writes += [write for hook in hooks if (write := await hook(self)) is not None]
+            if self._has_hooks:
+                await self._flush()
+        rules, self._rules = self._rules, {}
+        return [*self._take_writes(), *writes], rules
 
-    async def _run_deferred(self) -> list[Write]:
-        hooks, self._deferred = self._deferred, {}
-        return [write for hook in hooks if (write := await hook(self)) is not None]
+    async def _flush(self) -> None:
+        self._validate()
+        if not self._buffer.can_write(self._buffer.used):
+            raise self.unconnected()
 
-    def _unconnected(self, name: str) -> Exception:
-        return AttributeError(
-            f"`{name}`: this command shares its transaction, and cannot run statements of its own; read with `find`,"
-            " write with `create` and `defer`, or take a `Transaction` instead of `Changes`"
-        )
+    def _validate(self) -> None:
+        validations, self._validations = self._validations, {}
+        for validate in validations:
+            validate()
+
+    def _take_writes(self) -> list[Write]:
+        return self._buffer.take_writes()
+
+    def _require_open(self) -> None:
+        if self.closed:
+            raise ClosedError
+
+    def unconnected(self) -> Exception:
+        """The error for what needs a connection. It makes a route run the command again, in its own transaction."""
+        self.needs_own_transaction = True
+        return ClosedError() if self.closed else NeedsOwnTransactionError()
 
     if not TYPE_CHECKING:
 
         def __getattr__(self, name: str) -> Any:
-            """Say what to do instead of what only a transaction can."""
-            raise self._unconnected(name) if hasattr(AsyncSession, name) else AttributeError(name)
+            if name == "session" or (hasattr(AsyncSession, name) and not name.startswith("_")):
+                raise self.unconnected()
+            raise AttributeError(name)

@@ -4,7 +4,9 @@ Each promotion of a standby begins a new *timeline*, which so is a *generation c
 primary on an older timeline has been replaced while it was frozen or cut off, and does not know it yet (*split brain*).
 """
 
-from dataclasses import dataclass
+import time
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from typing import Any
 
 import asyncpg
@@ -14,7 +16,8 @@ from chassis.resilience.timer import FairTimer
 # SQL for the timeline that a primary writes on: the name of a log file begins with it. A standby cannot tell its own.
 TIMELINE = "CAST(CAST('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8) AS bit(32)) AS int)"
 STATE = f"""
-    SELECT system_identifier AS identifier, CASE WHEN pg_is_in_recovery() THEN 0 ELSE {TIMELINE} END AS timeline
+    SELECT system_identifier AS identifier, CASE WHEN pg_is_in_recovery() THEN 0 ELSE {TIMELINE} END AS timeline,
+           date_part('epoch', clock_timestamp()) AS clock
     FROM pg_control_system()
 """  # noqa: S608  a constant of this module
 
@@ -25,6 +28,7 @@ class State:
 
     identifier: int
     timeline: int
+    ahead_seconds: tuple[float, float] = field(default=(0, 0), compare=False)  # its clock of ours: at least, at most
 
     @property
     def primary(self) -> bool:
@@ -33,17 +37,31 @@ class State:
 
 
 @dataclass
+class Clock:
+    """The primary's clock, without a query: this host's, corrected whenever a response proves it wrong."""
+
+    offset_seconds: float = 0.0
+
+    def now(self) -> datetime:
+        return datetime.fromtimestamp(time.time() + self.offset_seconds, UTC)
+
+
+@dataclass
 class Cluster:
     """The cluster's identifier, and the newest timeline on which a primary has answered this process."""
 
     identifier: int | None = None
     timeline: int = 0
+    clock: Clock = field(default_factory=Clock, compare=False)
 
     def learn(self, state: State) -> None:
         if state.identifier != self.identifier:  # timelines of different clusters cannot be compared
             self.timeline = 0
         self.identifier = state.identifier
         self.timeline = max(self.timeline, state.timeline)
+        if self.leads(state):
+            least, most = state.ahead_seconds
+            self.clock.offset_seconds = min(max(self.clock.offset_seconds, least), most)
 
     def leads(self, state: State | None) -> bool:
         """Whether this node is the current primary, as far as is known, and not one that was replaced."""
@@ -58,7 +76,7 @@ async def ask(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
     Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The driver's timeouts and asyncio's are not used,
     because they open another connection to send a cancel request, and wait for it.
     """
-    limit = FairTimer(seconds, connection.terminate)
+    limit, asked = FairTimer(seconds, connection.terminate), time.time()
     try:
         row = await connection.fetchrow(STATE)
     except BaseException:
@@ -67,4 +85,4 @@ async def ask(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
     finally:
         limit.cancel()
     assert row is not None
-    return State(row["identifier"], row["timeline"])
+    return State(row["identifier"], row["timeline"], (row["clock"] - time.time(), row["clock"] - asked))

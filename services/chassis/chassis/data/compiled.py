@@ -1,15 +1,28 @@
 """Statements that SQLAlchemy compiles once, and that the driver then runs by itself."""
 
+import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
+from pydantic_core import to_json
 from sqlalchemy import Row, Select, TextClause, result_tuple
 from sqlalchemy.dialects.postgresql.asyncpg import dialect as asyncpg_dialect
 from sqlalchemy.types import Float, Numeric, TypeEngine
 
-DIALECT = asyncpg_dialect()  # type: ignore[no-untyped-call]  # SQLAlchemy's own
+from chassis.data.internals import has_params
+
+
+def dump_json(value: object) -> str:
+    """The text for a JSON column. Unlike SQLAlchemy's default, it also takes UUIDs, times, decimals and models."""
+    try:
+        return json.dumps(value)
+    except TypeError:
+        return to_json(value).decode()
+
+
+DIALECT = asyncpg_dialect(json_serializer=dump_json)  # type: ignore[no-untyped-call]  # SQLAlchemy's own
 
 Statement = TextClause | Select[Any]
 
@@ -35,7 +48,7 @@ def compiled(statement: Statement) -> Compiled | None:
     columns = statement.selected_columns if isinstance(statement, Select) else ()
     if any(bind.expanding or bind.callable or converts_input(bind.type) for bind in binds.values()):
         return None
-    if found._collected_params:  # noqa: SLF001  the values of `.params()`, which the binds do not have
+    if has_params(found):
         return None
     if any(_converts_output(column.type) for column in columns):
         return None

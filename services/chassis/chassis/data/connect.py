@@ -22,9 +22,12 @@ from sqlalchemy.exc import DisconnectionError
 from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
 
+from chassis.data.access import failed_connections
 from chassis.data.cluster import Cluster, ask
+from chassis.data.compiled import dump_json
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
-from chassis.data.pool import Connection, FairPool
+from chassis.data.internals import Connection, socket_of
+from chassis.data.pool import FairPool
 from chassis.data.reports import execute_report
 from chassis.data.settings import DatabaseSettings
 from chassis.resilience.timer import FairTimer
@@ -248,7 +251,7 @@ async def _set_planner(connection: "asyncpg.Connection[Any]", seconds: float) ->
 
 def _limit_silence(connection: Any) -> None:
     """Let the kernel close the connection when the host is lost."""
-    end = connection._transport.get_extra_info("socket")  # noqa: SLF001  the driver has no public way to the socket
+    end = socket_of(connection)
     if end.family == socket.AF_UNIX:
         return
     end.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
@@ -272,6 +275,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
         pool_use_lifo=True,
         poolclass=FairPool,
         pool_logging_name=name,
+        json_serializer=dump_json,
         hide_parameters=True,  # errors are logged, and parameters may be personal data
     )
     _watch(engine, connector.role)
@@ -295,5 +299,7 @@ def _watch(engine: AsyncEngine, role: Role) -> None:
 
     @event.listens_for(engine.sync_engine, "handle_error")
     def judge(context: Any) -> None:
+        if context.connection is not None:
+            failed_connections.add(context.connection)
         if getattr(context.original_exception, "sqlstate", None) in NOT_OUR_ROLE:
             context.is_disconnect = True

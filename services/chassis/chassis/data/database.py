@@ -15,10 +15,10 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm.exc import StaleDataError
 from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_never, wait_random_exponential
 
-from chassis.data.access import SESSION_OPTIONS, DriverAccess, SessionAccess
+from chassis.data.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
-from chassis.data.cluster import TIMELINE, Cluster
+from chassis.data.cluster import TIMELINE, Clock, Cluster
 from chassis.data.compiled import Statement, compiled
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
@@ -56,6 +56,7 @@ class Database:
         self.faults = {activity: SystemicFault(activity) for activity in ACTIVITIES}
         self.nodes = settings.nodes
         self.cluster = Cluster()
+        self.shared[Clock] = self.cluster.clock
         self._connectors = {pool: Connector(settings, role, self.cluster) for pool, role in POOLS.items()}
         self.engines: dict[Pool, Any] = {
             pool: create_engine(connector, settings.pool_size, pool) for pool, connector in self._connectors.items()
@@ -85,15 +86,14 @@ class Database:
         self, kind: type[TransactionT], pool: Pool, boundary: str, cause: Cause | None
     ) -> AsyncIterator[TransactionT]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
-        access = self._access(pool)
+        transaction = kind(self._access(pool), boundary, cause, **common)
         try:
-            transaction = kind(access, boundary, cause, **common)
             yield transaction
             await transaction.commit()
         finally:
-            await access.close()
+            await transaction.end()
 
-    def _access(self, pool: Pool, *, autocommit: bool = False) -> SessionAccess:
+    def _access(self, pool: Pool, *, autocommit: bool = False) -> Access:
         return DriverAccess(self.engines[pool], autocommit=autocommit)
 
     async def fetch(
@@ -105,7 +105,7 @@ class Database:
         when its COMMIT is cancelled (`Transaction`).
         """
         if compiled(statement) is None:
-            access = SessionAccess(AsyncSession(self._queries[pool], **SESSION_OPTIONS))
+            access: Access = SessionAccess(AsyncSession(self._queries[pool], **SESSION_OPTIONS))
         else:
             access = self._access(pool, autocommit=True)
         try:

@@ -66,6 +66,20 @@ class ParkError(Exception):
     """An event contradicts the aggregate's state. It is parked for manual handling: a retry does not help."""
 
 
+class NeedsOwnTransactionError(Exception):
+    """A command or a handler cannot share its transaction. Its boundary runs it again, apart from the others."""
+
+    def __init__(self) -> None:
+        super().__init__("this needs a transaction of its own: take a `Transaction` instead of `Changes`")
+
+
+class ClosedError(RuntimeError):
+    """A transaction was used after its end, for example by a background task or a stream."""
+
+    def __init__(self) -> None:
+        super().__init__("this transaction has ended: use it before its handler returns, or open another one")
+
+
 class DomainError(Exception):
     """The domain refuses a command. The message tells the caller why.
 

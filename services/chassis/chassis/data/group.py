@@ -12,19 +12,16 @@ from uuid import UUID
 
 from sqlalchemy import Row
 
+from chassis.data.access import SESSION_LISTENERS
 from chassis.data.aggregate import Base
 from chassis.data.changes import AggregateT, Cause, Changes, Rule
 from chassis.data.consistency import Position, written
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.transaction import Transaction
-from chassis.data.writes import Write, write_all
+from chassis.data.writes import Write
 from chassis.runtime import crash_points
 
 Refused = dict[Changes, Exception]
-
-
-class NeedsOwnTransactionError(Exception):
-    """A command that shares its transaction has asked for a lock. Its route runs it again, alone."""
 
 
 class CommandTransaction(Transaction):
@@ -32,6 +29,7 @@ class CommandTransaction(Transaction):
 
     position: Position | None = None
     _members: Sequence[Changes] = ()
+    _opened: Sequence[Changes] = ()
     _loader: "Loader"
 
     def members(self, causes: Iterable[Cause]) -> list[Changes]:
@@ -40,10 +38,13 @@ class CommandTransaction(Transaction):
         members = [Member(loader, cause, self._state) for cause in causes]
         for member in members:
             member.now = self.now
+        self._opened = members
         return [*members]
 
     async def end_reads(self) -> None:
         """Cancel the members' reads in flight, and reject further ones, so that none outlives the transaction."""
+        for member in self._opened:
+            member.closed = True
         await self._loader.close()
 
     async def write_members(self, members: Sequence[Changes]) -> Refused:
@@ -66,7 +67,7 @@ class CommandTransaction(Transaction):
         for rule, concerned in rules.items():
             refused |= await rule(self, [member for member in concerned if member not in refused])
         self._members = [member for member in members if member not in refused]
-        await write_all(self.access, [write for member in self._members for write in writes[member]])
+        await self.rows.write([write for member in self._members for write in writes[member]])
         return refused
 
     @property
@@ -81,7 +82,7 @@ class CommandTransaction(Transaction):
     async def commit(self) -> None:
         """Commit, and read the log's position on the same connection, so that the same node answers."""
         await super().commit()
-        if driver := self.access.driver:
+        if not self._atomic and (driver := self.access.driver):
             with suppress(*DRIVER_ERRORS):  # the command is committed in any case
                 self.position = await written(driver)
 
@@ -98,12 +99,10 @@ class Loader:
         self._asked: dict[type[Base], set[Any]] = {}
         self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
         self._reads: list[asyncio.Task[Any]] = []
-        self._closed = False
+        self.opaque_tables = transaction.access.opaque_tables
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """The rows that exist, by key."""
-        if self._closed:
-            raise RuntimeError("`find`: this command's transaction has ended; await all reads before the endpoint ends")
         wanted = list(keys)
         self._asked.setdefault(model, set()).update(wanted)
         if self._next is None:
@@ -120,7 +119,6 @@ class Loader:
 
     async def close(self) -> None:
         """Cancel the reads in flight, and wait until they have ended."""
-        self._closed = True
         if running := [read for read in self._reads if read.cancel()]:
             await asyncio.gather(*running, return_exceptions=True)
 
@@ -137,10 +135,20 @@ class Member(Changes):
         super().__init__(cause, shared)
         self._loader = loader
 
-    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
+    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Members would overwrite each other's changes of a row, and all would wait for its lock."""
-        raise NeedsOwnTransactionError
+        raise self.unconnected()
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query for all commands that ask at the same time."""
-        return await self._loader.find(model, keys)
+        self._require_open()
+        wanted = list(keys)
+        if self._buffer.affects(model, wanted, self._loader.opaque_tables):
+            raise self.unconnected()
+        return await self._loader.find(model, wanted)
+
+    def create(self, row: AggregateT) -> AggregateT:
+        """As `Changes.create`. Listeners of all sessions expect to hear of every row."""
+        if any(SESSION_LISTENERS):
+            raise self.unconnected()
+        return super().create(row)

@@ -17,7 +17,7 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import metrics
 from chassis.data.aggregate import Base
 from chassis.data.errors import RowLockedError, lock_timed_out
-from chassis.data.rows import LOCK_SECONDS, lock_free, lock_plain
+from chassis.data.rows import LOCK_SECONDS, lock, lock_free
 from chassis.data.transaction import Transaction
 
 
@@ -56,15 +56,16 @@ class HotRows:
         rows = await self._await(transaction, [key for key in keys if key not in self._suspects])
         if not suspects:
             return rows, {}
-        rows |= await lock_free(transaction.access, self._model, suspects)
+        rows |= await lock_free(await transaction.reader(self._model, suspects), self._model, suspects)
         held = await transaction.find(self._model, [key for key in suspects if key not in rows])
         for key in {*suspects} - held.keys():
             self._suspects.pop(key, None)
         return rows, {key: self._error(key, row) for key, row in held.items()}
 
     async def _await(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
+        access = await transaction.reader(self._model, keys)
         try:
-            return await lock_plain(transaction.access, self._model, keys, LOCK_SECONDS) if keys else {}
+            return await lock(access, self._model, keys, LOCK_SECONDS) if keys else {}
         except DBAPIError as error:
             if lock_timed_out(error):
                 for key in keys:

@@ -5,13 +5,14 @@ transaction first does its own bookkeeping, such as writing the inbox, and only 
 that point is raised. After it, the item that fails is found and set aside.
 """
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TypeVar
 
 from chassis.data.database import retrying, transient, unavailable
 from chassis.data.errors import lock_timed_out
 from chassis.data.rows import LOCK_SECONDS
+from chassis.data.transaction import Transaction
 
 ATTEMPTS = 3  # of a batch whose items meet a transient error, such as a deadlock or a lost connection
 
@@ -24,11 +25,33 @@ class Progress:
 
     lock_seconds: float = LOCK_SECONDS  # how long it may wait for a row lock
     at_items: bool = False  # its own bookkeeping has succeeded
-    position: int | None = None  # of the item whose code runs
+    position: int | None = None  # of the item whose code has failed
 
 
 Commit = Callable[[Sequence[T], Progress], Awaitable[None]]
 SetAside = Callable[[T, Exception], Awaitable[None]]
+
+
+async def run_batch(
+    transaction: Transaction, positions: Iterable[int], handler: Callable[[int], Awaitable[None]], progress: Progress
+) -> None:
+    """Call the handler with each item's position, as if it had the transaction to itself. Raises the first error.
+
+    If that cannot be kept up, the error has no position, so that `isolating` divides the batch.
+    """
+    for index, position in enumerate(positions):
+        if index:
+            transaction.next_handler()
+        try:
+            async with transaction.atomic():
+                await handler(position)
+        except Exception:
+            if transaction.interference is None:
+                progress.position = position
+                raise
+        if error := transaction.interference:
+            raise error
+    transaction.end_batch()
 
 
 async def isolating(

@@ -10,10 +10,11 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase
 from sqlalchemy.orm.attributes import instance_state
 
+from chassis.compat.sessions import of_query
 from chassis.data.access import SESSION_LISTENERS, SessionAccess
 from chassis.data.compiled import DIALECT, converts_input, needs_server_type
+from chassis.data.plain import is_loadable
 from chassis.data.rows import find
-from chassis.data.shims import of_query
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
 NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
@@ -108,7 +109,11 @@ class Query:
     async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
         mapper: Any = inspect(model)
         session = self._session.sync_session
-        reader = None if options or not _is_plain(mapper) else _reader(mapper)
+        reader = (
+            None
+            if options or any(SESSION_LISTENERS) or not (mapper.is_mapper and is_loadable(model))
+            else _reader(mapper)
+        )
         if reader is None or not isinstance(key, reader.key_type) or (model, (key,), None) in session.identity_map:
             return await self._session.get(model, key, **options)
         if (record := await (await self._connect()).fetchrow(reader.sql, key)) is None:
@@ -142,12 +147,6 @@ class _Reader(NamedTuple):
     key_name: str
     key_type: type
     make: Callable[[Any], Any]
-
-
-def _is_plain(mapper: Any) -> bool:
-    """Whether loading a row runs no code of the service. It is not cached: listeners can be added at any time."""
-    alone = mapper.is_mapper and mapper.inherits is None and mapper.polymorphic_on is None
-    return alone and not mapper.class_manager.dispatch.load and not any(SESSION_LISTENERS)
 
 
 @cache

@@ -10,8 +10,10 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import DateTime, Table
-from sqlalchemy.orm import clsregistry, registry
+from sqlalchemy import DateTime
+from sqlalchemy.orm import registry
+
+from chassis.data import internals
 
 DEFAULT = registry(type_annotation_map={datetime: DateTime(timezone=True)})
 _by_service: dict[Path, registry] = {}
@@ -37,14 +39,14 @@ def registry_of(file: str) -> registry:
         new = _by_service[service] = registry() if _by_service else DEFAULT
         new.type_annotation_map = DEFAULT.type_annotation_map
         for model in _common:
-            _add(new, model)
+            internals.make_known(new, model)
     return _by_service[service]
 
 
 def assign(model: Any) -> None:
     """Choose the registry of a class that is about to be mapped. A mapped class' subclass stays with it."""
     if not hasattr(model, "__mapper__"):
-        model._sa_registry = registry_of(_file_of(model))  # noqa: SLF001  no public way
+        internals.set_registry(model, registry_of(_file_of(model)))
 
 
 def share(model: Any) -> None:
@@ -52,20 +54,11 @@ def share(model: Any) -> None:
     if "__mapper__" in vars(model) and _service_of(_file_of(model)) is None:
         _common.append(model)
         for each in _by_service.values():
-            _add(each, model)
+            internals.make_known(each, model)
 
 
 def _file_of(model: type) -> str:
     return getattr(inspect.getmodule(model), "__file__", None) or ""
-
-
-def _add(target: registry, model: Any) -> None:
-    if target is model.__mapper__.registry:
-        return
-    if model.__name__ not in (classes := target._class_registry):  # noqa: SLF001  no public way
-        clsregistry._add_class(model.__name__, model, classes)  # noqa: SLF001  likewise
-    if isinstance(table := model.__table__, Table) and table.key not in target.metadata.tables:
-        target.metadata._add_table(table.name, table.schema, table)  # noqa: SLF001  likewise
 
 
 class OfService:
@@ -77,5 +70,5 @@ class OfService:
     def __get__(self, _: object, model: Any) -> Any:
         frame: Any = inspect.currentframe()
         is_base = vars(model).get("__abstract__")
-        found = registry_of(frame.f_back.f_globals.get("__file__") or "") if is_base else model._sa_registry  # noqa: SLF001  no public way
+        found = registry_of(frame.f_back.f_globals.get("__file__") or "") if is_base else internals.registry_of(model)
         return found.metadata if self._metadata else found

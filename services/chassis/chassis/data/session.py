@@ -1,20 +1,251 @@
-"""The type of handlers and commands of released programs. They get a `Transaction`, whatever they call it."""
+"""The session of a transaction: SQLAlchemy's own, with autoflush, and two protections against lost updates.
 
-from typing import TYPE_CHECKING, Any, TypeAlias
+- An aggregate that was read without a lock is compared with its row before it is written (*optimistic locking*).
+  `version` alone cannot do that, because it only counts events.
+- A dict or list of a locked row that is changed in place is written.
+"""
 
-from sqlalchemy.ext.asyncio import AsyncSession
+import re
+from collections.abc import Callable, Iterable
+from itertools import islice
+from typing import Any, Protocol
+from weakref import WeakKeyDictionary
 
-from chassis.data.transaction import Transaction
+from sqlalchemy import ARRAY, BigInteger, Connection, Engine, any_, event, literal, literal_column, select, text
+from sqlalchemy.ext.asyncio import AsyncSession, AsyncSessionTransaction
+from sqlalchemy.orm import InstanceState, Mapper, QueryContext, Session, SessionTransaction, UOWTransaction
+from sqlalchemy.orm.attributes import flag_modified, instance_state
+from sqlalchemy.orm.exc import StaleDataError
+from sqlalchemy.schema import sort_tables
+from sqlalchemy.sql import ClauseElement
 
-if TYPE_CHECKING:
+from chassis.compat.values import coerce_values
+from chassis.data.aggregate import Aggregate, Base
+from chassis.data.compiled import DIALECT
+from chassis.data.errors import ClosedError
+from chassis.data.internals import lock_clause, save_in_sequence
 
-    class _Both(Transaction, AsyncSession):  # type: ignore[misc]  # as in those releases
-        pass
+RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
+ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
+# A visible row whose writer is still in progress was written by this transaction, maybe within a savepoint.
+IS_OWN_WRITE = text("""
+    SELECT bool_or(pg_xact_status(CAST(CAST(CAST(CAST(own AS text) AS bigint) + age(xid(own)) - age AS text) AS xid8))
+                   = 'in progress')
+    FROM pg_current_xact_id() AS own, unnest(CAST(:ages AS bigint[])) AS age
+""")
 
-    # Calls on a `Session` are checked against the first member. `Any` lets a function that takes one be registered
-    # where the chassis passes `Changes` or a `Transaction`.
-    Session: TypeAlias = _Both | Any
-else:
+State = InstanceState[Any]
 
-    class Session(Transaction):
-        """Deprecated: take `Changes`, or a `Transaction` to run SQL."""
+
+class Owner(Protocol):
+    """The transaction to which a session belongs."""
+
+    async def commit(self) -> None: ...
+    async def rollback(self) -> None: ...
+
+    def savepoint(self) -> Callable[[], None]:
+        """A savepoint begins. Returns the function to call if it is rolled back."""
+
+    def rolled_back(self) -> None:
+        """The whole transaction was rolled back."""
+
+
+class Snapshot:
+    """The dicts and lists in a row's columns, as text. SQLAlchemy does not notice when they are changed in place."""
+
+    def __init__(self, row: Any) -> None:
+        self.row = row
+        self._texts = self._read()
+
+    def _read(self) -> dict[str, str]:
+        columns, values = self.row.__mapper__.columns, vars(self.row).items()
+        return {name: repr(value) for name, value in values if isinstance(value, dict | list) and name in columns}
+
+    def renew(self, names: Iterable[str] | None = None) -> None:
+        """Accept the present values of these attributes, or of all, as stored."""
+        now = self._read()
+        self._texts = now if names is None else self._texts | {name: now[name] for name in names if name in now}
+
+    def changed(self) -> list[str]:
+        values = vars(self.row)
+        return [name for name, before in self._texts.items() if name in values and repr(values[name]) != before]
+
+    def flag_changes(self) -> None:
+        """Tell SQLAlchemy what was changed."""
+        for name in self.changed():
+            flag_modified(self.row, name)
+
+
+class TrackingSession(Session):
+    """Knows which rows the transaction has locked, and what the other aggregates were when they were read."""
+
+    def __init__(
+        self, *, connect: Callable[[], Connection | Engine], owner: Owner, held: dict[Any, None], **options: Any
+    ):
+        super().__init__(**options)
+        self.owner = owner
+        self.closed = False
+        self.created: dict[Mapper[Any], None] = {}  # the plain models of `create` since the last flush
+        self._connect = connect
+        self._held = held  # the identity keys of locked rows, oldest first
+        self._watched: dict[State, Snapshot] = {}
+        self._unlocked: WeakKeyDictionary[State, dict[str, str]] = WeakKeyDictionary()
+        self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
+
+    def get_bind(self, *_: Any, **__: Any) -> Connection | Engine:
+        return self._connect()
+
+    def watch(self, snapshot: Snapshot) -> None:
+        """Write what is changed in place in this locked or new row."""
+        self._watched[instance_state(snapshot.row)] = snapshot
+
+    def flush(self, objects: Any = None) -> None:
+        for snapshot in islice(reversed(self._watched.values()), RECENT_ROWS):
+            snapshot.flag_changes()
+        pending = map(instance_state, (*self.new, *self.dirty)) if self._watched else ()
+        written = [self._watched[state] for state in pending if state in self._watched]
+        for snapshot in written:
+            snapshot.flag_changes()
+            coerce_values(snapshot.row)
+        super().flush(objects)
+        for snapshot in written:
+            snapshot.renew()
+
+    def hold(self, state: State) -> None:
+        """Note that the row is locked, and that its object is current."""
+        self._held[state.key] = None
+        self._unlocked.pop(state, None)
+
+    def flush_row(self, key: Any) -> None:
+        """Flush, with the changes in place of the row that has this identity key."""
+        if (row := self.identity_map.get(key)) is not None and instance_state(row) in self._watched:
+            self._watched[instance_state(row)].flag_changes()
+        self.flush()
+
+    def flush_all(self) -> None:
+        """Flush, with the changes in place of all locked rows."""
+        for snapshot in self._watched.values():
+            snapshot.flag_changes()
+        self.flush()
+
+    def expunge_all(self) -> None:
+        super().expunge_all()
+        self._watched.clear()
+        self._unlocked.clear()
+
+    def loaded(self, state: State, context: QueryContext | None, names: Iterable[str] | None) -> None:
+        """Note that these attributes, or all, were read from the database."""
+        lock = lock_clause(context and context.query)
+        if state in self._watched:
+            self._watched[state].renew(names)
+        elif lock is not None:
+            self.watch(Snapshot(state.obj()))
+        if lock is not None and not lock.read and lock.of is None:
+            self._held[state.key] = None
+        if state.key in self._held and names is None:
+            self._unlocked.pop(state, None)
+        elif context and issubclass(state.class_, Aggregate):
+            columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
+            self._unlocked.setdefault(state, {}).update({name: repr(state.dict[name]) for name in columns})
+
+    def before_flush(self, flush: UOWTransaction, _: object) -> None:
+        changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
+        by_mapper: dict[Mapper[Any], list[State]] = {}
+        for state in map(instance_state, (*changed, *self.deleted)):
+            if state in self._unlocked:
+                by_mapper.setdefault(state.mapper, []).append(state)
+        for mapper, states in by_mapper.items():
+            self._lock_unchanged(mapper, states)
+        if len(self.created) > 1:  # a set-wise write would check their foreign keys at its end
+            mappers: dict[Any, Mapper[Any]] = {mapper.local_table: mapper for mapper in self.created}
+            save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
+        self.created.clear()
+
+    def _lock_unchanged(self, mapper: Mapper[Any], states: list[State]) -> None:
+        """Lock these rows. Raises `StaleDataError` if another transaction has changed one since it was read."""
+        model, connection = mapper.class_, self.connection()
+        by_id = {state.identity[0]: state for state in states if state.identity}
+        names = sorted({name for state in states for name in self._unlocked[state]})
+        tables = map(DIALECT.identifier_preparer.format_table, mapper.tables)
+        ages = literal_column(f"ARRAY[{', '.join(f'age({table}.xmin)' for table in tables)}]", ARRAY(BigInteger))
+        query = select(model.id, ages, *(getattr(model, name) for name in names))
+        query = query.where(model.id == any_(literal([*by_id], ARRAY(model.id.type)))).order_by(model.id)
+        for id_, age, *values in connection.execute(query.with_for_update(key_share=True, of=mapper.tables)):
+            state, stored = by_id[id_], dict(zip(names, values, strict=True))
+            differs = any(
+                ADDRESS.sub("", read) != ADDRESS.sub("", repr(stored[name]))
+                for name, read in self._unlocked[state].items()
+                if not isinstance(state.dict.get(name), ClauseElement)  # an expression works on the current value
+            )
+            if differs and not connection.scalar(IS_OWN_WRITE, {"ages": age}):
+                raise StaleDataError(f"{model.__name__} {id_} was changed by another transaction after it was read")
+            self.hold(state)
+
+    def pending_to_persistent(self, row: object) -> None:
+        if isinstance(row, Aggregate):
+            self._held[instance_state(row).key] = None
+
+    def after_transaction_create(self, scope: SessionTransaction) -> None:
+        if self.closed:
+            scope.close()
+            raise ClosedError
+        if scope.nested:
+            self._savepoints[scope] = len(self._held), self.owner.savepoint()
+
+    def after_soft_rollback(self, scope: SessionTransaction) -> None:
+        while scope.parent is not None and not scope.nested:  # a failed flush rolls back what is around it
+            scope = scope.parent
+        if scope.parent is None:
+            self.owner.rolled_back()
+        elif savepoint := self._savepoints.pop(scope, None):
+            count, undo = savepoint
+            while len(self._held) > count:  # the server has released these locks
+                self._held.popitem()
+            for state, snapshot in islice(reversed(self._watched.items()), RECENT_ROWS):
+                if state.persistent and snapshot.changed():
+                    self.expire(snapshot.row)
+            undo()
+
+
+class TransactionSession(AsyncSession):
+    """Leaves the end of the transaction to its owner, so that rows and their events are committed together."""
+
+    sync_session_class = TrackingSession
+    sync_session: TrackingSession
+
+    async def commit(self) -> None:
+        await self.sync_session.owner.commit()
+
+    async def rollback(self) -> None:
+        await self.sync_session.owner.rollback()
+
+    def begin(self) -> AsyncSessionTransaction:
+        """The transaction has begun already, so this is a savepoint."""
+        return self.begin_nested()
+
+    async def close(self) -> None:
+        """Does nothing: the session ends with its transaction."""
+
+    reset = close
+
+
+def has_load_listeners(model: Any) -> bool:
+    """Whether code of the service runs when a row is loaded or refreshed."""
+    dispatch = model.__mapper__.class_manager.dispatch
+    return len(dispatch.load) + len(dispatch.refresh) > 2 * issubclass(model, Base)
+
+
+def _columns(mapper: Mapper[Any]) -> set[str]:
+    """The attributes that are stored, unlike those of `column_property`."""
+    return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}
+
+
+@event.listens_for(Base, "load", propagate=True, raw=True)
+@event.listens_for(Base, "refresh", propagate=True, raw=True)
+def _loaded(state: State, context: object, names: Iterable[str] | None = None) -> None:
+    if isinstance(session := state.session, TrackingSession) and state.key is not None:
+        session.loaded(state, context if isinstance(context, QueryContext) else None, names)
+
+
+for _name in ("before_flush", "pending_to_persistent", "after_transaction_create", "after_soft_rollback"):
+    event.listen(TrackingSession, _name, getattr(TrackingSession, _name))

@@ -2,14 +2,14 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import lru_cache
 from itertools import chain
 from typing import Any
 
 from pydantic_core import from_json
 from sqlalchemy import TextClause, text
 
-from chassis.data.access import SessionAccess
+from chassis.data.access import Access
 
 Rows = list[dict[str, Any]]
 
@@ -33,7 +33,7 @@ class Write:
     returned: Callable[[Rows], None] = _ignore
 
 
-async def write_all(access: SessionAccess, writes: Sequence[Write]) -> None:
+async def write_all(access: Access, writes: Sequence[Write]) -> None:
     """Execute all writes as one statement. None of them sees the changes of another."""
     if not writes:
         return
@@ -55,13 +55,17 @@ def _joined(writes: Sequence[Write]) -> Mapping[str, Any]:
     first, *others = (write.parameters for write in writes)
     if not others:
         return first
+    constants = {name: value for name, value in first.items() if not isinstance(value, list)}
+    differ = any(other[name] != value for other in others for name, value in constants.items())
+    if differ or len(constants) == len(first) or any(write.sql != writes[0].sql for write in writes):
+        raise ValueError(f"the writes named '{writes[0].name}' cannot be combined: pass their values as lists")
     return {
         name: [*chain(value, *(other[name] for other in others))] if isinstance(value, list) else value
         for name, value in first.items()
     }
 
 
-@cache
+@lru_cache(maxsize=500)
 def _together(asked: tuple[tuple[str, str, bool], ...]) -> TextClause:
     """The combined statement, cached for each combination."""
     parts = ", ".join(f"wrote_{name} AS ({sql})" for name, sql, _ in asked)

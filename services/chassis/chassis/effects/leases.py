@@ -39,7 +39,7 @@ FINISH = text("""
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[])) AS row (id, attempt, outcome)
     WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
       AND done_at IS NULL
-    RETURNING effects.id, effects.attempt
+    RETURNING effects.id, effects.attempt, now() AS now
 """)
 POSTPONE = text("""
     UPDATE effects SET leased_until = NULL, outcome = row.outcome,
@@ -48,7 +48,7 @@ POSTPONE = text("""
                 CAST(:seconds AS float8[])) AS row (id, attempt, outcome, seconds)
     WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
       AND done_at IS NULL
-    RETURNING effects.id, effects.attempt
+    RETURNING effects.id, effects.attempt, now() AS now
 """)
 EXTEND = text("""
     UPDATE effects SET leased_until = clock_timestamp() + make_interval(secs => :lease)
@@ -109,6 +109,8 @@ async def _fenced(
         return set()
     tokens = _tokens([attempt for attempt, _ in outcomes])
     rows = await transaction.access.fetch(statement, {**tokens, "outcome": [text for _, text in outcomes], **columns})
+    if rows:
+        transaction.now = rows[0].now
     return {(row.id, row.attempt) for row in rows}
 
 

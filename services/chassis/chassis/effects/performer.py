@@ -7,8 +7,8 @@ from typing import Any, Generic, Self, TypeAlias, TypeVar
 
 from pydantic import Field, model_validator
 
+from chassis.compat.names import deprecated
 from chassis.data import ParkError, Transaction
-from chassis.data.shims import deprecated
 from chassis.effects.effect import Attempt, Effect
 from chassis.messaging.payloads import parse
 from chassis.resilience import BreakerPolicy, Guard, Policy

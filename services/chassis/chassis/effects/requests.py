@@ -76,16 +76,13 @@ class Requests:
         self._written = 0
 
     def take_new(self) -> list[Request]:
-        """The requests since the last call, without those that a later one supersedes."""
-        ended: set[tuple[UUID, str | None]] = set()
-        kept = []
-        for request in reversed(self.all[self._written :]):
-            if (request.attempt.subject, request.effect.kind) not in ended:
-                kept.append(request)
-            if request.supersedes:
-                ended.add((request.attempt.subject, request.supersedes))
-        self._written = len(self.all)
-        return kept[::-1]
+        """The requests since the last call."""
+        new, self._written = self.all[self._written :], len(self.all)
+        return new
+
+    def supersede(self, attempt: Attempt) -> bool:
+        """Whether one of the requests supersedes this earlier effect."""
+        return any(each.supersedes == attempt.kind and each.attempt.subject == attempt.subject for each in self.all)
 
 
 def request(session: Changes, aggregate: Aggregate, effect: Effect, *, supersedes: type[Effect] | None = None) -> None:
@@ -101,8 +98,9 @@ def request(session: Changes, aggregate: Aggregate, effect: Effect, *, supersede
         causation_id=session.cause.event_id,
         traceparent=tracing.current(),
     )
-    session.state(Requests).all.append(Request(effect, attempt, supersedes.kind if supersedes else None))
-    session.defer(_write)
+    requests = session.state(Requests).all
+    session.enqueue(_write, undo=requests.pop)
+    requests.append(Request(effect, attempt, supersedes.kind if supersedes else None))
 
 
 async def _write(changes: Changes) -> Write | None:
@@ -110,7 +108,7 @@ async def _write(changes: Changes) -> Write | None:
     if not (new := requests.take_new()):  # a hook has requested them in the round that has written them
         return None
     await _supersede(changes, [request for request in new if request.supersedes])
-    attempts = [request.attempt for request in new]
+    attempts = _not_superseded(new)
     parameters = {
         **columns(attempts),
         "give_up": [runner.give_up_seconds.get(attempt.kind) for attempt in attempts],
@@ -126,10 +124,21 @@ async def _write(changes: Changes) -> Write | None:
     return Write("effects", INSERT, parameters, hand_over)
 
 
+def _not_superseded(requests: list[Request]) -> list[Attempt]:
+    """The attempts of the requests that no later one supersedes."""
+    ended: set[tuple[UUID, str | None]] = set()
+    kept = []
+    for request in reversed(requests):
+        if (request.attempt.subject, request.effect.kind) not in ended:
+            kept.append(request.attempt)
+        ended.add((request.attempt.subject, request.supersedes))
+    return kept[::-1]
+
+
 async def _supersede(changes: Changes, requests: list[Request]) -> None:
     if requests:
         if not isinstance(changes, Transaction):
-            raise TypeError("an effect that supersedes another one needs a `Transaction` instead of `Changes`")
+            raise changes.unconnected()
         subjects = [request.attempt.subject for request in requests]
         kinds = [request.supersedes for request in requests]
         await changes.access.fetch(SUPERSEDE, {"subject": subjects, "supersedes": kinds})

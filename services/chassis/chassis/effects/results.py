@@ -17,13 +17,14 @@ from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient
 from chassis.data.errors import lock_timed_out
-from chassis.data.isolation import Progress, isolating
+from chassis.data.isolation import Progress, isolating, run_batch
 from chassis.data.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
 from chassis.effects.performer import Performer
+from chassis.effects.requests import Requests
 from chassis.messaging.parked.parking import Parked, described, park
 from chassis.runtime import Loop
 from chassis.runtime.loop import failing_on_foreign_cancellation, jittered
@@ -175,10 +176,8 @@ class Results:
             ids = {result.attempt.aggregate_id for result in batch}
             await transaction.lock(self._aggregate, ids, progress.lock_seconds)
             current = await _fence(transaction, batch, self.retry_base_seconds)
-            for progress.position, result in enumerate(batch):
-                if result.attempt.token in current and result.later is None:
-                    await self._apply(transaction, result)
-            progress.position = None
+            final = [n for n, result in enumerate(batch) if result.attempt.token in current and result.later is None]
+            await run_batch(transaction, final, lambda n: self._apply(transaction, batch[n]), progress)
         for result in batch:
             self._held.pop(result.attempt.token, None)
             if result.later is None:
@@ -207,14 +206,11 @@ class Results:
 
     async def _apply(self, transaction: Transaction, result: Result) -> None:
         attempt, performer = result.attempt, self._performers[result.attempt.kind]
+        if transaction.state(Requests).supersede(attempt):  # by an earlier outcome of this batch
+            return
         transaction.cause = attempt.cause
         traceparent = result.traceparent or attempt.traceparent
-        with (
-            bound(**attempt.log_fields),
-            tracing.resumed(traceparent),
-            transaction.without_rollback(),
-            failing_on_foreign_cancellation(),
-        ):
+        with bound(**attempt.log_fields), tracing.resumed(traceparent), failing_on_foreign_cancellation():
             if attempt.expired:
                 await performer.give_up(attempt, transaction)
             else:

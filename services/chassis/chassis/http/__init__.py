@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from chassis.data.shims import former_names
+from chassis.compat.names import former_names
 from chassis.http import routes
 from chassis.http.caching import cacheable
 from chassis.http.part import Http

@@ -25,6 +25,7 @@ from starlette.responses import Response
 
 from chassis.data import Cause, Changes, Database, consistency
 from chassis.data.database import unavailable
+from chassis.data.errors import NeedsOwnTransactionError
 from chassis.http.admission import Admission
 from chassis.http.idempotency import Key, claim_free, release
 from chassis.http.problems import LATER, ProblemError
@@ -183,7 +184,9 @@ async def _run(members: Mapping[Command, Changes]) -> dict[Command, Outcome]:
     for outcome in outcomes.values():
         if isinstance(outcome, DBAPIError):
             raise outcome
-    return outcomes
+    return outcomes | {
+        command: NeedsOwnTransactionError() for command in members if members[command].needs_own_transaction
+    }
 
 
 def _succeeded(outcome: Outcome | None) -> bool:

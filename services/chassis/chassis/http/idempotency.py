@@ -8,7 +8,7 @@ with the same key. After the IETF draft *The Idempotency-Key HTTP Header Field*.
 import hashlib
 import json
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from itertools import product
 from typing import Any
@@ -119,7 +119,21 @@ class Key:
         async def stored(_: Changes) -> Write:
             return write
 
-        changes.defer(stored)
+        changes.enqueue(stored, undo=lambda: None)
+
+
+async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitable[Response]]) -> Response:
+    """The key's stored response. If there is none, run the command in this transaction, and store its response."""
+    if (stored := key.answer(await claim(transaction, key))) is not None:
+        return stored
+    async with transaction.atomic(may_roll_back=True):
+        response = await command()
+    # A rollback has released the key, so a duplicate may have been faster.
+    if transaction.rollbacks and (stored := key.answer(await claim(transaction, key))) is not None:
+        await transaction.rollback()
+        return stored
+    key.store(transaction, response)
+    return response
 
 
 async def claim(transaction: Transaction, key: Key) -> Row[Any]:

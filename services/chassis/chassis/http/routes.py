@@ -21,17 +21,17 @@ from fastapi.dependencies.utils import get_typed_return_annotation
 from fastapi.routing import APIRoute, _effective_route_context_var
 from starlette.responses import FileResponse, Response, StreamingResponse
 
+from chassis.compat.names import deprecated
 from chassis.data import Cause, Changes, Database, Query, Transaction, consistency
-from chassis.data.group import NeedsOwnTransactionError
+from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.data.reading import Opener, Reading, Reads
-from chassis.data.shims import deprecated
 from chassis.http import authentication, metrics
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator, Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, Commands
-from chassis.http.idempotency import MEANING, STREAMED, Key, claim
+from chassis.http.idempotency import MEANING, STREAMED, Key, once
 from chassis.http.parameters import Parameters
 from chassis.http.streams import COMMITTED
 from chassis.runtime import Shared
@@ -232,11 +232,8 @@ async def _run(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Re
 async def _alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key: Key | None) -> Response:
     database = shared_of(request).get(Database)
     async with database.command(cause) as transaction:
-        response = key.answer(await claim(transaction, key)) if key is not None else None
-        if response is None:
-            response = await _run(request, endpoint, transaction)
-            if key is not None:
-                key.store(transaction, response)
+        run = partial(_run, request, endpoint, transaction)
+        response = await (run() if key is None else once(transaction, key, run))
     response.headers[consistency.HEADER] = database.token(transaction)
     return response
 
@@ -338,7 +335,7 @@ AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the sco
 
 # What released programs call them.
 if TYPE_CHECKING:
-    from chassis.data.session import Session
+    from chassis.data.former import Session
 
     TransactionSession: TypeAlias = Session
     QuerySession: TypeAlias = Session

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from chassis import values
-from chassis.data.shims import former_names
+from chassis.compat.names import former_names
 from chassis.messaging import saga
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract, Envelope, Event

@@ -73,7 +73,9 @@ async def apply_outcome(
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
     """Apply the outcome of an effect as if `perform` had returned it. Nothing is called."""
-    await performer.apply_outcome(attempt, outcome, session)
+    await session.rows.refresh()
+    async with session.atomic():
+        await performer.apply_outcome(attempt, outcome, session)
     await session.prepare()
 
 
@@ -96,10 +98,13 @@ async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timede
 
 
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
-    """Handle events as one batch in this transaction, and write everything that is deferred to the commit.
+    """Handle events one after the other in this transaction, and write everything that is deferred to the commit.
 
     Returns each event's result: ok, duplicate or parked. Raises what a handler raised.
     """
-    results = await handle(consumer, session, [*map(_received, events)], Progress())
+    results = []
+    for event in events:
+        await session.rows.refresh()
+        results += await handle(consumer, session, [_received(event)], Progress())
     await session.prepare()
     return results

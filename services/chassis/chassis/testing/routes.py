@@ -124,7 +124,6 @@ def _bearer(caller: str | None, scope: str) -> Iterator[tuple[TokenSettings, dic
 
 async def _read_again(transaction: Transaction) -> None:
     """The route may have changed, created or deleted rows that the transaction remembers."""
-    transaction._locked.clear()  # noqa: SLF001  outside of tests, nobody else changes a locked row
     for row in list(transaction.session):
         with suppress(InvalidRequestError):  # it was deleted
             await transaction.session.refresh(row)

@@ -15,7 +15,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Cause, Database, Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.isolation import Progress, isolating
+from chassis.data.isolation import Progress, isolating, run_batch
 from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -98,29 +98,34 @@ class Firing:
         await transaction.lock(self._aggregate, [id_ for id_, _ in keys], progress.lock_seconds)
         taken = {(row.aggregate_id, row.kind): row for row in await transaction.access.fetch(TAKE, _columns(keys))}
         fired = []
-        for progress.position, key in enumerate(keys):
+
+        async def fire(position: int) -> None:
             # An earlier handler of this batch may have cancelled or replaced it.
-            if key in taken and key not in transaction.state(Schedule).all:
+            if (key := keys[position]) in taken and key not in transaction.state(Schedule).all:
                 await self._call(transaction, taken[key])
                 fired.append(key)
-        progress.position = None
+
+        await run_batch(transaction, range(len(keys)), fire, progress)
         return fired
 
     async def fire_early(self, transaction: Transaction, by: timedelta) -> list[str]:
         """For tests: make all timers due so much earlier, and fire a batch in this transaction. Returns its kinds."""
         transaction.state(Schedule).all.clear()
         [[transaction.now]] = await transaction.execute(ADVANCE, {"seconds": by.total_seconds()})
-        due = await transaction.execute(DUE, {"kinds": [*self._handlers], "batch": BATCH})
-        return [kind for _, kind in await self._fire(transaction, [(id_, kind) for id_, kind in due], Progress())]
+        fired = []
+        for id_, kind in await transaction.execute(DUE, {"kinds": [*self._handlers], "batch": BATCH}):
+            await transaction.rows.refresh()
+            fired += await self._fire(transaction, [(id_, kind)], Progress())
+        return [kind for _, kind in fired]
 
     async def _call(self, transaction: Transaction, stored: Row[Any]) -> None:
         row = await transaction.locked(self._aggregate, stored.aggregate_id)
-        if row is None or (transaction.access.has_session and row in transaction.session.deleted):
+        if row is None:
             return  # a deleted row's timers end with it
         kind, handler = self._handlers[stored.kind]
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
         fields = {"subject": row.subject, "timer": stored.kind, "correlation_id": stored.correlation_id}
-        with bound(**fields), tracing.resumed(stored.traceparent), transaction.without_rollback():
+        with bound(**fields), tracing.resumed(stored.traceparent):
             try:
                 async with asyncio.timeout(self.timeout_seconds) as timeout:
                     with failing_on_foreign_cancellation():

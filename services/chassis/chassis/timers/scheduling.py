@@ -47,6 +47,7 @@ class Scheduled:
 
     aggregate_id: UUID
     timer: Timer
+    payload: str
     after: timedelta
     correlation_id: UUID
     traceparent: str | None
@@ -57,7 +58,7 @@ class Schedule:
 
     def __init__(self) -> None:
         self.all: dict[tuple[UUID, str], Scheduled | None] = {}
-        self.unwritten: dict[tuple[UUID, str], Aggregate] = {}
+        self.unwritten: list[tuple[UUID, str]] = []
 
 
 def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta) -> None:
@@ -67,7 +68,12 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
     """
     if abs(after) > MAX_AFTER:
         raise ValueError(f"timer {timer.kind}: `after` must be within 100 years, not {after.days} days")
-    _set(changes, row, type(timer), Scheduled(row.id, timer, after, changes.cause.correlation_id, tracing.current()))
+    _set(
+        changes,
+        row,
+        type(timer),
+        Scheduled(row.id, timer, dump(timer), after, changes.cause.correlation_id, tracing.current()),
+    )
 
 
 def cancel(changes: Changes, row: Aggregate, timer: type[Timer]) -> None:
@@ -81,21 +87,30 @@ def cancel(changes: Changes, row: Aggregate, timer: type[Timer]) -> None:
 def _set(changes: Changes, row: Aggregate, timer: type[Timer], scheduled: Scheduled | None) -> None:
     if not isinstance(row, timer.aggregate):
         raise TypeError(f"{timer.__name__} is a timer of {timer.aggregate.__name__}, not of {type(row).__name__}")
-    state, kind = changes.state(Schedule), timer.kind
-    state.all[row.id, kind], state.unwritten[row.id, kind] = scheduled, row
-    changes.defer(_cancellations if scheduled is None else _insertions)
+    state, key = changes.state(Schedule), (row.id, timer.kind)
+    before = {key: state.all[key]} if key in state.all else {}
+
+    def undo() -> None:
+        del state.all[key], state.unwritten[-1:]
+        state.all.update(before)
+
+    def validate() -> None:
+        if not changes.holds(row):
+            raise LookupError(
+                f"the timer {timer.kind} of {type(row).__name__} {key[0]} was changed, but this transaction has not"
+                " locked the row: get it with `locked`, or add it with `create`"
+            )
+
+    changes.enqueue(_cancellations if scheduled is None else _insertions, undo=undo, validate=validate)
+    state.all[key] = scheduled
+    state.unwritten.append(key)
 
 
 def _take(changes: Changes, *, cancelled: bool) -> list[tuple[UUID, str]]:
     state = changes.state(Schedule)
-    keys = [key for key in state.unwritten if (state.all[key] is None) == cancelled]
-    for key in keys:
-        if not Changes.has(changes, row := state.unwritten.pop(key)):  # a `Transaction` also has rows that it only read
-            raise LookupError(
-                f"the timer {key[1]} of {type(row).__name__} {row.id} was changed, but this transaction has not locked"
-                " the row: get it with `locked`, or add it with `create`"
-            )
-    return keys
+    keys = dict.fromkeys(key for key in state.unwritten if (state.all[key] is None) == cancelled)
+    state.unwritten = [key for key in state.unwritten if key not in keys]
+    return [*keys]
 
 
 async def _insertions(changes: Changes) -> Write:
@@ -103,7 +118,7 @@ async def _insertions(changes: Changes) -> Write:
     parameters = {
         "id": [each.aggregate_id for each in new],
         "kind": [each.timer.kind for each in new],
-        "payload": [dump(each.timer) for each in new],
+        "payload": [each.payload for each in new],
         "correlation_id": [each.correlation_id for each in new],
         "traceparent": [each.traceparent for each in new],
         "seconds": [each.after.total_seconds() for each in new],

@@ -149,7 +149,8 @@ class Receiver:
                     TRANSACTION_RETRIES.labels("http").inc()
                 async with database.command(cause) as transaction:
                     if fresh := await inbox.record(transaction, id_, self._sender.name, delivery):
-                        await self._handle(delivery, transaction)
+                        async with transaction.atomic():
+                            await self._handle(delivery, transaction)
                 return "handled" if fresh else "duplicate"
         raise AssertionError("retrying() returns or raises")
 

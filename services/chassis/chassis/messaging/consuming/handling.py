@@ -6,11 +6,11 @@ from operator import attrgetter
 from typing import Any, TypeVar
 from uuid import UUID
 
-from sqlalchemy import func, select, text
+from sqlalchemy import text
 
 from chassis.data import Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.isolation import Progress
+from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
@@ -24,6 +24,7 @@ from chassis.telemetry.metrics import OTHER
 EventT = TypeVar("EventT", bound=Event)
 Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
+NOW = text("SELECT now()")
 # `handled_at` is the time of the replay, not of the parking: from then on the event has had its effect.
 HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 
@@ -108,10 +109,10 @@ async def rehandle(
     consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
 ) -> None:
     """Handle events that were parked, by their positions in the batch. Raises what a handler raises."""
-    transaction.now = (await transaction.execute(select(func.now()))).scalar_one()
+    [[transaction.now]] = await transaction.access.fetch(NOW, {})
     await _call_all(consumer, transaction, events, progress, batch)
     # After the handlers, because a duplicate waits for these locks, and its whole batch with it.
-    await transaction.execute(HANDLED_NOW, {"ids": [envelope.id for envelope in events.values()]})
+    await transaction.access.fetch(HANDLED_NOW, {"ids": [envelope.id for envelope in events.values()]})
 
 
 async def _call_all(
@@ -119,17 +120,19 @@ async def _call_all(
 ) -> None:
     progress.at_items = bool(events)
     await transaction.lock(consumer.aggregate, map(consumer.key, events.values()), progress.lock_seconds)
-    for progress.position, envelope in events.items():
-        with batch.message(progress.position):
-            await handle_one(consumer, transaction, envelope)
-    progress.position = None
+
+    async def call(position: int) -> None:
+        with batch.message(position):
+            await handle_one(consumer, transaction, events[position])
+
+    await run_batch(transaction, events, call, progress)
 
 
 async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
     """Call the event's handler. Raises its error, or `TimeoutError` after the consumer's `timeout_seconds`."""
     transaction.cause = envelope.cause
     logging = bound(subject=envelope.subject, event_id=envelope.id, correlation_id=envelope.correlationid)
-    with logging, transaction.without_rollback(), failing_on_foreign_cancellation():
+    with logging, failing_on_foreign_cancellation():
         try:
             async with asyncio.timeout(consumer.timeout_seconds) as timeout:
                 await consumer.call(envelope, transaction)

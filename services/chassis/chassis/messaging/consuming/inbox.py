@@ -81,4 +81,4 @@ async def lock_quarantined(transaction: Transaction, subjects: Iterable[UUID]) -
     """Lock and return those of these subjects that are quarantined: a concurrent replay may lift a quarantine."""
     if not subjects:
         return set()
-    return set(await transaction.scalars(LOCK_QUARANTINE, {"subjects": list(subjects)}))
+    return {row.subject for row in await transaction.access.fetch(LOCK_QUARANTINE, {"subjects": list(subjects)})}

@@ -44,9 +44,9 @@ class Parked:
 async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
     """Park it in this transaction, and quarantine its subject if that is known."""
     texts = {"source": printable(parked.source), "type": printable(parked.type), "reason": printable(reason)}
-    await transaction.execute(PARK, {**asdict(parked), **texts})
+    await transaction.access.fetch(PARK, {**asdict(parked), **texts})
     if parked.subject is not None:
-        await transaction.execute(QUARANTINE, {"subject": parked.subject})
+        await transaction.access.fetch(QUARANTINE, {"subject": parked.subject})
     report(parked, reason)
 
 

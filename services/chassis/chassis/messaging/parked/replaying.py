@@ -124,13 +124,13 @@ async def take(transaction: Transaction, ids: Sequence[UUID]) -> set[UUID]:
 
     A row is left out if it is gone, or if an earlier row of its subject stays parked.
     """
-    return set(await transaction.scalars(TAKE, {"ids": ids}))
+    return {row.id for row in await transaction.access.fetch(TAKE, {"ids": ids})}
 
 
 async def lift(transaction: Transaction, subjects: Collection[UUID]) -> None:
     """End the quarantine of those of these subjects that have nothing parked any more."""
     await inbox.lock_quarantined(transaction, subjects)
-    await transaction.execute(LIFT, {"subjects": list(subjects)})
+    await transaction.access.fetch(LIFT, {"subjects": list(subjects)})
 
 
 async def _again(transaction: Transaction, consumer: Consumer, row: Row[Any]) -> None:

@@ -13,6 +13,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import text
+from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
@@ -72,7 +73,7 @@ class Emissions:
     def __init__(self) -> None:
         self.stored: list[Stored] = []
         self.all: list[Emission] = []
-        self.rows: list[Aggregate] = []  # that have emitted them
+        self.versions: dict[object, list[int]] = {}  # the sequences that each object has emitted, by its state
         self._written = 0
 
     def take_new(self) -> list[Emission]:
@@ -96,16 +97,29 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             f"{event.type} of {event.subject} needs {size} bytes, and a message may have at most {MAX_EVENT_BYTES}:"
             " store the content elsewhere, and emit a reference to it"
         )
-    aggregate.version = (aggregate.version or 0) + 1
     emissions = session.state(Emissions)
-    emissions.rows.append(aggregate)
+    versions = emissions.versions.setdefault(instance_state(aggregate), [])
+    partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1
+
+    def validate() -> None:
+        if not session.has(aggregate):
+            raise LookupError(
+                f"{type(aggregate).__name__} {event.subject} has emitted an event, but this transaction does not write"
+                " the row: get it with `locked`, or add it with `create`"
+            )
+        if not instance_state(aggregate).deleted and aggregate.version < version:  # `refresh` and `expire` discard it
+            aggregate.version = version
+
+    session.enqueue(_write, undo=lambda: (emissions.all.pop(), versions.pop()), validate=validate)
+    aggregate.version = version
+    versions.append(version)
     emissions.all.append(
         Emission(
             id=uuid7(),
-            shard=aggregate.partition,
+            shard=partition,
             type=event.type,
             subject=event.subject,
-            sequence=aggregate.version,
+            sequence=version,
             data=data,
             correlation_id=session.cause.correlation_id,
             causation_id=session.cause.event_id,
@@ -113,7 +127,6 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             event=event,
         )
     )
-    session.defer(_write)
 
 
 def emitted(session: Changes) -> list[Emission]:
@@ -130,12 +143,6 @@ def take_stored(session: Changes) -> list[Stored]:
 
 async def _write(changes: Changes) -> Write | None:
     emissions = changes.state(Emissions)
-    for row in emissions.rows:
-        if not changes.has(row):
-            raise LookupError(
-                f"{type(row).__name__} {row.id} has emitted an event, but this transaction does not write the row:"
-                " get it with `locked`, or add it with `create`"
-            )
     if not (new := emissions.take_new()):  # a hook has emitted them in the round that has written them
         return None
     certain = changes.is_ending

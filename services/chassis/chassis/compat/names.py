@@ -1,0 +1,23 @@
+"""Warnings for names that have a successor."""
+
+import warnings
+from collections.abc import Callable, Mapping
+from typing import Any
+
+
+def deprecated(old: str, new: str, *, depth: int = 1) -> None:
+    """Warn whoever called the calling function; with `depth`, whoever called that many functions further out."""
+    warnings.warn(f"{old} is deprecated: use {new}", DeprecationWarning, stacklevel=depth + 2)
+
+
+def former_names(module: str, names: Mapping[str, tuple[Any, str]]) -> Callable[[str], Any]:
+    """A module's `__getattr__` for names that it had. Each has what it stands for, and the successor."""
+
+    def find(name: str) -> Any:
+        if name not in names:
+            raise AttributeError(f"module {module} has no attribute {name}")
+        found, successor = names[name]
+        deprecated(f"{module}.{name}", successor)
+        return found
+
+    return find

@@ -1,0 +1,58 @@
+"""In released programs, a transaction and a query were an `AsyncSession`.
+
+So functions that were released call their argument `session`: it may have been passed by name.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from sqlalchemy.ext.asyncio import AsyncSession
+
+from chassis.compat.names import deprecated
+
+WRITING = {"add", "add_all", "delete", "merge", "flush", "commit"}
+NAMES = [name for name in (*dir(AsyncSession), "sync_session") if not name.startswith("_")]
+
+
+class FormerSession(AsyncSession):
+    """A base class of `Transaction`: each attribute of a session is that of `self.session`."""
+
+    def __contains__(self: Any, row: object) -> bool:
+        deprecated("`in` of a transaction", "`has`")
+        return row in self.session
+
+    def __iter__(self: Any) -> Iterator[object]:
+        return iter(self.session)
+
+    @contextmanager
+    def without_rollback(self: Any) -> Iterator[None]:
+        """Raises `RuntimeError` if the block has rolled the transaction back."""
+        before = self.rollbacks
+        yield
+        if self.rollbacks != before:
+            raise RuntimeError("the handler has rolled back a transaction that it shares: raise, or use a savepoint")
+
+
+def _of_transaction(name: str) -> property:
+    def get(transaction: Any) -> Any:
+        deprecated(f"`{name}` of a transaction", f"`transaction.session.{name}`")
+        return getattr(transaction.session, name)
+
+    return property(get, lambda transaction, value: setattr(transaction.session, name, value))
+
+
+for _name in NAMES:
+    setattr(FormerSession, _name, _of_transaction(_name))
+
+
+def of_query(query: object, name: str) -> Any:
+    """An attribute of a query's session. Raises `AttributeError` for what writes."""
+    session = vars(query).get("_session")
+    if name in WRITING or not hasattr(session, name):
+        raise AttributeError(
+            f"a query has no `{name}`, because it writes nothing: `create`, `emit` and `request` need the transaction"
+            " of a command, an event or `database.transaction`"
+        )
+    deprecated(f"`{name}` of a query", "`execute`, `scalar`, `scalars`, `get` or `find`", depth=2)
+    return getattr(session, name)

@@ -1,0 +1,36 @@
+"""Released versions stored a value of the wrong type in a locked or created row, if its text fitted the column."""
+
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import Any
+
+from pydantic import TypeAdapter
+from pydantic_core import to_json, to_jsonable_python
+from sqlalchemy import BigInteger, Boolean, Date, DateTime, Integer, SmallInteger, String, Text
+from sqlalchemy.sql import SQLColumnExpression
+
+from chassis.compat.names import deprecated
+
+PARSED = (BigInteger, Boolean, Date, DateTime, Integer, SmallInteger)
+
+
+def coerce_values(row: Any) -> None:
+    """Convert such values, which the driver would reject: a UUID or a URL for text, a string for a number or a time."""
+    values, columns = vars(row), row.__mapper__.columns
+    for name, value in values.items():
+        if value is not None and name in columns and not isinstance(value, SQLColumnExpression):
+            with suppress(ValueError):  # the driver reports it
+                values[name] = _coerced(value, columns[name].type)
+            if values[name] is not value:
+                deprecated(f"this {type(value).__name__} in {type(row).__name__}.{name}", "the column's type")
+
+
+def _coerced(value: Any, kind: Any) -> Any:
+    if type(kind) in (String, Text) and not isinstance(value, str):
+        text = to_jsonable_python(value)
+        return text if isinstance(text, str) else to_json(value).decode()
+    if type(kind) in PARSED and isinstance(value, str):
+        value = TypeAdapter(kind.python_type).validate_python(value)
+    if type(kind) is DateTime and not kind.timezone and isinstance(value, datetime) and value.tzinfo:
+        return value.astimezone(UTC).replace(tzinfo=None)
+    return value

@@ -1,0 +1,14 @@
+"""The type of handlers and commands of released programs. They get a `Transaction`, whatever they call it."""
+
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from chassis.data.transaction import Transaction
+
+if TYPE_CHECKING:
+    # Calls on a `Session` are checked against the first member. `Any` lets a function that takes one be registered
+    # where the chassis passes `Changes` or a `Transaction`.
+    Session: TypeAlias = Transaction | Any
+else:
+
+    class Session(Transaction):
+        """Deprecated: take `Changes`, or a `Transaction` to run SQL."""

@@ -1,0 +1,156 @@
+"""The only module that uses private attributes of SQLAlchemy and asyncpg.
+
+`pyproject.toml` holds both to one minor version, and `test_chassis_private_parts.py` names what an upgrade has changed.
+"""
+# ruff: noqa: SLF001
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from itertools import pairwise
+from types import SimpleNamespace
+from typing import Any, ClassVar, NoReturn, TypeVar
+
+import asyncpg
+import sqlalchemy
+from sqlalchemy.orm import Mapper, UOWTransaction, clsregistry, registry, unitofwork
+from sqlalchemy.orm.attributes import instance_state
+from sqlalchemy.pool import ConnectionPoolEntry
+from sqlalchemy.util import greenlet_spawn
+
+FIRST_OWN_OID = 16_384  # types below it are the same in every database
+
+T = TypeVar("T")
+
+
+class Connection(asyncpg.Connection):
+    """Shares what is known of types such as `uuid[]` with all other connections.
+
+    asyncpg asks on each connection. An answer costs the server 10 to 20 ms, and 2 MB until the connection ends. After a
+    failover all connections are new at the same time.
+    """
+
+    _known: ClassVar[dict[frozenset[int], Any]] = {}
+
+    async def _introspect_types(self, typeoids: Any, timeout: float) -> Any:  # noqa: ASYNC109  asyncpg's own
+        wanted = frozenset(typeoids)
+        if wanted in self._known:
+            # The statement that was being prepared is still there, as no other has replaced it.
+            return self._known[wanted], SimpleNamespace(name="known")
+        types, statement = await super()._introspect_types(typeoids, timeout)  # type: ignore[misc]  # not in the stubs, as it is private
+        if max(wanted) < FIRST_OWN_OID:
+            self._known[wanted] = types
+        return types, statement
+
+    def _abort(self) -> None:
+        """Keep the protocol, so that a statement between its two round trips gets `InterfaceError`.
+
+        asyncpg drops it, and that statement would end with an `AttributeError`, which nobody retries.
+        """
+        driver: Any = self
+        protocol = driver._protocol
+        super()._abort()  # type: ignore[misc]  # not in the stubs, as it is private
+        driver._protocol = protocol
+
+    @property
+    def has_transaction(self) -> bool:
+        """Whether a transaction is open, as the server has last reported or as the driver believes."""
+        driver: Any = self  # the stubs lack its private attributes
+        return self.is_in_transaction() or driver._top_xact is not None
+
+    @property
+    def has_statement(self) -> bool:
+        """Whether a `fetch` of the driver is in flight, or any statement whose cancellation has not completed."""
+        driver: Any = self
+        return bool(driver._stmt_exclusive_section._acquired or driver._cancellations)
+
+
+class Pool(sqlalchemy.AsyncAdaptedQueuePool):
+    """SQLAlchemy's pool, with public names for the two methods that a subclass extends."""
+
+    def acquire(self) -> ConnectionPoolEntry:
+        return super()._do_get()
+
+    def release(self, record: ConnectionPoolEntry) -> None:
+        super()._do_return_conn(record)
+
+    def _do_get(self) -> ConnectionPoolEntry:
+        return self.acquire()
+
+    def _do_return_conn(self, record: ConnectionPoolEntry) -> None:
+        self.release(record)
+
+
+def socket_of(driver: Any) -> Any:
+    return driver._transport.get_extra_info("socket")
+
+
+def is_executing(record: ConnectionPoolEntry) -> bool:
+    """Whether a statement of SQLAlchemy is in flight. It holds this lock from the BEGIN to the last row."""
+    adapter: Any = record.dbapi_connection
+    return bool(adapter._execute_mutex.locked())
+
+
+async def call_driver(connection: sqlalchemy.Connection, call: Callable[[Any], Awaitable[T]], *, begin: bool) -> T:
+    """Call asyncpg directly, with the locking and the errors of SQLAlchemy's cursor. `begin` sends BEGIN if needed."""
+    adapter: Any = connection.connection.dbapi_connection
+    try:
+        async with adapter._execute_mutex:
+            if begin and adapter._transaction is None:
+                await adapter._start_transaction()
+            return await call(adapter.driver_connection)
+    except (Exception, asyncio.CancelledError) as error:
+        await greenlet_spawn(_raise_translated, connection, adapter, error)
+        raise
+
+
+def _raise_translated(connection: sqlalchemy.Connection, adapter: Any, error: BaseException) -> NoReturn:
+    """Raise the error as a statement of SQLAlchemy would, and discard a connection that is lost or interrupted."""
+    try:
+        adapter._handle_exception(error)
+    except BaseException as translated:  # noqa: BLE001  raised again by the next line
+        connection._handle_dbapi_exception(translated, None, None, None, None)
+    raise error
+
+
+def has_params(compiled: Any) -> bool:
+    """Whether a compiled statement has values from `.params()`, which its binds do not show."""
+    return bool(compiled._collected_params)
+
+
+def lock_clause(statement: object) -> Any:
+    """The arguments of a statement's `with_for_update`, or `None`."""
+    return getattr(statement, "_for_update_arg", None)
+
+
+def previous_values(row: object) -> Mapping[str, Any]:
+    """The attributes that were assigned since the row was loaded or written, with the values before that."""
+    return instance_state(row).committed_state
+
+
+def mark_written(row: object) -> None:
+    instance_state(row)._commit_all(vars(row))
+
+
+def save_in_sequence(flush: UOWTransaction, mappers: Iterable[Mapper[Any]]) -> None:
+    """Let a flush write these tables one after the other. Without a relationship it sorts them by class name."""
+    step: Any = unitofwork._SaveUpdateAll
+    flush.dependencies.update(pairwise(step(flush, mapper) for mapper in mappers))
+
+
+def registry_of(model: Any) -> Any:
+    return model._sa_registry
+
+
+def set_registry(model: Any, chosen: registry) -> None:
+    """Choose the registry of a class that is about to be mapped."""
+    model._sa_registry = chosen
+
+
+def make_known(target: registry, model: Any) -> None:
+    """Let the models of another registry refer to this model and its table by name."""
+    if target is model.__mapper__.registry:
+        return
+    if model.__name__ not in (classes := target._class_registry):
+        clsregistry._add_class(model.__name__, model, classes)
+    if isinstance(table := model.__table__, sqlalchemy.Table) and table.key not in target.metadata.tables:
+        target.metadata._add_table(table.name, table.schema, table)

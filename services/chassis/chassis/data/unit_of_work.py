@@ -1,0 +1,352 @@
+"""The rows of a transaction. This is the one place that decides between set-wise writes and SQLAlchemy's session.
+
+Each handler begins on the *buffer*: plain rows (`chassis.data.plain`) that are loaded for the whole batch, and written
+with its last statement. They are written earlier if a read could observe them.
+
+A handler moves to the *session* when it uses it, or has a row that is not plain. It takes its rows along, and from then
+on only the session writes them. Before the next handler the session is flushed and emptied. So the path of a handler,
+and the objects that it sees, depend on its own code only, never on its batch.
+"""
+
+import asyncio
+import re
+from collections.abc import Collection, Iterable
+from functools import cache
+from itertools import islice
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Connection, Engine, Select, bindparam, event, select
+from sqlalchemy.exc import InvalidRequestError
+from sqlalchemy.orm import make_transient_to_detached, selectinload
+from sqlalchemy.orm.attributes import instance_state
+from sqlalchemy.util import await_only, greenlet_spawn
+from sqlalchemy.util.concurrency import in_greenlet
+
+from chassis.data import plain, rows
+from chassis.data.access import SESSION_LISTENERS, Access, DriverAccess, SessionAccess
+from chassis.data.aggregate import Aggregate
+from chassis.data.errors import NeedsOwnTransactionError
+from chassis.data.rows import Found, Model
+from chassis.data.session import RECENT_ROWS, Owner, Snapshot, TransactionSession
+from chassis.data.writes import Write, write_all
+
+# SQL whose effect lasts until the end of the transaction, so that the next handler would inherit it.
+TRANSACTION_STATE = re.compile(r"^\s*(?:SET|CREATE\s+TEMP)|set_config\(", re.IGNORECASE)
+
+Key = tuple[Any, Any]  # a model and an id
+
+
+class Buffer:
+    """Plain rows that belong to no session."""
+
+    def __init__(self) -> None:
+        self.objects: dict[Key, Aggregate | None] = {}  # `None`: there is no such row
+        self.current: set[Key] = set()  # the keys that need not be read again
+        self.used: dict[Key, Snapshot] = {}  # the rows that handlers have got or created
+        self._models: set[Model] = set()  # of these
+
+    def load(self, model: Model, ids: Iterable[Any], found: Found) -> None:
+        """Take the result of a query. An object that exists is updated, because a handler may still have it."""
+        for id_ in ids:
+            key, record = (model, id_), found.get(id_)
+            self.current.add(key)
+            if record is None:
+                self.objects[key] = None
+                self.used.pop(key, None)
+                continue
+            known = self.objects.get(key)
+            row = self.objects[key] = model.__mapper__.class_manager.new_instance() if known is None else known
+            vars(row).update(zip(plain.columns_of(model), record[1:], strict=True))
+            if known is None:
+                make_transient_to_detached(row)
+            elif key in self.used:
+                self.used[key].renew()
+
+    def use(self, key: Key) -> Aggregate | None:
+        if (row := self.objects[key]) is not None and key not in self.used:
+            self.used[key] = Snapshot(row)
+            self._models.add(key[0])
+        return row
+
+    def accepts(self, row: Aggregate) -> bool:
+        """Whether `add` can take this row. A duplicate id is left to the session, which reports it."""
+        is_new = instance_state(row).transient and isinstance(row.id, UUID)
+        return is_new and plain.is_plain(type(row)) and self.objects.get((type(row), row.id)) is None
+
+    def add(self, row: Aggregate) -> None:
+        key = type(row), row.id
+        self.objects[key] = row
+        self.use(key)
+
+    def has(self, row: Aggregate) -> bool:
+        return self.objects.get((type(row), vars(row).get("id"))) is row
+
+    def pending(self, keys: Iterable[Key]) -> dict[Key, Aggregate]:
+        """Those of these rows that are new or changed."""
+        found = {}
+        for key in keys:
+            if snapshot := self.used.get(key):
+                snapshot.flag_changes()
+                if instance_state(snapshot.row).modified:
+                    found[key] = snapshot.row
+        return found
+
+    def can_write(self, keys: Iterable[Key]) -> bool:
+        return all(row.id == key[1] and plain.has_plain_values(row) for key, row in self.pending(keys).items())
+
+    def affects(self, model: Model, ids: Collection[Any], opaque_tables: frozenset[str]) -> bool:
+        """Whether a read of these rows could observe a pending change."""
+        if not self.used:
+            return False
+        if self.pending((model, id_) for id_ in ids):
+            return True
+        misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
+        return (misspelt or self.is_opaque(model, opaque_tables)) and bool(self.pending(self.used))
+
+    def is_opaque(self, model: Model, opaque_tables: frozenset[str]) -> bool:
+        """Whether the model is a view, or a write of the buffer may fire a trigger."""
+        return not opaque_tables.isdisjoint(each.__table__.description for each in (model, *self._models))
+
+    def take_writes(self) -> list[Write]:
+        """The statements for all pending rows, which count as written from now on."""
+        pending = self.pending(self.used)
+        writes = plain.take_writes(pending.values())
+        for key in pending:
+            self.used[key].renew()
+        self.current.update(pending)
+        return writes
+
+
+class UnitOfWork:
+    """Loads and writes the rows of the handlers that run in one transaction, one after the other."""
+
+    def __init__(self, access: Access, owner: Owner) -> None:
+        self._access = access
+        self._owner = owner
+        self._session: TransactionSession | None = None
+        self.in_session = False  # whether the current handler has moved to the session
+        self.error: Exception | None = None  # of an early write; a handler may have caught it, and another caused it
+        self._buffer = Buffer()
+        self._backlog: Buffer | None = None  # what earlier handlers left pending when this one moved
+        self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
+        self._held: dict[Any, None] = {}  # the identity keys of locked rows
+        self._has_state = False
+        self._connection: Connection | None = None  # once the session has used it
+        # Listeners of all sessions expect to hear of every row and transaction.
+        self._buffering = isinstance(access, DriverAccess) and not any(SESSION_LISTENERS)
+
+    def _buffers(self, model: Model) -> bool:
+        return self._buffering and not self.in_session and plain.is_plain(model)
+
+    @property
+    def access(self) -> Access:
+        """For a statement that must run inside the current handler's savepoints, and after its autoflush."""
+        return SessionAccess(self.session()) if self.in_session or not self._buffering else self._access
+
+    def session(self) -> TransactionSession:
+        """The session. The current handler moves there with its rows."""
+        if self._session is None:
+            joining = "control_fully" if isinstance(self._access, DriverAccess) else "create_savepoint"
+            ours: dict[str, Any] = {"connect": self._connect, "owner": self._owner, "held": self._held}
+            self._session = TransactionSession(
+                self._access.engine, expire_on_commit=False, join_transaction_mode=joining, **ours
+            )
+        if not self.in_session:
+            self.in_session = True
+            buffer, self._buffer = self._buffer, Buffer()
+            for key in self._own:
+                if snapshot := buffer.used.pop(key, None):
+                    self._attach(snapshot)
+            self._backlog, self._own = buffer, {}
+        return self._session
+
+    def _attach(self, snapshot: Snapshot) -> None:
+        session, state = self.session().sync_session, instance_state(snapshot.row)
+        if state.transient and not state.mapper.relationships and state.mapper.inherits is None:
+            session.created[state.mapper] = None
+        if state.detached and self._buffering:
+            session.hold(state)
+        session.add(snapshot.row)
+        session.watch(snapshot)
+
+    def _connect(self) -> Connection | Engine:
+        """The session calls this before each statement."""
+        bind = self._access.bind()
+        if isinstance(bind, Connection) and in_greenlet():
+            if self._backlog is not None:
+                await_only(self._write_backlog())
+            if self._connection is None:
+                self._connection = bind
+                event.listen(bind, "before_cursor_execute", self._note_statement)
+        return bind
+
+    def _note_statement(self, _: object, __: object, sql: str, *___: object) -> None:
+        self._has_state = self._has_state or bool(TRANSACTION_STATE.search(sql))
+
+    async def _write_backlog(self) -> None:
+        backlog, self._backlog = self._backlog, None
+        if backlog is not None:
+            await self._write(backlog)
+
+    async def _write(self, buffer: Buffer) -> None:
+        try:
+            await write_all(self._access, buffer.take_writes())
+        except Exception as error:
+            self.error = error
+            raise
+
+    async def reader(self, model: Model, ids: Collection[Any]) -> Access:
+        """Write the changes that a read of these rows could observe. Returns the access for that read."""
+        buffer = self._buffer
+        if not (self._buffering and buffer.used):
+            return self.access
+        await self._access.connect()
+        opaque = self._access.opaque_tables
+        affected = buffer.affects(model, ids, opaque)
+        if not buffer.can_write(self._own if affected else islice(reversed(self._own), RECENT_ROWS)):
+            self.session()
+        elif affected:
+            outdated = {*buffer.objects} if buffer.is_opaque(model, opaque) else {*buffer.pending(buffer.used)}
+            await self._write(buffer)
+            buffer.current -= outdated
+        return self.access
+
+    async def lock(self, model: type[Aggregate], ids: Collection[Any], seconds: float | None) -> None:
+        """Lock the rows. Plain ones are loaded into the buffer, unless they are there."""
+        access = await self.reader(model, ids)
+        buffered = self._buffers(model)
+        if wanted := [id_ for id_ in ids if not (buffered and (model, id_) in self._buffer.current)]:
+            found = await rows.lock(access, model, wanted, seconds)
+            self._held.update((_identity(model, id_), None) for id_ in found)
+            if buffered:
+                self._buffer.load(model, wanted, found)
+
+    async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
+        """The row as it is stored now, locked."""
+        if isinstance(id_, UUID) and self._buffers(model):
+            await self.lock(model, [id_], None)
+            if not self.in_session:
+                self._own[model, id_] = None
+                return self._buffer.use((model, id_))
+        return await self.session().run_sync(self._lock_in_session, model, id_)
+
+    def _lock_in_session(self, session: Any, model: type[Aggregate], id_: Any) -> Aggregate | None:
+        query, key = _locking(model), _identity(model, id_)
+        session.flush_row(key)
+        if (known := session.identity_map.get(key)) is not None:  # `populate_existing` would unload its relationships
+            loaded = (each for each in model.__mapper__.relationships if each.key in vars(known))
+            query = query.options(*(selectinload(each.class_attribute) for each in loaded))
+        row: Aggregate | None = session.scalars(query, {"id": id_}).unique().one_or_none()
+        if row is not None:
+            session.hold(instance_state(row))
+        return row
+
+    def create(self, row: Aggregate) -> None:
+        if self._buffer.has(row):
+            return
+        if self._buffers(type(row)) and self._buffer.accepts(row):
+            self._buffer.add(row)
+            self._own[type(row), row.id] = None
+        else:
+            self._attach(Snapshot(row))
+
+    def has(self, row: Aggregate) -> bool:
+        """Whether this transaction writes the row, or has deleted it."""
+        if not self.in_session:
+            return self._buffer.has(row)
+        return instance_state(row).session is self.session().sync_session
+
+    def holds(self, row: Aggregate) -> bool:
+        """Whether it has the row, and no other transaction can change it."""
+        key = instance_state(row).key
+        return self.has(row) and (not self.in_session or key is None or key in self._held)
+
+    async def flush(self) -> None:
+        """Let the session write what is left to it. All rows that are still pending afterwards are plain."""
+        if self.error is not None:
+            raise self.error
+        if self.in_session or not self._buffering or not self._buffer.can_write(self._own):
+            session = self.session().sync_session
+            await self._write_backlog()
+            await greenlet_spawn(session.flush_all)
+
+    def next_handler(self) -> None:
+        """After `flush`: forget what a new transaction would not know. Raises `NeedsOwnTransactionError`."""
+        if self.in_session:
+            session = self.session().sync_session
+            if self._has_state or session.info or session.in_nested_transaction() or not session.autoflush:
+                raise NeedsOwnTransactionError
+            session.expunge_all()
+        for key in self._own:
+            if snapshot := self._buffer.used.get(key):
+                _forget_unmapped(snapshot.row)
+        self.in_session, self._own = False, {}
+
+    async def refresh(self) -> None:
+        """For tests, which keep their objects from one handler to the next: read the columns of all of them again."""
+        await self.flush()
+        for row in list(self.session()) if self.in_session else ():
+            try:
+                await self.session().refresh(row, instance_state(row).mapper.column_attrs.keys())
+            except InvalidRequestError:  # it was deleted
+                self.session().expunge(row)
+
+    def end_batch(self) -> None:
+        """The code that runs from now on, such as deferred hooks, may have the rows of all handlers."""
+        self._own = dict.fromkeys(self._buffer.used)
+
+    def take_writes(self) -> list[Write]:
+        """After `flush`: the set-wise writes, for `write`."""
+        return self._buffer.take_writes()
+
+    async def write(self, writes: list[Write]) -> None:
+        await write_all(self.access, writes)
+        self._buffer.current.clear()
+
+    async def commit(self) -> None:
+        if self._session is not None:
+            await greenlet_spawn(self._session.sync_session.commit)
+        await self._access.commit()
+        self._held.clear()
+        self._buffering = False  # its rows are not locked any more, so only the session may write them
+
+    async def rollback(self) -> None:
+        if self._session is not None or self._own:
+            await greenlet_spawn(self.session().sync_session.rollback)  # it expires the rows
+        await self._access.rollback()
+
+    def rolled_back(self) -> None:
+        self._buffer, self._backlog, self._own, self.error = Buffer(), None, {}, None
+        self._held.clear()
+
+    async def close(self) -> None:
+        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        if self._session is None:
+            await self._access.close()
+        else:
+            self._session.sync_session.closed = True
+            await asyncio.shield(asyncio.create_task(self._close(self._session)))
+
+    async def _close(self, session: TransactionSession) -> None:
+        try:
+            await greenlet_spawn(session.sync_session.close)
+        finally:
+            await self._access.close()
+
+
+def _identity(model: Model, id_: Any) -> Any:
+    return model.__mapper__.identity_key_from_primary_key((id_,))
+
+
+@cache
+def _locking(model: type[Aggregate]) -> Select[Any]:
+    query = select(model).where(model.id == bindparam("id")).with_for_update(of=model.__mapper__.tables)
+    return query.execution_options(populate_existing=True)
+
+
+def _forget_unmapped(row: Aggregate) -> None:
+    """Drop what is not stored, such as the value of a `cached_property`."""
+    values = vars(row)
+    for name in values.keys() - plain.columns_of(type(row)).keys() - {row.__mapper__.class_manager.STATE_ATTR}:
+        del values[name]
