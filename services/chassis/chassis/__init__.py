@@ -18,6 +18,7 @@ webhooks     optional: signed webhooks from other systems
 overload     optional: rate limit, load shedding
 resilience   optional: time limits, retries, circuit breakers, bulkheads
 
+compat       what only programs of earlier releases use
 cli          `python -m chassis`: serve, migrate, parked, outbox
 testing      functions for a service's own tests
 fixtures     the pytest plugin with their fixtures

@@ -16,8 +16,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from chassis.cache.redis import RedisSettings
 from chassis.data import Changes, DatabaseSettings
 from chassis.data.database import Aggregate, Base, Database
+from chassis.data.driver.internals import Connection
 from chassis.data.ids import uuid7
-from chassis.data.internals import Connection
 from chassis.data.reading import Reads
 from chassis.effects.performer import EffectSettings
 from chassis.messaging.events import Contract, Envelope, Event

@@ -15,6 +15,7 @@ from sqlalchemy import func, select, text
 
 from chassis.cache.redis import Redis
 from chassis.data.database import Database, Transaction
+from chassis.http.former import TransactionSession
 from chassis.http.part import Http, create_api
 from chassis.http.problems import ProblemError
 from chassis.http.routes import (
@@ -26,7 +27,6 @@ from chassis.http.routes import (
     CurrentTransaction,
     FreshQuery,
     ServiceRoute,
-    TransactionSession,
     idempotent,
     shared_of,
 )

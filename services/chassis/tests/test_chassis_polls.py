@@ -8,7 +8,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from chassis.data import polls
-from chassis.data.compiled import compiled
+from chassis.data.driver.compiled import compiled
 
 COUNT = text("SELECT count(*) FROM things")
 ABOVE = text("SELECT count(*) > CAST(:least AS int) FROM things")

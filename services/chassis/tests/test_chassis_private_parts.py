@@ -27,9 +27,9 @@ from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 import chassis.messaging.link  # noqa: F401  it sets the size of aiormq's buffer
 from chassis.data import Database
+from chassis.data.driver.internals import Connection
+from chassis.data.driver.pool import FairPool
 from chassis.data.ids import uuid7
-from chassis.data.internals import Connection
-from chassis.data.pool import FairPool
 from chassis.http.bodies import JsonRequest
 from chassis.schema.migrations import _scripts
 
@@ -92,7 +92,7 @@ def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:
 
 
 def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:
-    """`data/plain.py` writes only these."""
+    """`data/orm/plain.py` writes only these."""
     thing = Thing(id=uuid7(), partition=0, version=0, label="old")
     make_transient_to_detached(thing)
     thing.label = "new"
@@ -105,7 +105,7 @@ def test_sqlalchemy_lets_a_mappers_version_column_be_set_afterwards() -> None:
 
 
 async def test_sqlalchemys_pool_hands_out_by_do_get_and_takes_back_by_do_return_conn(database: Database) -> None:
-    """`data/pool.py` counts the turns there."""
+    """`data/driver/pool.py` counts the turns there."""
     pool: FairPool = database.engines["api"].pool
     async with database.query("api") as query:
         await query.driver()
@@ -120,7 +120,7 @@ async def test_sqlalchemys_pool_hands_out_by_do_get_and_takes_back_by_do_return_
 async def test_asyncpg_asks_about_types_by_introspect_types(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """`data/internals.py` shares the answers among connections."""
+    """`data/driver/internals.py` shares the answers among connections."""
     monkeypatch.setattr(Connection, "_known", {})
     for pool in ("api", "primary"):
         async with database.query(pool) as query:
@@ -129,7 +129,7 @@ async def test_asyncpg_asks_about_types_by_introspect_types(
 
 
 async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Database) -> None:
-    """`data/internals.py` reads `_top_xact`, `_stmt_exclusive_section`, `_cancellations` and `_execute_mutex`."""
+    """`internals.py` reads `_top_xact`, `_stmt_exclusive_section`, `_cancellations` and `_execute_mutex`."""
     async with lone.engines["api"].connect() as connection:
         raw = await connection.get_raw_connection()
         driver = raw.driver_connection
@@ -138,7 +138,7 @@ async def test_asyncpg_and_sqlalchemy_show_what_a_connection_is_doing(lone: Data
 
 
 async def test_sqlalchemy_lets_a_statement_begin_its_transaction_and_translate_its_error(lone: Database) -> None:
-    """`data/internals.py` calls `_start_transaction`, `_handle_exception` and `_handle_dbapi_exception`."""
+    """`data/driver/internals.py` calls `_start_transaction`, `_handle_exception` and `_handle_dbapi_exception`."""
     async with lone.engines["api"].connect() as connection:
         adapter = (await connection.get_raw_connection()).dbapi_connection
         assert adapter._transaction is None

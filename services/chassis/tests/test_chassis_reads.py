@@ -16,8 +16,8 @@ import chassis.data.consistency
 from chassis.data.cluster import TIMELINE
 from chassis.data.consistency import ANYTHING, HEADER, PRIMARY_ONLY, Position, needed, token_of
 from chassis.data.database import Database, Transaction
+from chassis.data.driver.internals import Connection
 from chassis.data.ids import uuid7
-from chassis.data.internals import Connection
 from chassis.data.reading import Reading, Reads
 from quicksand.clients.tokens import Tokens
 

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from chassis.data.reports import is_report
+from chassis.data.driver.reports import is_report
 
 REPORT = text("EXPLAIN SELECT id, max(label) FROM things GROUP BY id")
 LOOKUP = text("EXPLAIN SELECT * FROM things WHERE id = CAST(md5('1') AS uuid)")

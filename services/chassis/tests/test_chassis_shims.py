@@ -6,6 +6,7 @@ import pytest
 from chassis_calls import Call
 from chassis_kit import Note, Noted, Sql, Thing, contract_of, make
 from sqlalchemy import select
+from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.data import Database, Query, Transaction, Verdict
 from chassis.data.ids import uuid7
@@ -37,8 +38,9 @@ async def test_a_handler_may_use_its_transaction_as_the_session_that_it_was(tran
     @consumer.on(Noted)
     async def note(event: Noted, session: Transaction) -> None:
         thing = await session.locked_or_draft(Thing, event.subject)
-        session.add(Note(subject=event.subject, word=event.word))  # type: ignore[attr-defined]
-        await session.flush()  # type: ignore[attr-defined]
+        assert isinstance(session, AsyncSession)
+        session.add(Note(subject=event.subject, word=event.word))
+        await session.flush()
         if not session.has(thing):
             session.create(thing)
         emit(session, thing, Noted(subject=thing.id))
@@ -51,6 +53,7 @@ async def test_a_handler_may_use_its_transaction_as_the_session_that_it_was(tran
 async def test_a_query_may_be_used_as_the_session_that_it_was(database: Database, sql: Sql) -> None:
     async with database.query("primary") as query:
         assert isinstance(query, Query)
+        assert isinstance(query, AsyncSession)
         with pytest.warns(DeprecationWarning, match="`connection` of a query is deprecated: use `execute`"):
             await query.connection()  # type: ignore[attr-defined]
 

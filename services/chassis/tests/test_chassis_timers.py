@@ -135,7 +135,7 @@ async def test_a_savepoint_restores_the_timer_that_was_scheduled_before_it(clock
 
 @pytest.mark.parametrize("change", ["cancel", "postpone"])
 async def test_a_due_timer_does_not_fire_if_the_transaction_that_it_waits_for_changes_it(clock, change, monkeypatch):
-    monkeypatch.setattr("chassis.data.rows.timeout_of", lambda _: "0")
+    monkeypatch.setattr("chassis.data.orm.rows.timeout_of", lambda _: "0")
     [id_] = await clock.set(Ring())
     async with clock.database.transaction("consumer") as transaction:
         thing = await transaction.locked(Thing, id_)

@@ -21,7 +21,7 @@ from alembic.autogenerate import render, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations import ops
 
-from chassis.data.registries import registry_of
+from chassis.data.orm.registries import registry_of
 from chassis.schema import migrations, tables
 from chassis.testing import databases
 from quicksand.base.checkout import CHECKOUT

@@ -21,3 +21,13 @@ def former_names(module: str, names: Mapping[str, tuple[Any, str]]) -> Callable[
         return found
 
     return find
+
+
+def alias_method(cls: type, *, former: str, current: str) -> None:
+    """Give a new subclass' method both names, so that it may override or call either."""
+    nearest = next(names for each in cls.__mro__ if (names := vars(each)).keys() & {former, current})
+    if current not in nearest:
+        deprecated(f"`{former}` of {cls.__name__}", f"`{current}`", depth=3)
+        setattr(cls, current, nearest[former])
+    elif former not in nearest:
+        setattr(cls, former, nearest[current])

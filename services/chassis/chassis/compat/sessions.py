@@ -5,14 +5,35 @@ So functions that were released call their argument `session`: it may have been 
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any
+from typing import TYPE_CHECKING, Any, TypeVar
+from uuid import UUID
 
 from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.compat.names import deprecated
 
+CURRENT = {"execute", "scalar", "scalars"}  # not deprecated
 WRITING = {"add", "add_all", "delete", "merge", "flush", "commit"}
 NAMES = [name for name in (*dir(AsyncSession), "sync_session") if not name.startswith("_")]
+
+
+RowT = TypeVar("RowT")
+
+
+class FormerChanges:
+    """A base class of `Changes`."""
+
+    async def locked_or_new(self: Any, model: type[RowT], id_: UUID, **fields: Any) -> RowT:
+        """Deprecated: use `locked_or_draft`."""
+        deprecated("`locked_or_new`", "`locked_or_draft`")
+        row: RowT = await self.locked_or_draft(model, id_, **fields)
+        return row
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            hint = ": take a `Transaction` instead of `Changes`" if name in NAMES else ""
+            raise AttributeError(f"{type(self).__name__} has no `{name}`{hint}")
 
 
 class FormerSession(AsyncSession):
@@ -36,17 +57,14 @@ class FormerSession(AsyncSession):
 
 def _of_transaction(name: str) -> property:
     def get(transaction: Any) -> Any:
-        deprecated(f"`{name}` of a transaction", f"`transaction.session.{name}`")
+        if name not in CURRENT:
+            deprecated(f"`{name}` of a transaction", f"`transaction.session.{name}`")
         return getattr(transaction.session, name)
 
     return property(get, lambda transaction, value: setattr(transaction.session, name, value))
 
 
-for _name in NAMES:
-    setattr(FormerSession, _name, _of_transaction(_name))
-
-
-def of_query(query: object, name: str) -> Any:
+def _of_query(query: Any, name: str) -> Any:
     """An attribute of a query's session. Raises `AttributeError` for what writes."""
     session = vars(query).get("_session")
     if name in WRITING or not hasattr(session, name):
@@ -55,4 +73,25 @@ def of_query(query: object, name: str) -> Any:
             " of a command, an event or `database.transaction`"
         )
     deprecated(f"`{name}` of a query", "`execute`, `scalar`, `scalars`, `get` or `find`", depth=2)
+    query.require_session(name)
     return getattr(session, name)
+
+
+if TYPE_CHECKING:
+
+    class FormerQuery:
+        """A base class of `Query`. It is a session at run time only, so that a write stays a type error."""
+
+else:
+
+    class FormerQuery(AsyncSession):
+        def __getattr__(self, name: str) -> Any:
+            return _of_query(self, name)
+
+        def __contains__(self, row: object) -> bool:
+            return bool(_of_query(self, "__contains__")(row))
+
+
+for _name in NAMES:
+    setattr(FormerSession, _name, _of_transaction(_name))
+    setattr(FormerQuery, _name, property())  # reading it fails, which leads to `__getattr__`

@@ -1,4 +1,9 @@
-"""A service's own database: transactions, aggregates, state machines as tables, connections that follow a failover."""
+"""A service's own database: transactions, aggregates, state machines as tables, connections that follow a failover.
+
+writing      `changes` < `transaction`; batches in `isolation`, group commit in `group`; the rows in `orm`
+reading      `query`; the choice of a node in `reading` and `consistency`
+connecting   `database`, `connect`, `watch`, `cluster`; the statements in `driver`
+"""
 
 from typing import TYPE_CHECKING
 

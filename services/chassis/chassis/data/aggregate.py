@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import event
 from sqlalchemy.orm import DeclarativeBase, Mapped, Mapper, mapped_column
 
-from chassis.data import registries
+from chassis.data.orm import registries
 
 
 class Base(DeclarativeBase):

@@ -9,18 +9,17 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Self, TypeVar
+from typing import Any, Self, TypeVar
 from uuid import UUID
 
 from sqlalchemy import Row
-from sqlalchemy.ext.asyncio import AsyncSession
 
-from chassis.compat.names import deprecated
+from chassis.compat.sessions import FormerChanges
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
 from chassis.data.errors import ClosedError, NeedsOwnTransactionError
 from chassis.data.ids import uuid7
-from chassis.data.unit_of_work import Buffer
+from chassis.data.orm.buffer import Buffer
 from chassis.data.writes import Write
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
@@ -49,7 +48,7 @@ Rule = Callable[[Any, Sequence["Changes"]], Awaitable[Mapping["Changes", Excepti
 Listener = Callable[["Changes"], None]
 
 
-class Changes:
+class Changes(FormerChanges):
     """Rows that are created or locked, events, effects, and other work just before the commit.
 
     `state`, `defer` and `check` are for set-wise work: the handlers of one batch share them.
@@ -115,11 +114,6 @@ class Changes:
         """The locked row, or a draft with these fields. Only `create` or its first transition saves a draft."""
         row = await self.locked(model, id_)
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
-
-    async def locked_or_new(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
-        """Deprecated: use `locked_or_draft`."""
-        deprecated("`locked_or_new`", "`locked_or_draft`")
-        return await self.locked_or_draft(model, id_, **fields)
 
     def create(self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, as `session.add` does."""
@@ -210,10 +204,3 @@ class Changes:
         """The error for what needs a connection. It makes a route run the command again, in its own transaction."""
         self.needs_own_transaction = True
         return ClosedError() if self.closed else NeedsOwnTransactionError()
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> Any:
-            if name == "session" or (hasattr(AsyncSession, name) and not name.startswith("_")):
-                raise self.unconnected()
-            raise AttributeError(name)

@@ -22,13 +22,13 @@ from sqlalchemy.exc import DisconnectionError
 from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
 
-from chassis.data.access import failed_connections
 from chassis.data.cluster import Cluster, ask
-from chassis.data.compiled import dump_json
+from chassis.data.driver.access import failed_connections
+from chassis.data.driver.compiled import dump_json
+from chassis.data.driver.internals import Connection, socket_of
+from chassis.data.driver.pool import FairPool
+from chassis.data.driver.reports import execute_report
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
-from chassis.data.internals import Connection, socket_of
-from chassis.data.pool import FairPool
-from chassis.data.reports import execute_report
 from chassis.data.settings import DatabaseSettings
 from chassis.resilience.timer import FairTimer
 from chassis.runtime import NotOfferedError, TlsError, tls

@@ -15,13 +15,13 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm.exc import StaleDataError
 from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_never, wait_random_exponential
 
-from chassis.data.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
-from chassis.data.compiled import Statement, compiled
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
+from chassis.data.driver.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess
+from chassis.data.driver.compiled import Statement, compiled
 from chassis.data.errors import DRIVER_ERRORS, RowLockedError, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
 from chassis.data.polls import Ages, Polls, Rows

@@ -7,15 +7,16 @@ command that is refused has written nothing, and the others go on.
 import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, NoReturn
 from uuid import UUID
 
 from sqlalchemy import Row
 
-from chassis.data.access import SESSION_LISTENERS
+from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Base
 from chassis.data.changes import AggregateT, Cause, Changes, Rule
 from chassis.data.consistency import Position, written
+from chassis.data.driver.access import SESSION_LISTENERS
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.transaction import Transaction
 from chassis.data.writes import Write
@@ -128,12 +129,16 @@ class Loader:
             return {model: await self._transaction.find(model, keys) for model, keys in asked.items()}
 
 
-class Member(Changes):
+class Member(Changes, FormerSession):
     """The changes of one of several commands."""
 
     def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
         super().__init__(cause, shared)
         self._loader = loader
+
+    @property
+    def session(self) -> NoReturn:
+        raise self.unconnected()
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Members would overwrite each other's changes of a row, and all would wait for its lock."""

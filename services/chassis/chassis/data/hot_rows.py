@@ -17,7 +17,7 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import metrics
 from chassis.data.aggregate import Base
 from chassis.data.errors import RowLockedError, lock_timed_out
-from chassis.data.rows import LOCK_SECONDS, lock, lock_free
+from chassis.data.orm.rows import LOCK_SECONDS, lock, lock_free
 from chassis.data.transaction import Transaction
 
 

@@ -11,7 +11,7 @@ from typing import TypeVar
 
 from chassis.data.database import retrying, transient, unavailable
 from chassis.data.errors import lock_timed_out
-from chassis.data.rows import LOCK_SECONDS
+from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.transaction import Transaction
 
 ATTEMPTS = 3  # of a batch whose items meet a transient error, such as a deadlock or a lost connection

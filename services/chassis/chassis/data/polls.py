@@ -11,7 +11,7 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.data.compiled import Statement
+from chassis.data.driver.compiled import Statement
 
 GATHER_SECONDS = 0.002  # the timers of one tick (`runtime.ticks`) fire within this time
 MAX_RESULTS = 100  # more are not kept, in case a poll's parameters change with each call

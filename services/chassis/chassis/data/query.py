@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase
-from sqlalchemy.orm.attributes import instance_state
 
-from chassis.compat.sessions import of_query
-from chassis.data.access import SESSION_LISTENERS, SessionAccess
-from chassis.data.compiled import DIALECT, converts_input, needs_server_type
-from chassis.data.plain import is_loadable
-from chassis.data.rows import find
+from chassis.compat.sessions import FormerQuery
+from chassis.data.driver.access import SESSION_LISTENERS, SessionAccess
+from chassis.data.driver.compiled import DIALECT, converts_input, needs_server_type
+from chassis.data.driver.internals import attach_loaded
+from chassis.data.orm.plain import is_loadable
+from chassis.data.orm.rows import find
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
 NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
@@ -31,7 +31,7 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
     return method
 
 
-class Query:
+class Query(FormerQuery):
     """Reads rows. Each statement is a transaction of its own, and sees what was committed before it.
 
     `execute`, `scalar`, `scalars`, `get` and `get_one` are those of SQLAlchemy's session. Changes of a row are not
@@ -64,7 +64,7 @@ class Query:
 
     async def driver(self) -> Any:
         """The driver's connection. It stays the same until the session ends."""
-        self._require_session("driver")
+        self.require_session("driver")
         return await self._run(Query._connect)
 
     @property
@@ -97,7 +97,7 @@ class Query:
         result: T = await self.borrow(read)
         return result
 
-    def _require_session(self, name: str) -> None:
+    def require_session(self, name: str) -> None:
         if self._released:
             raise RuntimeError(CLOSED if self.borrow is None else NO_CONNECTION.format(name=name))
 
@@ -109,11 +109,8 @@ class Query:
     async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
         mapper: Any = inspect(model)
         session = self._session.sync_session
-        reader = (
-            None
-            if options or any(SESSION_LISTENERS) or not (mapper.is_mapper and is_loadable(model))
-            else _reader(mapper)
-        )
+        is_simple = not options and mapper.is_mapper and is_loadable(model) and not any(SESSION_LISTENERS)
+        reader = _reader(mapper) if is_simple else None
         if reader is None or not isinstance(key, reader.key_type) or (model, (key,), None) in session.identity_map:
             return await self._session.get(model, key, **options)
         if (record := await (await self._connect()).fetchrow(reader.sql, key)) is None:
@@ -122,22 +119,11 @@ class Query:
         identity = (model, (vars(row)[reader.key_name],), None)  # `citext` may have matched another spelling
         if (known := session.identity_map.get(identity)) is not None:
             return known
-        # As SQLAlchemy's loader attaches a row. `session.add` does more, which every GET would pay for.
-        state = instance_state(row)
-        state.key, state.session_id = identity, session.hash_key
-        session.identity_map.add(state)
+        attach_loaded(session, row, identity)
         return row
 
     if not TYPE_CHECKING:
         execute, scalar, scalars, get_one = map(_of_session, ("execute", "scalar", "scalars", "get_one"))
-
-        def __getattr__(self, name: str) -> Any:
-            found = of_query(self, name)
-            self._require_session(name)
-            return found
-
-        def __contains__(self, row: object) -> bool:
-            return bool(of_query(self, "__contains__")(row))
 
 
 class _Reader(NamedTuple):
@@ -151,14 +137,10 @@ class _Reader(NamedTuple):
 
 @cache
 def _reader(mapper: Any) -> _Reader | None:
-    """`None` unless each attribute is the column of the same name, and the driver can read them all."""
+    """`None` unless the driver can read all columns of this loadable model."""
     columns, keys = mapper.local_table.c, mapper.primary_key
     names = columns.keys()
-    if {*mapper.attrs.keys()} != {*names} or len(keys) != 1:
-        return None
-    if any(mapper.columns.get(name) is not columns[name] or mapper.attrs[name].deferred for name in names):
-        return None
-    if converts_input(keys[0].type) or any(needs_server_type(column.type) for column in columns):
+    if len(keys) != 1 or converts_input(keys[0].type) or any(needs_server_type(column.type) for column in columns):
         return None
     statement = select(*columns).where(keys[0] == bindparam("key")).compile(dialect=DIALECT)
     if statement.positiontup != ["key"] or keys[0].type.python_type is object:

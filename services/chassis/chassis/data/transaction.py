@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row
@@ -11,12 +11,12 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.util import greenlet_spawn
 
 from chassis.compat.sessions import FormerSession
-from chassis.data import rows
-from chassis.data.access import Access, SessionAccess
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
+from chassis.data.driver.access import Access, SessionAccess
 from chassis.data.errors import NeedsOwnTransactionError
-from chassis.data.unit_of_work import UnitOfWork
+from chassis.data.orm import rows
+from chassis.data.orm.unit_of_work import UnitOfWork
 from chassis.data.writes import Write
 from chassis.runtime import crash_points
 
@@ -61,11 +61,6 @@ class Transaction(Changes, FormerSession):
         """SQLAlchemy's session. It has the rows that this handler has locked or created, and sees all changes."""
         self._require_open()
         return self.rows.session()
-
-    if not TYPE_CHECKING:
-        execute = property(lambda self: self.session.execute)
-        scalar = property(lambda self: self.session.scalar)
-        scalars = property(lambda self: self.session.scalars)
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns those that exist, by key."""

@@ -9,7 +9,7 @@ from typing import Any
 from pydantic_core import from_json
 from sqlalchemy import TextClause, text
 
-from chassis.data.access import Access
+from chassis.data.driver.access import Access
 
 Rows = list[dict[str, Any]]
 

@@ -7,7 +7,7 @@ from typing import Any, Generic, Self, TypeAlias, TypeVar
 
 from pydantic import Field, model_validator
 
-from chassis.compat.names import deprecated
+from chassis.compat.names import alias_method
 from chassis.data import ParkError, Transaction
 from chassis.effects.effect import Attempt, Effect
 from chassis.messaging.payloads import parse
@@ -84,17 +84,8 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     outcome_window_seconds = 0.0
 
     def __init_subclass__(cls, **options: Any) -> None:
-        """Give a method `apply_outcome` its former name `settle`, too, and the other way round.
-
-        So a released class may override or call `settle`, also that of a base class with the new name.
-        """
         super().__init_subclass__(**options)
-        nearest = next(names for each in cls.__mro__ if (names := vars(each)).keys() & {"apply_outcome", "settle"})
-        if "apply_outcome" not in nearest:
-            deprecated(f"`settle` of {cls.__name__}", "`apply_outcome`", depth=2)
-            cls.apply_outcome = nearest["settle"]  # type: ignore[method-assign]  # one method with two names
-        elif "settle" not in nearest:
-            cls.settle = nearest["apply_outcome"]  # type: ignore[method-assign]  # likewise
+        alias_method(cls, former="settle", current="apply_outcome")
 
     def __init__(self, guard: Guard) -> None:
         self.guard = guard

@@ -18,7 +18,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient
 from chassis.data.errors import lock_timed_out
 from chassis.data.isolation import Progress, isolating, run_batch
-from chassis.data.rows import LOCK_SECONDS
+from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt, Token

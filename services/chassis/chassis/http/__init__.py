@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from chassis.compat.names import former_names
-from chassis.http import routes
+from chassis.http import former
 from chassis.http.caching import cacheable
 from chassis.http.part import Http
 from chassis.http.peers import Peer
@@ -49,14 +49,14 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
-    from chassis.http.routes import FreshQuerySession, Principal, QuerySession, TransactionSession
+    from chassis.http.former import FreshQuerySession, Principal, QuerySession, TransactionSession
 else:
     __getattr__ = former_names(
         __name__,
         {
-            "TransactionSession": (routes.TransactionSession, "`CurrentChanges`, or `CurrentTransaction` to run SQL"),
-            "QuerySession": (routes.QuerySession, "`CurrentQuery`"),
-            "FreshQuerySession": (routes.FreshQuerySession, "`FreshQuery`"),
-            "Principal": (routes.Principal, "`CallerId`"),
+            "TransactionSession": (former.TransactionSession, "`CurrentChanges`, or `CurrentTransaction` to run SQL"),
+            "QuerySession": (former.QuerySession, "`CurrentQuery`"),
+            "FreshQuerySession": (former.FreshQuerySession, "`FreshQuery`"),
+            "Principal": (former.Principal, "`CallerId`"),
         },
     )

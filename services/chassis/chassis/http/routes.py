@@ -12,7 +12,7 @@ repeated.
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Collection, Coroutine
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, TypeVar, overload
+from typing import Annotated, Any, TypeVar, overload
 from uuid import UUID
 
 from fastapi import Depends, Request
@@ -332,16 +332,3 @@ CommandId = Annotated[UUID, Depends(_command_id)]  # for what the command create
 CallerId = Annotated[str, Depends(caller_of)]  # who is asking: the subject of the bearer token
 Admin = Depends(admin_of)  # for a router's `dependencies`: all its routes need the scope `admin`
 AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the scope `admin`
-
-# What released programs call them.
-if TYPE_CHECKING:
-    from chassis.data.former import Session
-
-    TransactionSession: TypeAlias = Session
-    QuerySession: TypeAlias = Session
-    FreshQuerySession: TypeAlias = Session
-else:
-    TransactionSession = Annotated[Transaction, Depends(_changes)]  # it may be shared
-    QuerySession = CurrentQuery
-    FreshQuerySession = FreshQuery
-Principal = CallerId

@@ -27,8 +27,8 @@ from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message
 
 from chassis.data import Changes, Database, DatabaseSettings, Transaction
-from chassis.data.access import SESSION_OPTIONS, SessionAccess
 from chassis.data.database import Pool
+from chassis.data.driver.access import SESSION_OPTIONS, SessionAccess
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
 from chassis.effects.requests import Request, Requests

@@ -17,9 +17,9 @@ from sqlalchemy.orm import Session, SessionEvents
 from sqlalchemy.util import greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
-from chassis.data.compiled import Statement, compiled, rows_of
+from chassis.data.driver.compiled import Statement, compiled, rows_of
+from chassis.data.driver.internals import call_driver
 from chassis.data.errors import ClosedError
-from chassis.data.internals import call_driver
 
 SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
 # Each is true while a listener of that event is registered for all sessions.

@@ -1,6 +1,6 @@
 """The rows of a transaction. This is the one place that decides between set-wise writes and SQLAlchemy's session.
 
-Each handler begins on the *buffer*: plain rows (`chassis.data.plain`) that are loaded for the whole batch, and written
+Each handler begins on the *buffer*: plain rows (`plain`) that are loaded for the whole batch, and written
 with its last statement. They are written earlier if a read could observe them.
 
 A handler moves to the *session* when it uses it, or has a row that is not plain. It takes its rows along, and from then
@@ -10,7 +10,7 @@ and the objects that it sees, depend on its own code only, never on its batch.
 
 import asyncio
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from functools import cache
 from itertools import islice
 from typing import Any
@@ -18,104 +18,22 @@ from uuid import UUID
 
 from sqlalchemy import Connection, Engine, Select, bindparam, event, select
 from sqlalchemy.exc import InvalidRequestError
-from sqlalchemy.orm import make_transient_to_detached, selectinload
+from sqlalchemy.orm import selectinload
 from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.util import await_only, greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
-from chassis.data import plain, rows
-from chassis.data.access import SESSION_LISTENERS, Access, DriverAccess, SessionAccess
 from chassis.data.aggregate import Aggregate
+from chassis.data.driver.access import SESSION_LISTENERS, Access, DriverAccess, SessionAccess
 from chassis.data.errors import NeedsOwnTransactionError
-from chassis.data.rows import Found, Model
-from chassis.data.session import RECENT_ROWS, Owner, Snapshot, TransactionSession
+from chassis.data.orm import plain, rows
+from chassis.data.orm.buffer import Buffer, Key
+from chassis.data.orm.rows import Model
+from chassis.data.orm.session import RECENT_ROWS, Owner, Snapshot, TransactionSession
 from chassis.data.writes import Write, write_all
 
 # SQL whose effect lasts until the end of the transaction, so that the next handler would inherit it.
 TRANSACTION_STATE = re.compile(r"^\s*(?:SET|CREATE\s+TEMP)|set_config\(", re.IGNORECASE)
-
-Key = tuple[Any, Any]  # a model and an id
-
-
-class Buffer:
-    """Plain rows that belong to no session."""
-
-    def __init__(self) -> None:
-        self.objects: dict[Key, Aggregate | None] = {}  # `None`: there is no such row
-        self.current: set[Key] = set()  # the keys that need not be read again
-        self.used: dict[Key, Snapshot] = {}  # the rows that handlers have got or created
-        self._models: set[Model] = set()  # of these
-
-    def load(self, model: Model, ids: Iterable[Any], found: Found) -> None:
-        """Take the result of a query. An object that exists is updated, because a handler may still have it."""
-        for id_ in ids:
-            key, record = (model, id_), found.get(id_)
-            self.current.add(key)
-            if record is None:
-                self.objects[key] = None
-                self.used.pop(key, None)
-                continue
-            known = self.objects.get(key)
-            row = self.objects[key] = model.__mapper__.class_manager.new_instance() if known is None else known
-            vars(row).update(zip(plain.columns_of(model), record[1:], strict=True))
-            if known is None:
-                make_transient_to_detached(row)
-            elif key in self.used:
-                self.used[key].renew()
-
-    def use(self, key: Key) -> Aggregate | None:
-        if (row := self.objects[key]) is not None and key not in self.used:
-            self.used[key] = Snapshot(row)
-            self._models.add(key[0])
-        return row
-
-    def accepts(self, row: Aggregate) -> bool:
-        """Whether `add` can take this row. A duplicate id is left to the session, which reports it."""
-        is_new = instance_state(row).transient and isinstance(row.id, UUID)
-        return is_new and plain.is_plain(type(row)) and self.objects.get((type(row), row.id)) is None
-
-    def add(self, row: Aggregate) -> None:
-        key = type(row), row.id
-        self.objects[key] = row
-        self.use(key)
-
-    def has(self, row: Aggregate) -> bool:
-        return self.objects.get((type(row), vars(row).get("id"))) is row
-
-    def pending(self, keys: Iterable[Key]) -> dict[Key, Aggregate]:
-        """Those of these rows that are new or changed."""
-        found = {}
-        for key in keys:
-            if snapshot := self.used.get(key):
-                snapshot.flag_changes()
-                if instance_state(snapshot.row).modified:
-                    found[key] = snapshot.row
-        return found
-
-    def can_write(self, keys: Iterable[Key]) -> bool:
-        return all(row.id == key[1] and plain.has_plain_values(row) for key, row in self.pending(keys).items())
-
-    def affects(self, model: Model, ids: Collection[Any], opaque_tables: frozenset[str]) -> bool:
-        """Whether a read of these rows could observe a pending change."""
-        if not self.used:
-            return False
-        if self.pending((model, id_) for id_ in ids):
-            return True
-        misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
-        return (misspelt or self.is_opaque(model, opaque_tables)) and bool(self.pending(self.used))
-
-    def is_opaque(self, model: Model, opaque_tables: frozenset[str]) -> bool:
-        """Whether the model is a view, or a write of the buffer may fire a trigger."""
-        return not opaque_tables.isdisjoint(each.__table__.description for each in (model, *self._models))
-
-    def take_writes(self) -> list[Write]:
-        """The statements for all pending rows, which count as written from now on."""
-        pending = self.pending(self.used)
-        writes = plain.take_writes(pending.values())
-        for key in pending:
-            self.used[key].renew()
-        self.current.update(pending)
-        return writes
 
 
 class UnitOfWork:
@@ -278,9 +196,7 @@ class UnitOfWork:
             if self._has_state or session.info or session.in_nested_transaction() or not session.autoflush:
                 raise NeedsOwnTransactionError
             session.expunge_all()
-        for key in self._own:
-            if snapshot := self._buffer.used.get(key):
-                _forget_unmapped(snapshot.row)
+        self._buffer.forget_unmapped(self._own)
         self.in_session, self._own = False, {}
 
     async def refresh(self) -> None:
@@ -343,10 +259,3 @@ def _identity(model: Model, id_: Any) -> Any:
 def _locking(model: type[Aggregate]) -> Select[Any]:
     query = select(model).where(model.id == bindparam("id")).with_for_update(of=model.__mapper__.tables)
     return query.execution_options(populate_existing=True)
-
-
-def _forget_unmapped(row: Aggregate) -> None:
-    """Drop what is not stored, such as the value of a `cached_property`."""
-    values = vars(row)
-    for name in values.keys() - plain.columns_of(type(row)).keys() - {row.__mapper__.class_manager.STATE_ATTR}:
-        del values[name]

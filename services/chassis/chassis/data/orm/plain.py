@@ -21,10 +21,10 @@ from sqlalchemy.orm import make_transient_to_detached
 from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
-from chassis.data.compiled import DIALECT
-from chassis.data.internals import mark_written, previous_values
-from chassis.data.rows import Model
-from chassis.data.session import has_load_listeners
+from chassis.data.driver.compiled import DIALECT
+from chassis.data.driver.internals import mark_written, previous_values
+from chassis.data.orm.rows import Model
+from chassis.data.orm.session import has_load_listeners
 from chassis.data.writes import Write
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from sqlalchemy import DateTime
 from sqlalchemy.orm import registry
 
-from chassis.data import internals
+from chassis.data.driver import internals
 
 DEFAULT = registry(type_annotation_map={datetime: DateTime(timezone=True)})
 _by_service: dict[Path, registry] = {}

@@ -9,7 +9,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import await_only
 
 from chassis.data import metrics
-from chassis.data.internals import Connection, Pool, is_executing
+from chassis.data.driver.internals import Connection, Pool, is_executing
 from chassis.telemetry import get_logger
 
 

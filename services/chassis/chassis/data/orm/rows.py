@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ARRAY, Row, Select, any_, bindparam, cast, func, inspect, select, true, tuple_
 from sqlalchemy.orm import DeclarativeBase
 
-from chassis.data.access import Access
+from chassis.data.driver.access import Access
 
 LOCK_SECONDS = 0.25  # how long a transaction that several commands or events share waits for a row lock
 # A condition that sets `lock_timeout` for the rest of the transaction, before its statement locks the first row.

@@ -12,7 +12,7 @@ from typing import Any, ClassVar, NoReturn, TypeVar
 
 import asyncpg
 import sqlalchemy
-from sqlalchemy.orm import Mapper, UOWTransaction, clsregistry, registry, unitofwork
+from sqlalchemy.orm import Mapper, Session, UOWTransaction, clsregistry, registry, unitofwork
 from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import greenlet_spawn
@@ -129,6 +129,13 @@ def previous_values(row: object) -> Mapping[str, Any]:
 
 def mark_written(row: object) -> None:
     instance_state(row)._commit_all(vars(row))
+
+
+def attach_loaded(session: Session, row: object, identity: Any) -> None:
+    """Put a row into the session as SQLAlchemy's loader does. `Session.add` does more, and is slower."""
+    state = instance_state(row)
+    state.key, state.session_id = identity, session.hash_key
+    session.identity_map.add(state)
 
 
 def save_in_sequence(flush: UOWTransaction, mappers: Iterable[Mapper[Any]]) -> None:

@@ -21,9 +21,9 @@ from sqlalchemy.sql import ClauseElement
 
 from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate, Base
-from chassis.data.compiled import DIALECT
+from chassis.data.driver.compiled import DIALECT
+from chassis.data.driver.internals import lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
-from chassis.data.internals import lock_clause, save_in_sequence
 
 RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
 ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object

@@ -11,7 +11,7 @@ from sqlalchemy import Row, Select, TextClause, result_tuple
 from sqlalchemy.dialects.postgresql.asyncpg import dialect as asyncpg_dialect
 from sqlalchemy.types import Float, Numeric, TypeEngine
 
-from chassis.data.internals import has_params
+from chassis.data.driver.internals import has_params
 
 
 def dump_json(value: object) -> str:

@@ -1,0 +1,1 @@
+"""Runs statements: the pool, the direct path to asyncpg, and the private attributes that both need."""

@@ -1,0 +1,1 @@
+"""Loads and writes the rows of models. Begin with `unit_of_work`."""

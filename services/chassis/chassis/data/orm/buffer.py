@@ -1,0 +1,104 @@
+"""The rows that a batch has locked or created without a session, until one statement writes them."""
+
+from collections.abc import Collection, Iterable
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy.orm import make_transient_to_detached
+from sqlalchemy.orm.attributes import instance_state
+
+from chassis.data.aggregate import Aggregate
+from chassis.data.orm import plain
+from chassis.data.orm.rows import Found, Model
+from chassis.data.orm.session import Snapshot
+from chassis.data.writes import Write
+
+Key = tuple[Any, Any]  # a model and an id
+
+
+class Buffer:
+    """Plain rows that belong to no session."""
+
+    def __init__(self) -> None:
+        self.objects: dict[Key, Aggregate | None] = {}  # `None`: there is no such row
+        self.current: set[Key] = set()  # the keys that need not be read again
+        self.used: dict[Key, Snapshot] = {}  # the rows that handlers have got or created
+        self._models: set[Model] = set()  # of these
+
+    def load(self, model: Model, ids: Iterable[Any], found: Found) -> None:
+        """Take the result of a query. An object that exists is updated, because a handler may still have it."""
+        for id_ in ids:
+            key, record = (model, id_), found.get(id_)
+            self.current.add(key)
+            if record is None:
+                self.objects[key] = None
+                self.used.pop(key, None)
+                continue
+            known = self.objects.get(key)
+            row = self.objects[key] = model.__mapper__.class_manager.new_instance() if known is None else known
+            vars(row).update(zip(plain.columns_of(model), record[1:], strict=True))
+            if known is None:
+                make_transient_to_detached(row)
+            elif key in self.used:
+                self.used[key].renew()
+
+    def use(self, key: Key) -> Aggregate | None:
+        if (row := self.objects[key]) is not None and key not in self.used:
+            self.used[key] = Snapshot(row)
+            self._models.add(key[0])
+        return row
+
+    def accepts(self, row: Aggregate) -> bool:
+        """Whether `add` can take this row. A duplicate id is left to the session, which reports it."""
+        is_new = instance_state(row).transient and isinstance(row.id, UUID)
+        return is_new and plain.is_plain(type(row)) and self.objects.get((type(row), row.id)) is None
+
+    def add(self, row: Aggregate) -> None:
+        key = type(row), row.id
+        self.objects[key] = row
+        self.use(key)
+
+    def has(self, row: Aggregate) -> bool:
+        return self.objects.get((type(row), vars(row).get("id"))) is row
+
+    def pending(self, keys: Iterable[Key]) -> dict[Key, Aggregate]:
+        """Those of these rows that are new or changed."""
+        found = {}
+        for key in keys:
+            if snapshot := self.used.get(key):
+                snapshot.flag_changes()
+                if instance_state(snapshot.row).modified:
+                    found[key] = snapshot.row
+        return found
+
+    def can_write(self, keys: Iterable[Key]) -> bool:
+        return all(row.id == key[1] and plain.has_plain_values(row) for key, row in self.pending(keys).items())
+
+    def affects(self, model: Model, ids: Collection[Any], opaque_tables: frozenset[str]) -> bool:
+        """Whether a read of these rows could observe a pending change."""
+        if not self.used:
+            return False
+        if self.pending((model, id_) for id_ in ids):
+            return True
+        misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
+        return (misspelt or self.is_opaque(model, opaque_tables)) and bool(self.pending(self.used))
+
+    def is_opaque(self, model: Model, opaque_tables: frozenset[str]) -> bool:
+        """Whether the model is a view, or a write of the buffer may fire a trigger."""
+        return not opaque_tables.isdisjoint(each.__table__.description for each in (model, *self._models))
+
+    def take_writes(self) -> list[Write]:
+        """The statements for all pending rows, which count as written from now on."""
+        pending = self.pending(self.used)
+        writes = plain.take_writes(pending.values())
+        for key in pending:
+            self.used[key].renew()
+        self.current.update(pending)
+        return writes
+
+    def forget_unmapped(self, keys: Iterable[Key]) -> None:
+        """Drop the attributes of these rows that are not stored, such as the value of a `cached_property`."""
+        for model, id_ in keys:
+            values = getattr(self.objects[model, id_], "__dict__", {})
+            for name in values.keys() - plain.columns_of(model).keys() - {model.__mapper__.class_manager.STATE_ATTR}:
+                del values[name]

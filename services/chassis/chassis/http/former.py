@@ -1,0 +1,17 @@
+"""The names that released programs have for a route's dependencies."""
+
+from typing import TYPE_CHECKING, TypeAlias
+
+from chassis.http.routes import CallerId, CurrentChanges, CurrentQuery, FreshQuery
+
+if TYPE_CHECKING:
+    from chassis.data.former import Session
+
+    TransactionSession: TypeAlias = Session
+    QuerySession: TypeAlias = Session
+    FreshQuerySession: TypeAlias = Session
+else:
+    TransactionSession = CurrentChanges
+    QuerySession = CurrentQuery
+    FreshQuerySession = FreshQuery
+Principal = CallerId
