@@ -25,6 +25,12 @@ HOLDS = "every invariant holds"
 # The default profile without its latency SLOs, which a busy host misses.
 SMOKE = "smoke: {what: a short run, phases: [[0.3, 30]], gates: {objectives: false}}\n"
 ROOM = ("new-service", "room", "--listens-to", "booking.requested", "--emits", "room.held")
+BACKLOG = """
+async def play(demo):
+    with demo.frozen("slot"):
+        for number in range(40):
+            await demo.user().post("/bookings", {"slot": f"backlog-{number % 2}", "hours": "0.25"})
+"""
 
 
 @pytest.fixture(scope="module")
@@ -51,6 +57,16 @@ def on(user, runtime):
         user.types("down", "--volumes")
 
 
+def behind_a_backlog(user):
+    """The slot service gets 40 requests for a quarter of an hour at once, and confirms four for each of two slots."""
+    demo = user.directory / "loadtest" / "scenarios" / "demo.py"
+    demo.write_text(BACKLOG)
+    assert HOLDS in user.types("demo")
+    git(user, "checkout", str(demo))
+    held = "SELECT count(*) FROM holds WHERE slot LIKE 'backlog-%' AND status = 'HELD' GROUP BY slot"
+    assert user.types("admin", "primary", "-d", "slots", "-Atc", held).split() == ["4", "4"]
+
+
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("runtime", ["native", pytest.param("compose", marks=pytest.mark.long)])
 def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime):
@@ -65,6 +81,8 @@ def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime):
         said = user.types("demo")
         assert re.search(r"booking\.requested .*slot", said)
         assert HOLDS in said
+
+        behind_a_backlog(user)
 
         user.types(*ROOM)
         (user.directory / "loadtest" / "profiles.yml").write_text(SMOKE)

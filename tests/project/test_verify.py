@@ -142,6 +142,16 @@ def test_the_manuals_invariant_runs_and_a_mistake_in_it_is_one_sentence(hotel, b
     assert said.splitlines()[-1].startswith("check in loadtest/scenarios/invariants could not be run: UndefinedTable")
 
 
+def test_the_starters_invariant_names_a_slot_with_a_lost_update(hotel, book):
+    slot = book()["key"]
+    change = f"UPDATE slots SET free_hours = {{}} WHERE name = '{slot}' RETURNING name"
+    assert until(lambda: sql(hotel, "slots", change.format(0.25)), 60)
+    try:
+        assert [*findings(verify(hotel, status=1)).values()] == [[slot]]
+    finally:
+        sql(hotel, "slots", change.format(0))
+
+
 def test_partitions_have_their_consumers(hotel):
     header, *rows = quicksand(hotel, "partitions").splitlines()
     assert header.endswith("waiting")

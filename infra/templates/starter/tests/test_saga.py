@@ -16,7 +16,7 @@ async def test_a_slot_is_taken_until_its_booking_is_cancelled(user):
 
     await user.post(f"{first}/cancel")
 
-    await user.until(f"/slots/{slot}", free=True)
+    await user.until(f"/slots/{slot}", free_hours="1.00")
     await user.until(await book(user, slot), status="confirmed")
 
 

@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
-from chassis.data.aggregate import Aggregate
+from chassis.data import Aggregate
 from chassis.data.ids import uuid7
 from chassis.messaging import Contract, Event
 

@@ -8,7 +8,7 @@ connecting   `database`, `connect`, `watch`, `cluster`; the statements in `drive
 from typing import TYPE_CHECKING
 
 from chassis.compat.names import former_names
-from chassis.data.aggregate import Base
+from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
 from chassis.data.database import Database
@@ -24,6 +24,7 @@ from chassis.data.transitions import StateMachine, Verdict, table
 from chassis.data.writes import Write
 
 __all__ = [
+    "Aggregate",
     "Base",
     "Cause",
     "Changes",

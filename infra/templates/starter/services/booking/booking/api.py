@@ -1,6 +1,7 @@
 """The booking service's HTTP API: request, read and cancel a booking."""
 
 from datetime import datetime, timedelta
+from decimal import Decimal
 from typing import Annotated
 from uuid import UUID
 
@@ -30,6 +31,7 @@ class NewBooking(BaseModel, extra="forbid"):
     """What a customer sends."""
 
     slot: str = Field(pattern=r"^[a-z0-9-]{1,64}$", examples=["monday-0900"])
+    hours: Decimal = Field(default=Decimal("1.00"), gt=0, le=1, decimal_places=2, description="a slot has one hour")
     timeout_seconds: int = Field(default=120, ge=1, le=3600, description="if it is still pending then, it expires")
 
 
@@ -39,6 +41,7 @@ class BookingOut(BaseModel, from_attributes=True):
     id: UUID
     status: Status
     slot: str
+    hours: Decimal
     created_at: datetime
 
 
@@ -53,8 +56,10 @@ async def request_booking(
     partitions: Annotated[Partitions, provided(Partitions)],
     response: Response,
 ) -> BookingOut:
-    """Request a slot. The booking is pending until the slot service responds."""
-    booking = Booking(id=id_, status="pending", customer=customer, slot=body.slot, created_at=changes.now)
+    """Request a slot, or a part of it. The booking is pending until the slot service responds."""
+    booking = Booking(
+        id=id_, status="pending", customer=customer, slot=body.slot, hours=body.hours, created_at=changes.now
+    )
     booking.partition = partitions.choose(id_, customer)
     changes.create(booking)
     emit(changes, booking, BookingRequested.of(booking))

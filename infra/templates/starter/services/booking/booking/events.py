@@ -1,5 +1,7 @@
 """The events that the booking service publishes, its copies of those that it consumes, and its local ones."""
 
+from decimal import Decimal
+
 from chassis.messaging import Contract, Event
 from chassis.timers import Timer
 
@@ -9,6 +11,7 @@ class BookingRequested(Event, type="booking.requested.v1"):
 
     customer: str
     slot: str
+    hours: Decimal
 
 
 class BookingConfirmed(Event, type="booking.confirmed.v1"):
@@ -19,7 +22,7 @@ class BookingConfirmed(Event, type="booking.confirmed.v1"):
 
 
 class BookingRejected(Event, type="booking.rejected.v1"):
-    """Another booking has the slot."""
+    """The slot has too little time left."""
 
     customer: str
 

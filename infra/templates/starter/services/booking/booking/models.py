@@ -1,9 +1,11 @@
 """The table of bookings, and their state machine."""
 
 from datetime import datetime
+from decimal import Decimal
 from typing import Literal
 
-from sqlalchemy.orm import Mapped
+from sqlalchemy import Numeric
+from sqlalchemy.orm import Mapped, mapped_column
 
 from booking.events import CancelRequested, SlotHeld, SlotRefused, TimedOut
 from chassis.data import StateMachine, Verdict, table
@@ -32,4 +34,5 @@ class Booking(StateMachine):
 
     customer: Mapped[str]
     slot: Mapped[str]
+    hours: Mapped[Decimal] = mapped_column(Numeric(3, 2))
     created_at: Mapped[datetime]

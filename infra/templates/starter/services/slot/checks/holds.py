@@ -1,10 +1,22 @@
-"""The invariant between the two services. `quicksand verify` checks it once no event is in flight."""
+"""The slot service's invariants. `quicksand verify` checks them once no event is in flight."""
 
 from quicksand.clients.database import Node
 
+CONFIRMED = "SELECT id::text, slot, hours::text FROM bookings WHERE status = 'confirmed'"
+HELD = "SELECT id::text, slot, hours::text FROM holds WHERE status = 'HELD'"
+UNBALANCED = """
+    SELECT name FROM slots LEFT JOIN holds ON slot = name AND status = 'HELD'
+    GROUP BY name HAVING free_hours < 0 OR free_hours + coalesce(sum(hours), 0) <> 1
+"""
 
-async def check_slots(databases: Node) -> set[tuple[str, str]]:
-    """A confirmed booking does not have its slot, or a slot is taken by a booking that is not confirmed."""
-    confirmed = await databases["booking"].fetch("SELECT id::text, slot FROM bookings WHERE status = 'confirmed'")
-    taken = await databases["slot"].fetch("SELECT booking_id::text AS id, name AS slot FROM taken_slots")
-    return {(row["id"], row["slot"]) for row in confirmed} ^ {(row["id"], row["slot"]) for row in taken}
+
+async def check_holds(databases: Node) -> set[tuple[str, ...]]:
+    """A confirmed booking does not have its hours, or hours are held for a booking that is not confirmed."""
+    confirmed = await databases["booking"].fetch(CONFIRMED)
+    held = await databases["slot"].fetch(HELD)
+    return {tuple(row) for row in confirmed} ^ {tuple(row) for row in held}
+
+
+async def check_hours(databases: Node) -> set[str]:
+    """A slot is overbooked, or its free and held hours do not add up to one."""
+    return {row["name"] for row in await databases["slot"].fetch(UNBALANCED)}

@@ -1,12 +1,13 @@
 """The slot service's HTTP API."""
 
+from decimal import Decimal
 from typing import Annotated
 
 from fastapi import APIRouter, Path
 from pydantic import BaseModel
 
 from chassis.http import CallerId, CurrentQuery, ServiceRoute
-from slot.models import TakenSlot
+from slot.models import SLOT_HOURS, Slot
 
 router = APIRouter(prefix="/slots", route_class=ServiceRoute)
 
@@ -15,12 +16,13 @@ class SlotOut(BaseModel):
     """A slot as any customer sees it."""
 
     name: str
-    free: bool
+    free_hours: Decimal
 
 
 @router.get("/{name}")
 async def read_slot(
     name: Annotated[str, Path(pattern=r"^[a-z0-9-]{1,64}$")], _: CallerId, query: CurrentQuery
 ) -> SlotOut:
-    """Whether the slot is free now."""
-    return SlotOut(name=name, free=await query.get(TakenSlot, name) is None)
+    """How much of the slot is free now."""
+    slot = await query.get(Slot, name)
+    return SlotOut(name=name, free_hours=slot.free_hours if slot else SLOT_HOURS)

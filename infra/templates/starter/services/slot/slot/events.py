@@ -1,4 +1,6 @@
-"""The events that the slot service publishes, its copies of those that it consumes, and its local ones."""
+"""The events that the slot service publishes, and its copies of those that it consumes."""
+
+from decimal import Decimal
 
 from chassis.messaging import Contract, Event
 
@@ -10,13 +12,13 @@ class SlotHeld(Event, type="slot.held.v1"):
 
 
 class SlotRefused(Event, type="slot.refused.v1"):
-    """Another booking has the slot."""
+    """The slot has too little time left."""
 
     slot: str
 
 
 class SlotReleased(Event, type="slot.released.v1"):
-    """The slot is free again."""
+    """The booking's hours are free again."""
 
     slot: str
 
@@ -25,6 +27,7 @@ class BookingRequested(Event, type="booking.requested.v1"):
     """From the booking service. A copy has only the fields that this service reads."""
 
     slot: str
+    hours: Decimal
 
 
 class BookingCancelled(Event, type="booking.cancelled.v1"):
@@ -33,14 +36,6 @@ class BookingCancelled(Event, type="booking.cancelled.v1"):
 
 class BookingExpired(Event, type="booking.expired.v1"):
     """From the booking service."""
-
-
-class FoundFree:
-    """The requested slot was free."""
-
-
-class FoundTaken:
-    """The requested slot was taken."""
 
 
 CONTRACT = Contract(

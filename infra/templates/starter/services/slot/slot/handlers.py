@@ -1,6 +1,8 @@
-"""One function per event. The events of a booking arrive in order, and the chassis drops duplicates."""
+"""One function per event, on SQLAlchemy's session. The chassis drops duplicates, and commits.
 
-from sqlalchemy import delete
+The events of one booking arrive in order. Other instances may handle other bookings of the same slot at the same time.
+"""
+
 from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data import Transaction
@@ -10,33 +12,38 @@ from slot.events import (
     BookingCancelled,
     BookingExpired,
     BookingRequested,
-    FoundFree,
-    FoundTaken,
     SlotHeld,
     SlotRefused,
     SlotReleased,
 )
-from slot.models import Hold, TakenSlot
+from slot.models import Hold, HoldStatus, Slot
 
 consumer = Consumer(CONTRACT, Hold, timeout_seconds=1)
 
 
 @consumer.on(BookingRequested)
 async def hold_slot(event: BookingRequested, transaction: Transaction) -> None:
-    hold = await transaction.locked_or_draft(Hold, event.subject, slot=event.slot)
-    take = insert(TakenSlot).values(name=hold.slot, booking_id=hold.id).on_conflict_do_nothing()
-    if await transaction.scalar(take.returning(TakenSlot.name)):
-        hold.apply(FoundFree(), transaction)
+    session = transaction.session
+    await session.execute(insert(Slot).values(name=event.slot).on_conflict_do_nothing())  # a lock needs a row
+    slot = await session.get_one(Slot, event.slot, with_for_update=True)
+    hold = Hold(id=event.subject, partition=transaction.cause.partition, slot=slot.name, hours=event.hours)
+    slot.holds.add(hold)
+    if hold.hours <= slot.free_hours:
+        slot.free_hours -= hold.hours
+        hold.status = HoldStatus.HELD
         emit(transaction, hold, SlotHeld.of(hold))
     else:
-        hold.apply(FoundTaken(), transaction)
+        hold.status = HoldStatus.REFUSED
         emit(transaction, hold, SlotRefused.of(hold))
 
 
 @consumer.on(BookingCancelled, BookingExpired)
 async def release_slot(event: Event, transaction: Transaction) -> None:
     """The saga's compensation: it undoes `hold_slot`."""
-    hold = await transaction.locked_or_draft(Hold, event.subject)
-    if hold.apply(event, transaction):
-        await transaction.execute(delete(TakenSlot).where(TakenSlot.name == hold.slot))
+    session = transaction.session
+    hold = await session.get_one(Hold, event.subject, with_for_update=True)
+    if hold.status is HoldStatus.HELD:
+        slot = await session.get_one(Slot, hold.slot, with_for_update=True)
+        slot.free_hours += hold.hours
+        hold.status = HoldStatus.RELEASED
         emit(transaction, hold, SlotReleased.of(hold))

@@ -1,42 +1,39 @@
-"""The tables of holds and of taken slots, and the state machine of a hold."""
+"""Slots and their holds, as ordinary SQLAlchemy models."""
 
-from typing import Literal
-from uuid import UUID
+from decimal import Decimal
+from enum import Enum
 
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import ForeignKey, Numeric
+from sqlalchemy.orm import Mapped, WriteOnlyMapped, mapped_column, relationship
 
-from chassis.data import Base, StateMachine, Verdict, table
-from slot.events import BookingCancelled, BookingExpired, FoundFree, FoundTaken
+from chassis.data import Aggregate, Base
 
-Status = Literal["held", "refused", "released"]
-IGNORE = Verdict.IGNORE
-
-# For each event: the state before, and the state after. `None` is the state of a row that does not exist yet.
-# In a state that is left out, the event is dead-lettered.
-TRANSITIONS = table(
-    Status,
-    {
-        FoundFree: {None: "held"},
-        FoundTaken: {None: "refused"},
-        BookingCancelled: {"held": "released", "refused": IGNORE},
-        BookingExpired: {"held": "released", "refused": IGNORE},
-    },
-)
+SLOT_HOURS = Decimal("1.00")
 
 
-class Hold(StateMachine):
-    """The decision about one booking, whose id it has. It also has the columns `partition`, `version` and `status`."""
+class HoldStatus(Enum):
+    """Postgres stores the names, in an enum type."""
 
-    __tablename__ = "holds"
-    transitions = TRANSITIONS
+    HELD = "held"
+    REFUSED = "refused"
+    RELEASED = "released"
 
-    slot: Mapped[str]
 
+class Slot(Base):
+    """An hour that bookings share. Its row is created by the first request for it."""
 
-class TakenSlot(Base):
-    """A slot that a booking holds. The primary key admits one booking, however many instances try at once."""
-
-    __tablename__ = "taken_slots"
+    __tablename__ = "slots"
 
     name: Mapped[str] = mapped_column(primary_key=True)
-    booking_id: Mapped[UUID]
+    free_hours: Mapped[Decimal] = mapped_column(Numeric(3, 2), default=SLOT_HOURS)
+    holds: WriteOnlyMapped["Hold"] = relationship()  # never loaded as a whole: a popular slot has many
+
+
+class Hold(Aggregate):
+    """The decision about one booking, whose `id` it has. An aggregate can emit events."""
+
+    __tablename__ = "holds"
+
+    slot: Mapped[str] = mapped_column(ForeignKey("slots.name"), index=True)
+    hours: Mapped[Decimal] = mapped_column(Numeric(3, 2))
+    status: Mapped[HoldStatus]

@@ -20,6 +20,7 @@ def upgrade() -> None:
         sa.Column("status", sa.Text, nullable=False),
         sa.Column("customer", sa.Text, nullable=False),
         sa.Column("slot", sa.Text, nullable=False),
+        sa.Column("hours", sa.Numeric(3, 2), nullable=False),
         sa.Column("created_at", sa.DateTime(timezone=True), nullable=False),
     )
     op.create_table(
