@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from pydantic.json_schema import GenerateJsonSchema
-from pydantic_core.core_schema import ModelSchema
+from pydantic_core.core_schema import DecimalSchema, ModelSchema
 
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, Event
@@ -56,6 +56,10 @@ class AsSent(GenerateJsonSchema):
             return super().model_schema(schema)
         finally:
             self.by_alias = outer
+
+    def decimal_schema(self, schema: DecimalSchema) -> dict[str, Any]:
+        """A `Decimal` is sent as a string. Its format distinguishes it from text."""
+        return super().decimal_schema(schema) | {"format": "decimal"}
 
 
 def schemas(event: type[Event]) -> dict[str, Any]:

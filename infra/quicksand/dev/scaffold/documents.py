@@ -14,7 +14,7 @@ ID = "01900000-0000-7000-8000-000000000000"
 TIME = "2100-01-01T00:00:00Z"  # a deadline in a sample has not passed
 OWN = PROJECT.module("export")  # it may have SAMPLES, values by field, and FIRST_STEPS, shell lines by service
 BY_NAME = {"customer": "me", **getattr(OWN, "SAMPLES", {})}
-BY_FORMAT = {"uuid": ID, "date-time": TIME, "date": TIME[:10]}
+BY_FORMAT = {"uuid": ID, "date-time": TIME, "date": TIME[:10], "time": "09:00:00", "duration": "PT1H", "decimal": "1"}
 BY_TYPE = {"string": "sample", "integer": 4500, "number": 1.5, "boolean": True, "array": [], "null": None}
 TOKENS = "`docker compose run --rm tools token me` prints one; with `--scope admin`, an administrator's."
 
