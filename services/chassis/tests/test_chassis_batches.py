@@ -10,6 +10,7 @@ from chassis_calls import Ask
 from chassis_kit import REFUSED, Note, Noted, Thing, contract_of, envelope, make, round_trips
 from chassis_requests import post
 from sqlalchemy import func, insert, select, text
+from sqlalchemy.event import listen
 from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.orm.exc import StaleDataError
 
@@ -111,7 +112,6 @@ async def test_a_lock_ends_with_its_savepoint(lone, lone_sql, id_):
             savepoint = await transaction.session.begin_nested()
             thing = await transaction.locked(Thing, id_)
             await savepoint.rollback()
-            await transaction.session.refresh(thing)
             await lone_sql.execute("UPDATE things SET label = 'theirs'")
             thing.label = "ours"
 
@@ -192,6 +192,66 @@ async def test_a_handler_does_not_catch_the_error_of_an_earlier_one(batch, lone_
                 await noting("kept")(transaction)
 
     assert ([*await batch(invalid, careful)], await lone_sql.fetchval(WORDS)) == ([0], ["kept"])
+    assert [*await batch(invalid, noting("flushed"))] == [0]
+
+
+@pytest.mark.parametrize("how", ["commit", "rollback"])
+async def test_a_handler_that_ends_its_connection_fails_alone(batch, lone_sql, how):
+    async def ending(transaction):
+        await getattr(await transaction.session.connection(), how)()
+
+    assert [*await batch(noting("a"), ending, noting(REFUSED), noting("c"))] == [1, 2]
+    assert await lone_sql.fetchval(WORDS) == ["a", "c"]
+
+
+@pytest.mark.parametrize("how", ["defer", "check"])
+async def test_a_hook_or_a_rule_keeps_the_change_of_an_earlier_handler(batch, lone_sql, id_, how):
+    append = "UPDATE things SET label = label || 'b'"
+
+    async def first(changes):
+        (await changes.locked(Thing, id_)).label = "a"
+
+    async def hook(_):
+        return Write("label", append, {})
+
+    async def rule(transaction, _):
+        await transaction.execute(text(append))
+        return {}
+
+    async def second(changes):
+        changes.defer(hook) if how == "defer" else changes.check(rule)
+
+    assert (await batch(first, second), await lone_sql.fetchval(LABEL, id_)) == ({}, "ab")
+
+
+async def test_what_a_rule_adds_to_a_shared_command_is_written(lone, lone_sql):
+    async def rule(_, commands):
+        for changes in commands:
+            make(changes, "late")
+        return {}
+
+    @idempotent
+    async def endpoint(changes: CurrentChanges) -> None:
+        changes.check(rule)
+
+    assert (await post(lone, endpoint, *"ab"), await lone_sql.fetchval("SELECT count(*) FROM outbox")) == ([200] * 2, 2)
+
+
+async def test_a_listener_of_the_session_ends_with_its_handler(batch, lone_sql):
+    async def handler(transaction):
+        audit = lambda session, *_: session.add(Note(subject=uuid7(), word="audit"))  # noqa: E731
+        listen(transaction.session.sync_session, "before_flush", audit)
+        await noting("a")(transaction)
+
+    assert (await batch(handler, handler), await lone_sql.fetchval(WORDS)) == ({}, ["a", "audit"] * 2)
+
+
+async def test_concurrent_reads_of_a_row_lose_no_change(batch, lone_sql, id_):
+    async def append(changes):
+        (await changes.locked(Thing, id_)).label += "x"
+
+    await batch(lambda changes: asyncio.gather(append(changes), append(changes)))
+    assert await lone_sql.fetchval(LABEL, id_) == "xx"
 
 
 async def test_a_swallowed_error_of_the_server_loses_no_event(batch, lone_sql):

@@ -183,8 +183,21 @@ async def test_bulk_statements(tx):
 
 async def test_created_rows_are_inserted_in_the_sequence_of_their_foreign_keys(tx):
     yard = tx.create(Yard(id=uuid7(), partition=0))
-    tx.create(Gate(id=uuid7(), partition=0, yard_id=yard.id))
+    gate = tx.create(Gate(id=uuid7(), partition=0, yard_id=yard.id))
     assert await tx.scalar(select(Gate.yard_id)) == yard.id
+    gate.yard_id = other = tx.create(Yard(id=uuid7(), partition=0)).id
+    assert await tx.scalar(select(Gate.yard_id)) == other
+
+
+async def test_a_savepoint_undoes_changes_in_place_however_many_rows_there_are(tx):
+    yards = [tx.create(Yard(id=uuid7(), partition=1, plan={})) for _ in range(100)]
+    for name in ("before", "inside"):
+        savepoint = await tx.session.begin_nested()
+        for yard in yards:
+            yard.plan[name] = True
+    await savepoint.rollback()
+    await tx.prepare()
+    assert (await tx.scalars(select(Yard.plan).filter_by(partition=1))).all() == [{"before": True}] * 100
 
 
 @pytest.mark.parametrize(("lock", "stored"), [(True, [1]), (None, [])])

@@ -183,6 +183,11 @@ class Changes(FormerChanges):
         rules, self._rules = self._rules, {}
         return [*self._take_writes(), *writes], rules
 
+    @property
+    def is_pending(self) -> bool:
+        """Whether changes without a connection have got more to write since `collect`."""
+        return bool(self._deferred or self._rules or self._buffer.pending(self._buffer.used))
+
     async def _flush(self) -> None:
         self._validate()
         if not self._buffer.can_write(self._buffer.used):

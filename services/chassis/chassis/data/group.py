@@ -67,8 +67,12 @@ class CommandTransaction(Transaction):
                 rules.setdefault(rule, []).append(member)
         for rule, concerned in rules.items():
             refused |= await rule(self, [member for member in concerned if member not in refused])
+        for member in {member for concerned in rules.values() for member in concerned} - refused.keys():
+            if member.is_pending:  # a rule has changed more
+                refused[member] = member.unconnected()
         self._members = [member for member in members if member not in refused]
-        await self.rows.write([write for member in self._members for write in writes[member]])
+        self.rows.staged = [write for member in self._members for write in writes[member]]
+        await self.rows.write()
         return refused
 
     @property
@@ -83,7 +87,7 @@ class CommandTransaction(Transaction):
     async def commit(self) -> None:
         """Commit, and read the log's position on the same connection, so that the same node answers."""
         await super().commit()
-        if not self._atomic and (driver := self.access.driver):
+        if not self.is_atomic and (driver := self.access.driver):
             with suppress(*DRIVER_ERRORS):  # the command is committed in any case
                 self.position = await written(driver)
 

@@ -5,10 +5,12 @@ transaction first does its own bookkeeping, such as writing the inbox, and only 
 that point is raised. After it, the item that fails is found and set aside.
 """
 
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeVar
+from uuid import UUID
 
+from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient, unavailable
 from chassis.data.errors import lock_timed_out
 from chassis.data.orm.rows import LOCK_SECONDS
@@ -33,15 +35,21 @@ SetAside = Callable[[T, Exception], Awaitable[None]]
 
 
 async def run_batch(
-    transaction: Transaction, positions: Iterable[int], handler: Callable[[int], Awaitable[None]], progress: Progress
+    transaction: Transaction,
+    model: type[Aggregate],
+    ids: Mapping[int, UUID],
+    handler: Callable[[int], Awaitable[None]],
+    progress: Progress,
 ) -> None:
     """Call the handler with each item's position, as if it had the transaction to itself. Raises the first error.
 
-    If that cannot be kept up, the error has no position, so that `isolating` divides the batch.
+    `ids` has the row that was locked for each position. If a handler could notice the others, the error has no
+    position, so that `isolating` divides the batch.
     """
-    for index, position in enumerate(positions):
+    for index, (position, id_) in enumerate(ids.items()):
         if index:
-            transaction.next_handler()
+            await transaction.end_handler()
+        transaction.rows.begin_handler(model, id_)
         try:
             async with transaction.atomic():
                 await handler(position)

@@ -51,7 +51,7 @@ class Transaction(Changes, FormerSession):
         self._listeners = listeners
         self._commits = commits
         self._ending = False
-        self._atomic = False  # whether `commit` is left to the boundary
+        self.is_atomic = False  # whether `commit` is left to the boundary
         self._commit_asked = False  # since then
         self._reads_past_hooks = self._follows_hooks = False
         super().__init__(cause, shared)
@@ -110,22 +110,22 @@ class Transaction(Changes, FormerSession):
 
         Inside, `commit` only flushes. Raises `RuntimeError` if the handler has rolled back, unless it `may_roll_back`.
         """
-        before, self._atomic, self._commit_asked = self.rollbacks, True, False
+        before, self.is_atomic, self._commit_asked = self.rollbacks, True, False
         try:
             yield
         finally:
-            self._atomic = False
+            self.is_atomic = False
         if self.rollbacks != before and (self._commit_asked or not may_roll_back):
             raise RuntimeError(ROLLED_BACK)
         await self.access.raise_if_aborted()
         await self._flush()
 
-    def next_handler(self) -> None:
-        """Begin the next handler of a batch. Raises `NeedsOwnTransactionError` if it could notice the previous one."""
+    async def end_handler(self) -> None:
+        """Another handler of the batch follows. Raises `NeedsOwnTransactionError` if it could notice this one."""
         if self._has_hooks and self.rows.in_session:  # a hook may need the rows that the session is about to drop
             raise NeedsOwnTransactionError
         self._follows_hooks = self._has_hooks
-        self.rows.next_handler()
+        await self.rows.end_handler()
 
     @property
     def interference(self) -> Exception | None:
@@ -183,11 +183,15 @@ class Transaction(Changes, FormerSession):
         self._require_open()
         if self._deferred:
             self._undo.append(None)
-        writes, rules = await self.collect()
+        self.rows.staged, rules = await self.collect()
         for rule in rules:
             for refused in (await rule(self, [self])).values():
                 raise refused
-        await self.rows.write(writes)
+        if (
+            rules and self.rows.is_shared and self.rows.in_session
+        ):  # their SQL has not seen the rows of earlier handlers
+            raise NeedsOwnTransactionError
+        await self.rows.write()
         if rules:  # they may have changed more
             await self.write()
 
@@ -205,7 +209,7 @@ class Transaction(Changes, FormerSession):
 
         In a handler or an idempotent command it only flushes: they are one transaction, which their boundary commits.
         """
-        if self._atomic:
+        if self.is_atomic:
             await self.session.flush()
             self._commit_asked = True
             return

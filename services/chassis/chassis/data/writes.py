@@ -1,5 +1,6 @@
 """Combines a transaction's last writes in one statement, because a round trip costs more than the writing."""
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -33,8 +34,31 @@ class Write:
     returned: Callable[[Rows], None] = _ignore
 
 
+class RowWrite(Write):
+    """The write of a unit of work's new or changed rows."""
+
+
 async def write_all(access: Access, writes: Sequence[Write]) -> None:
-    """Execute all writes as one statement. None of them sees the changes of another."""
+    """Execute all writes as one statement, in which none sees the changes of another.
+
+    A statement can change a row only once. So if another write changes a table of the rows, those are sent before it.
+    """
+    rows = [write for write in writes if isinstance(write, RowWrite)]
+    others = [write for write in writes if not isinstance(write, RowWrite)]
+    tables = {table for write in rows for table in _targets(write.sql)}
+    if any(tables.intersection(_targets(write.sql)) for write in others):
+        await _execute(access, rows)
+        await _execute(access, others)
+    else:
+        await _execute(access, writes)
+
+
+@lru_cache(maxsize=500)
+def _targets(sql: str) -> list[str]:
+    return re.findall(r'\b(?:update|into|delete\s+from)\s+(?:\w+\.)?"?(\w+)', sql.lower())
+
+
+async def _execute(access: Access, writes: Sequence[Write]) -> None:
     if not writes:
         return
     by_name: dict[str, list[Write]] = {}

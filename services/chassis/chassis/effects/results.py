@@ -176,8 +176,12 @@ class Results:
             ids = {result.attempt.aggregate_id for result in batch}
             await transaction.lock(self._aggregate, ids, progress.lock_seconds)
             current = await _fence(transaction, batch, self.retry_base_seconds)
-            final = [n for n, result in enumerate(batch) if result.attempt.token in current and result.later is None]
-            await run_batch(transaction, final, lambda n: self._apply(transaction, batch[n]), progress)
+            final = {
+                n: result.attempt.aggregate_id
+                for n, result in enumerate(batch)
+                if result.attempt.token in current and result.later is None
+            }
+            await run_batch(transaction, self._aggregate, final, lambda n: self._apply(transaction, batch[n]), progress)
         for result in batch:
             self._held.pop(result.attempt.token, None)
             if result.later is None:

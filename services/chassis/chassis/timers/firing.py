@@ -95,7 +95,8 @@ class Firing:
     async def _fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:
         """Fire those of these timers that are still due, in order. Returns them. Raises what a handler raises."""
         progress.at_items = True
-        await transaction.lock(self._aggregate, [id_ for id_, _ in keys], progress.lock_seconds)
+        ids = {position: id_ for position, (id_, _) in enumerate(keys)}
+        await transaction.lock(self._aggregate, ids.values(), progress.lock_seconds)
         taken = {(row.aggregate_id, row.kind): row for row in await transaction.access.fetch(TAKE, _columns(keys))}
         fired = []
 
@@ -105,7 +106,7 @@ class Firing:
                 await self._call(transaction, taken[key])
                 fired.append(key)
 
-        await run_batch(transaction, range(len(keys)), fire, progress)
+        await run_batch(transaction, self._aggregate, ids, fire, progress)
         return fired
 
     async def fire_early(self, transaction: Transaction, by: timedelta) -> list[str]:

@@ -29,6 +29,8 @@ class Buffer:
         """Take the result of a query. An object that exists is updated, because a handler may still have it."""
         for id_ in ids:
             key, record = (model, id_), found.get(id_)
+            if key in self.current:  # a concurrent read was faster
+                continue
             self.current.add(key)
             if record is None:
                 self.objects[key] = None
@@ -81,11 +83,11 @@ class Buffer:
         if self.pending((model, id_) for id_ in ids):
             return True
         misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
-        return (misspelt or self.is_opaque(model, opaque_tables)) and bool(self.pending(self.used))
+        return (misspelt or self.is_opaque(opaque_tables, model)) and bool(self.pending(self.used))
 
-    def is_opaque(self, model: Model, opaque_tables: frozenset[str]) -> bool:
-        """Whether the model is a view, or a write of the buffer may fire a trigger."""
-        return not opaque_tables.isdisjoint(each.__table__.description for each in (model, *self._models))
+    def is_opaque(self, opaque_tables: frozenset[str], *read: Model) -> bool:
+        """Whether a model that is read is a view, or a write of the buffer may fire a trigger."""
+        return not opaque_tables.isdisjoint(each.__table__.description for each in (*read, *self._models))
 
     def take_writes(self) -> list[Write]:
         """The statements for all pending rows, which count as written from now on."""

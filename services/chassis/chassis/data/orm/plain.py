@@ -25,7 +25,7 @@ from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import mark_written, previous_values
 from chassis.data.orm.rows import Model
 from chassis.data.orm.session import has_load_listeners
-from chassis.data.writes import Write
+from chassis.data.writes import RowWrite, Write
 
 
 def _is_datetime(value: object, kind: sa.DateTime) -> bool:
@@ -97,9 +97,10 @@ def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
                 texts.setdefault(_update(model, names), []).append(_encoded(changed, columns))
             mark_written(row)
         else:
-            texts.setdefault(_insert(model), []).append(_encoded(_set_defaults(values, columns), columns))
+            given = _set_defaults(values, columns)
+            texts.setdefault(_insert(model, tuple(given)), []).append(_encoded(given, columns))
             make_transient_to_detached(row)
-    return [Write(name, sql, {"rows": rows}) for (name, sql), rows in texts.items()]
+    return [RowWrite(name, sql, {"rows": rows}) for (name, sql), rows in texts.items()]
 
 
 @cache
@@ -135,12 +136,12 @@ def _changed(row: Aggregate) -> tuple[str, ...]:
 
 
 def _set_defaults(values: dict[str, Any], columns: dict[str, Column]) -> dict[str, Any]:
-    """Complete a new row as a flush does. Returns the values to insert: `None` is among them only as JSON's null."""
+    """Complete a new row as a flush does. Returns the values to insert: unset JSON is left to the server."""
     given = {}
     for name, column in columns.items():
         if values.get(name) is None and not (name in values and column.kind.should_evaluate_none):
             values[name] = column.default
-            if column.default is None:
+            if column.default is None and column.kind.should_evaluate_none:
                 continue
         given[name] = values[name]
     return given
@@ -167,12 +168,12 @@ def _write_name(verb: str, *identity: object) -> str:
 
 
 @cache
-def _insert(model: Model) -> tuple[str, str]:
+def _insert(model: Model, names: tuple[str, ...]) -> tuple[str, str]:
     """The name and the SQL of the write."""
-    table, names, name = model.__table__.description, columns_of(model), _write_name("new", model)
+    table, name = model.__table__.description, _write_name("new", model, names)
     targets, sources = ", ".join(f'"{each}"' for each in names), ", ".join(_source(model, each) for each in names)
     rows = ROWS.format(name=name, table=table)
-    return name, f'INSERT INTO "{table}" ({targets}) SELECT {sources} FROM {rows} ORDER BY row.id'  # noqa: S608  names from the code
+    return name, f'INSERT INTO "{table}" ({targets}) SELECT {sources} FROM {rows}'  # noqa: S608  names from the code
 
 
 @cache

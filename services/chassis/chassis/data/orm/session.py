@@ -12,15 +12,17 @@ from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import ARRAY, BigInteger, Connection, Engine, any_, event, literal, literal_column, select, text
-from sqlalchemy.ext.asyncio import AsyncSession, AsyncSessionTransaction
+from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import InstanceState, Mapper, QueryContext, Session, SessionTransaction, UOWTransaction
 from sqlalchemy.orm.attributes import flag_modified, instance_state
 from sqlalchemy.orm.exc import StaleDataError
 from sqlalchemy.schema import sort_tables
 from sqlalchemy.sql import ClauseElement
+from sqlalchemy.util import await_only, greenlet_spawn
 
 from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate, Base
+from chassis.data.driver.access import SESSION_LISTENERS
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
@@ -40,6 +42,8 @@ State = InstanceState[Any]
 class Owner(Protocol):
     """The transaction to which a session belongs."""
 
+    is_atomic: bool  # whether only its boundary may commit
+
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
 
@@ -55,7 +59,7 @@ class Snapshot:
 
     def __init__(self, row: Any) -> None:
         self.row = row
-        self._texts = self._read()
+        self.texts = self._read()
 
     def _read(self) -> dict[str, str]:
         columns, values = self.row.__mapper__.columns, vars(self.row).items()
@@ -64,11 +68,11 @@ class Snapshot:
     def renew(self, names: Iterable[str] | None = None) -> None:
         """Accept the present values of these attributes, or of all, as stored."""
         now = self._read()
-        self._texts = now if names is None else self._texts | {name: now[name] for name in names if name in now}
+        self.texts = now if names is None else self.texts | {name: now[name] for name in names if name in now}
 
     def changed(self) -> list[str]:
         values = vars(self.row)
-        return [name for name, before in self._texts.items() if name in values and repr(values[name]) != before]
+        return [name for name, before in self.texts.items() if name in values and repr(values[name]) != before]
 
     def flag_changes(self) -> None:
         """Tell SQLAlchemy what was changed."""
@@ -85,22 +89,54 @@ class TrackingSession(Session):
         super().__init__(**options)
         self.owner = owner
         self.closed = False
-        self.created: dict[Mapper[Any], None] = {}  # the plain models of `create` since the last flush
+        self.created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
         self._connect = connect
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
+        self._mutable: dict[State, Snapshot] = {}  # those of them that have a dict or a list
+        self._listeners = self._count_listeners()
         self._unlocked: WeakKeyDictionary[State, dict[str, str]] = WeakKeyDictionary()
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
 
     def get_bind(self, *_: Any, **__: Any) -> Connection | Engine:
         return self._connect()
 
+    # The owner ends the transaction, so that rows and their events are committed together.
+
+    def commit(self) -> None:
+        await_only(self.owner.commit())
+
+    def rollback(self) -> None:
+        await_only(self.owner.rollback())
+
+    def begin(self, nested: bool = False) -> SessionTransaction:  # noqa: FBT001, FBT002  SQLAlchemy's signature
+        """The transaction has begun already, so this is a savepoint."""
+        self.flush_all()
+        return super().begin(nested=True)
+
+    def close(self) -> None:
+        """Does nothing: the session ends with its transaction."""
+
+    reset = close
+
+    @property
+    def is_customized(self) -> bool:
+        """Whether it differs from a new session by more than its rows."""
+        changed = self.info or not self.autoflush or self._count_listeners() != self._listeners
+        return bool(changed) or self.in_nested_transaction()
+
+    def _count_listeners(self) -> int:
+        return sum(len(getattr(self.dispatch, each.name)) for each in SESSION_LISTENERS)
+
     def watch(self, snapshot: Snapshot) -> None:
         """Write what is changed in place in this locked or new row."""
-        self._watched[instance_state(snapshot.row)] = snapshot
+        state = instance_state(snapshot.row)
+        self._watched[state] = snapshot
+        if snapshot.texts:
+            self._mutable[state] = snapshot
 
     def flush(self, objects: Any = None) -> None:
-        for snapshot in islice(reversed(self._watched.values()), RECENT_ROWS):
+        for snapshot in islice(reversed(self._mutable.values()), RECENT_ROWS):
             snapshot.flag_changes()
         pending = map(instance_state, (*self.new, *self.dirty)) if self._watched else ()
         written = [self._watched[state] for state in pending if state in self._watched]
@@ -110,6 +146,7 @@ class TrackingSession(Session):
         super().flush(objects)
         for snapshot in written:
             snapshot.renew()
+            self.watch(snapshot)
 
     def hold(self, state: State) -> None:
         """Note that the row is locked, and that its object is current."""
@@ -124,13 +161,14 @@ class TrackingSession(Session):
 
     def flush_all(self) -> None:
         """Flush, with the changes in place of all locked rows."""
-        for snapshot in self._watched.values():
+        for snapshot in self._mutable.values():
             snapshot.flag_changes()
         self.flush()
 
     def expunge_all(self) -> None:
         super().expunge_all()
         self._watched.clear()
+        self._mutable.clear()
         self._unlocked.clear()
 
     def loaded(self, state: State, context: QueryContext | None, names: Iterable[str] | None) -> None:
@@ -138,13 +176,18 @@ class TrackingSession(Session):
         lock = lock_clause(context and context.query)
         if state in self._watched:
             self._watched[state].renew(names)
-        elif lock is not None:
+            self.watch(self._watched[state])
+        elif lock is not None or state.key in self._held:
             self.watch(Snapshot(state.obj()))
         if lock is not None and not lock.read and lock.of is None:
             self._held[state.key] = None
         if state.key in self._held and names is None:
             self._unlocked.pop(state, None)
-        elif context and issubclass(state.class_, Aggregate):
+        elif context:
+            self._remember(state, names)
+
+    def _remember(self, state: State, names: Iterable[str] | None = None) -> None:
+        if issubclass(state.class_, Aggregate):
             columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
             self._unlocked.setdefault(state, {}).update({name: repr(state.dict[name]) for name in columns})
 
@@ -156,9 +199,12 @@ class TrackingSession(Session):
                 by_mapper.setdefault(state.mapper, []).append(state)
         for mapper, states in by_mapper.items():
             self._lock_unchanged(mapper, states)
-        if len(self.created) > 1:  # a set-wise write would check their foreign keys at its end
-            mappers: dict[Any, Mapper[Any]] = {mapper.local_table: mapper for mapper in self.created}
-            save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
+        if self.created:  # a set-wise write would check foreign keys at its end
+            updated = (instance_state(row).mapper for row in self.dirty if isinstance(row, Aggregate))
+            unrelated = (each for each in (*self.created, *updated) if not each.relationships and not each.inherits)
+            mappers: dict[Any, Mapper[Any]] = {mapper.local_table: mapper for mapper in unrelated}
+            if len(mappers) > 1:
+                save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
         self.created.clear()
 
     def _lock_unchanged(self, mapper: Mapper[Any], states: list[State]) -> None:
@@ -183,7 +229,9 @@ class TrackingSession(Session):
 
     def pending_to_persistent(self, row: object) -> None:
         if isinstance(row, Aggregate):
-            self._held[instance_state(row).key] = None
+            self.hold(instance_state(row))
+            if (snapshot := Snapshot(row)).texts:
+                self.watch(snapshot)
 
     def after_transaction_create(self, scope: SessionTransaction) -> None:
         if self.closed:
@@ -199,34 +247,21 @@ class TrackingSession(Session):
             self.owner.rolled_back()
         elif savepoint := self._savepoints.pop(scope, None):
             count, undo = savepoint
-            while len(self._held) > count:  # the server has released these locks
-                self._held.popitem()
-            for state, snapshot in islice(reversed(self._watched.items()), RECENT_ROWS):
+            for state, snapshot in self._mutable.items():
                 if state.persistent and snapshot.changed():
                     self.expire(snapshot.row)
+            while len(self._held) > count:  # the server has released these locks
+                if (row := self.identity_map.get(self._held.popitem()[0])) is not None:
+                    self._remember(instance_state(row))
             undo()
 
 
 class TransactionSession(AsyncSession):
-    """Leaves the end of the transaction to its owner, so that rows and their events are committed together."""
-
     sync_session_class = TrackingSession
     sync_session: TrackingSession
 
-    async def commit(self) -> None:
-        await self.sync_session.owner.commit()
-
-    async def rollback(self) -> None:
-        await self.sync_session.owner.rollback()
-
-    def begin(self) -> AsyncSessionTransaction:
-        """The transaction has begun already, so this is a savepoint."""
-        return self.begin_nested()
-
-    async def close(self) -> None:
-        """Does nothing: the session ends with its transaction."""
-
-    reset = close
+    async def flush(self, objects: Any = None) -> None:
+        await greenlet_spawn(self.sync_session.flush_all)
 
 
 def has_load_listeners(model: Any) -> bool:

@@ -18,7 +18,7 @@ from uuid import UUID
 
 from sqlalchemy import Connection, Engine, Select, bindparam, event, select
 from sqlalchemy.exc import InvalidRequestError
-from sqlalchemy.orm import selectinload
+from sqlalchemy.orm import Session, selectinload
 from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.util import await_only, greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
@@ -49,6 +49,9 @@ class UnitOfWork:
         self._backlog: Buffer | None = None  # what earlier handlers left pending when this one moved
         self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
         self._held: dict[Any, None] = {}  # the identity keys of locked rows
+        self._held_by_batch: dict[Any, None] = {}
+        self.staged: list[Write] = []  # collected for the next `write`; a rule's own changes must follow them
+        self.is_shared = False  # by several handlers
         self._has_state = False
         self._connection: Connection | None = None  # once the session has used it
         # Listeners of all sessions expect to hear of every row and transaction.
@@ -81,7 +84,7 @@ class UnitOfWork:
 
     def _attach(self, snapshot: Snapshot) -> None:
         session, state = self.session().sync_session, instance_state(snapshot.row)
-        if state.transient and not state.mapper.relationships and state.mapper.inherits is None:
+        if state.transient:
             session.created[state.mapper] = None
         if state.detached and self._buffering:
             session.hold(state)
@@ -97,7 +100,17 @@ class UnitOfWork:
             if self._connection is None:
                 self._connection = bind
                 event.listen(bind, "before_cursor_execute", self._note_statement)
+                event.listen(bind, "commit", self._reject_commit)
+                event.listen(bind, "rollback", self._note_rollback)
         return bind
+
+    def _reject_commit(self, _: Connection) -> None:
+        if self._owner.is_atomic:
+            raise RuntimeError("a handler is one transaction, so it must not commit its connection: use `flush`")
+
+    def _note_rollback(self, _: Connection) -> None:
+        if self._owner.is_atomic:
+            self._owner.rolled_back()
 
     def _note_statement(self, _: object, __: object, sql: str, *___: object) -> None:
         self._has_state = self._has_state or bool(TRANSACTION_STATE.search(sql))
@@ -109,7 +122,9 @@ class UnitOfWork:
 
     async def _write(self, buffer: Buffer) -> None:
         try:
-            await write_all(self._access, buffer.take_writes())
+            if writes := buffer.take_writes():
+                await write_all(self._access, self._take_staged())
+                await write_all(self._access, writes)
         except Exception as error:
             self.error = error
             raise
@@ -122,10 +137,11 @@ class UnitOfWork:
         await self._access.connect()
         opaque = self._access.opaque_tables
         affected = buffer.affects(model, ids, opaque)
-        if not buffer.can_write(self._own if affected else islice(reversed(self._own), RECENT_ROWS)):
+        is_large = affected and len(self._own) > RECENT_ROWS  # each early write looks at all rows
+        if is_large or not buffer.can_write(islice(reversed(self._own), RECENT_ROWS)):
             self.session()
         elif affected:
-            outdated = {*buffer.objects} if buffer.is_opaque(model, opaque) else {*buffer.pending(buffer.used)}
+            outdated = {*buffer.objects} if buffer.is_opaque(opaque, model) else {*buffer.pending(buffer.used)}
             await self._write(buffer)
             buffer.current -= outdated
         return self.access
@@ -134,11 +150,12 @@ class UnitOfWork:
         """Lock the rows. Plain ones are loaded into the buffer, unless they are there."""
         access = await self.reader(model, ids)
         buffered = self._buffers(model)
-        if wanted := [id_ for id_ in ids if not (buffered and (model, id_) in self._buffer.current)]:
-            found = await rows.lock(access, model, wanted, seconds)
-            self._held.update((_identity(model, id_), None) for id_ in found)
-            if buffered:
-                self._buffer.load(model, wanted, found)
+        wanted = [id_ for id_ in ids if not (buffered and (model, id_) in self._buffer.current)]
+        found = await rows.lock(access, model, wanted, seconds) if wanted else {}
+        if buffered:
+            self._buffer.load(model, wanted, found)
+        existing = (id_ for id_ in ids if self._buffer.objects[model, id_] is not None) if buffered else found
+        self._held.update((_identity(model, id_), None) for id_ in existing)
 
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """The row as it is stored now, locked."""
@@ -189,13 +206,24 @@ class UnitOfWork:
             await self._write_backlog()
             await greenlet_spawn(session.flush_all)
 
-    def next_handler(self) -> None:
+    def begin_handler(self, model: Model, id_: Any) -> None:
+        """Of the rows that the batch has locked, only this one counts as locked by the next handler."""
+        self._held_by_batch |= self._held
+        self._held.clear()
+        if (key := _identity(model, id_)) in self._held_by_batch:
+            self._held[key] = None
+
+    async def end_handler(self) -> None:
         """After `flush`: forget what a new transaction would not know. Raises `NeedsOwnTransactionError`."""
+        self.is_shared = True
         if self.in_session:
             session = self.session().sync_session
-            if self._has_state or session.info or session.in_nested_transaction() or not session.autoflush:
+            if self._has_state or session.is_customized:
                 raise NeedsOwnTransactionError
             session.expunge_all()
+        elif self._buffer.is_opaque(self._access.opaque_tables):
+            await self._write(self._buffer)
+            self._buffer.current.clear()
         self._buffer.forget_unmapped(self._own)
         self.in_session, self._own = False, {}
 
@@ -211,29 +239,38 @@ class UnitOfWork:
     def end_batch(self) -> None:
         """The code that runs from now on, such as deferred hooks, may have the rows of all handlers."""
         self._own = dict.fromkeys(self._buffer.used)
+        self._held |= self._held_by_batch
+        self._held_by_batch = {}
 
     def take_writes(self) -> list[Write]:
         """After `flush`: the set-wise writes, for `write`."""
         return self._buffer.take_writes()
 
-    async def write(self, writes: list[Write]) -> None:
-        await write_all(self.access, writes)
+    async def write(self) -> None:
+        """Send the staged writes."""
+        await write_all(self.access, self._take_staged())
         self._buffer.current.clear()
+
+    def _take_staged(self) -> list[Write]:
+        staged, self.staged = self.staged, []
+        return staged
 
     async def commit(self) -> None:
         if self._session is not None:
-            await greenlet_spawn(self._session.sync_session.commit)
+            await greenlet_spawn(Session.commit, self._session.sync_session)
         await self._access.commit()
         self._held.clear()
         self._buffering = False  # its rows are not locked any more, so only the session may write them
 
     async def rollback(self) -> None:
         if self._session is not None or self._own:
-            await greenlet_spawn(self.session().sync_session.rollback)  # it expires the rows
+            await greenlet_spawn(Session.rollback, self.session().sync_session)  # it expires the rows
         await self._access.rollback()
+        if not self.is_shared:
+            self.error = None
 
     def rolled_back(self) -> None:
-        self._buffer, self._backlog, self._own, self.error = Buffer(), None, {}, None
+        self._buffer, self._backlog, self._own, self.staged = Buffer(), None, {}, []
         self._held.clear()
 
     async def close(self) -> None:
@@ -246,7 +283,7 @@ class UnitOfWork:
 
     async def _close(self, session: TransactionSession) -> None:
         try:
-            await greenlet_spawn(session.sync_session.close)
+            await greenlet_spawn(Session.close, session.sync_session)
         finally:
             await self._access.close()
 
