@@ -142,6 +142,12 @@ async def test_an_enum_gets_new_values_in_their_places_and_keeps_old_ones(draft,
     assert notes[-1].startswith("SEA stays in the enum type view")
 
 
+async def test_a_column_with_the_default_now_is_added_without_a_rewrite(draft, database_address):
+    await asyncio.to_thread(draft, rooms(at=sa.Column(sa.DateTime, nullable=False, server_default=sa.func.now())))
+    never_rewritten = "SELECT pg_relation_filenode(tableoid) = tableoid FROM rooms WHERE at IS NOT NULL"
+    assert await value_of(database_address, never_rewritten)
+
+
 def test_a_text_column_does_not_hold_an_enum_type(draft):
     assert "the type of rooms.note is not changed" in draft(rooms(note=sa.Column(sa.Enum(View))))[1][0]
 

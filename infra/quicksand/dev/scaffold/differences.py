@@ -150,7 +150,8 @@ def _addable(operation: ops.AddColumnOp) -> sa.Column[Any]:
     default = getattr(column.server_default, "arg", None)
     if default is None and column.default is not None and column.default.is_scalar:
         default = _constant(name, column)
-    is_call = isinstance(default, sa.ClauseElement) and "(" in str(default)
+    # Postgres evaluates `now()` once for all existing rows, because it is not volatile.
+    is_call = isinstance(default, sa.ClauseElement) and "(" in str(default) and str(default).lower() != "now()"
     if is_call or (column.server_default is not None and default is None):  # or an identity, or a generated column
         raise StackError(f"{name} has a computed default, which may rewrite the table: give it a constant one, or none")
     if default is None and not column.nullable:
