@@ -6,14 +6,21 @@ its loops.
 
 import os
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
 import pytest
+import structlog
 
 if TYPE_CHECKING:
     from chassis.data import Database, Transaction
+
+
+def pytest_configure() -> None:
+    """Log plain tracebacks. The default renders all local variables, which takes minutes for an error of SQLAlchemy."""
+    with suppress(structlog.exceptions.NoConsoleRendererConfiguredError):
+        structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback
 
 
 @pytest.fixture(scope="session")

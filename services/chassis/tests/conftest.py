@@ -8,7 +8,6 @@ from typing import Any
 
 import asyncpg
 import pytest
-import structlog
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from chassis_broker import SECRET, SERVICE, Broker, own_broker
@@ -30,8 +29,6 @@ from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, passwords
 
 NAME = f"alone_chassis_{os.getpid()}"
-# The default renders all local variables of a traceback, which takes minutes for an error of SQLAlchemy.
-structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback
 
 
 @pytest.fixture(scope="session")
