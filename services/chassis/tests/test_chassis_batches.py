@@ -17,6 +17,7 @@ from sqlalchemy.orm.exc import StaleDataError
 from chassis.data import Write
 from chassis.data.cluster import Cluster, State
 from chassis.data.ids import uuid7
+from chassis.data.isolation import BatchLimit
 from chassis.effects import Effect, request
 from chassis.http import CurrentChanges, CurrentTransaction, idempotent
 from chassis.messaging import Consumer, emit
@@ -72,6 +73,35 @@ async def test_handlers_of_different_rows_share_three_statements(lone):
 async def test_ordinary_handlers_share_one_commit(batch, lone_sql):
     assert await batch(*map(noting, "abc")) == {}
     assert await lone_sql.fetchval("SELECT count(DISTINCT CAST(xmin AS text)) FROM notes") == 1
+
+
+async def test_batches_that_deadlock_set_no_event_aside(batch, lone, lone_sql, monkeypatch):
+    """Each instance holds one row and asks for the other, which its events alone would never do."""
+    timeouts = iter(["100", "100"])  # later transactions wait, however busy the machine is
+    monkeypatch.setattr("chassis.data.orm.rows.timeout_of", lambda _: next(timeouts, "0"))
+    async with lone.transaction("test") as transaction:
+        locked = {make(transaction).id: asyncio.Event() for _ in range(2)}
+
+    def appending(id_):
+        async def handler(transaction):
+            (await transaction.session.get(Thing, id_, with_for_update=True)).label += "x"
+            locked[id_].set()
+            for each in locked.values():
+                await each.wait()
+
+        return handler
+
+    first, second = map(appending, locked)
+    assert await asyncio.gather(batch(first, second), batch(second, first)) == [{}, {}]
+    assert await lone_sql.fetchval("SELECT array_agg(label) FROM things") == ["xx", "xx"]
+
+
+def test_slow_handlers_get_small_batches_and_fast_ones_large_batches_again():
+    limit = BatchLimit()
+    limit.committed(100, session_seconds=4 * limit.hold_seconds)
+    assert limit.items == 25
+    limit.committed(25, session_seconds=0)
+    assert limit.items == 50
 
 
 @pytest.mark.parametrize("action", ["change", "emit", "delete"])

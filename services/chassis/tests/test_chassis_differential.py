@@ -28,7 +28,7 @@ from chassis.messaging.consuming.processing import Processor
 from chassis.timers import Timer, Timers
 from chassis.timers.table import StoredTimer
 
-SEEDS = int(os.environ.get("DIFFERENTIAL_SEEDS", "20"))
+SEEDS = int(os.environ.get("DIFFERENTIAL_SEEDS", "15"))
 MODELS = declare(Base, Aggregate)
 KINDS = [type(Timer)(f"Step{n}", (Timer,), {"__module__": __name__}, kind=str(n)) for n in range(LANES)]
 

@@ -5,6 +5,8 @@ transaction first does its own bookkeeping, such as writing the inbox, and only 
 that point is raised. After it, the item that fails is found and set aside.
 """
 
+import sys
+import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeVar
@@ -28,6 +30,35 @@ class Progress:
     lock_seconds: float = LOCK_SECONDS  # how long it may wait for a row lock
     at_items: bool = False  # its own bookkeeping has succeeded
     position: int | None = None  # of the item whose code has failed
+    session_seconds: float = 0.0  # that its handlers have needed, if they used the session
+
+
+class BatchLimit:
+    """The size of one boundary's batches, if its handlers lock rows by themselves.
+
+    A batch holds its locks until its commit, and takes them in the sequence of its items. So it can block another
+    instance, or deadlock with it, where its items alone would not.
+    """
+
+    hold_seconds = LOCK_SECONDS / 5  # the aim for one batch, so that a few instances can queue for a row
+    contended_seconds = 10.0  # after a conflict, each item has its own transaction for so long
+
+    def __init__(self) -> None:
+        self._items = sys.maxsize
+        self._contended_until = 0.0
+
+    @property
+    def items(self) -> int:
+        return 1 if time.monotonic() < self._contended_until else self._items
+
+    def committed(self, items: int, session_seconds: float) -> None:
+        if session_seconds:
+            self._items = max(1, int(items * self.hold_seconds / session_seconds))
+        elif items >= self._items:
+            self._items *= 2
+
+    def conflicted(self) -> None:
+        self._contended_until = time.monotonic() + self.contended_seconds
 
 
 Commit = Callable[[Sequence[T], Progress], Awaitable[None]]
@@ -50,6 +81,7 @@ async def run_batch(
         if index:
             await transaction.end_handler()
         transaction.rows.begin_handler(model, id_)
+        began = time.monotonic()
         try:
             async with transaction.atomic():
                 await handler(position)
@@ -59,6 +91,8 @@ async def run_batch(
                 raise
         if error := transaction.interference:
             raise error
+        if transaction.rows.in_session:
+            progress.session_seconds += time.monotonic() - began
     transaction.end_batch()
 
 
@@ -69,8 +103,9 @@ async def isolating(
     *,
     outage_seconds: float | None,
     lock_seconds: float = LOCK_SECONDS,
+    limit: BatchLimit | None = None,
 ) -> None:
-    """Commit the items in order, in as few transactions as possible. Each that fails goes to `set_aside` in its turn.
+    """Commit the items in order, in as few transactions as `limit` allows. Each that fails goes to `set_aside`.
 
     If the position of a failure is unknown, the batch is bisected. After a lock timeout each half may wait half as
     long, so that finding one locked row takes at most twice `lock_seconds`.
@@ -79,14 +114,22 @@ async def isolating(
     `None` is no limit.
     """
     while items:
-        progress = Progress(lock_seconds)
-        if (error := await _failure(items, commit, progress, outage_seconds)) is None:
-            return
-        culprit = 0 if len(items) == 1 else progress.position
-        split = len(items) // 2 if culprit is None else culprit
+        batch, progress = items[: limit.items if limit else None], Progress(lock_seconds)
+        if (error := await _failure(batch, commit, progress, outage_seconds)) is None:
+            if limit:
+                limit.committed(len(batch), progress.session_seconds)
+            items = items[len(batch) :]
+            continue
+        if limit and len(batch) > 1 and progress.position is not None and lock_timed_out(error):
+            limit.conflicted()
+            continue
+        culprit = 0 if len(batch) == 1 else progress.position
+        split = len(batch) // 2 if culprit is None else culprit
         if lock_timed_out(error):
             lock_seconds /= 2
-        await isolating(items[:split], commit, set_aside, outage_seconds=outage_seconds, lock_seconds=lock_seconds)
+        await isolating(
+            items[:split], commit, set_aside, outage_seconds=outage_seconds, lock_seconds=lock_seconds, limit=limit
+        )
         if culprit is not None:
             await set_aside(items[culprit], error)
             split += 1
@@ -107,7 +150,7 @@ async def _failure(
         return failures < ATTEMPTS and transient(error) and not lock_timed_out(error)
 
     async def attempt() -> None:
-        progress.at_items, progress.position = False, None
+        progress.at_items, progress.position, progress.session_seconds = False, None, 0.0
         await commit(items, progress)
 
     try:

@@ -84,6 +84,8 @@ class Transaction(Changes, FormerSession):
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """The row with all changes so far, locked until the commit, or `None`."""
         self._require_open()
+        if not hasattr(model, "id"):
+            raise TypeError(f"{model.__name__} is no aggregate: lock it with `session.get(.., with_for_update=True)`")
         row = await self.rows.locked(model, id_)
         assert row is None or isinstance(row, model)
         return row

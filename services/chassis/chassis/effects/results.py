@@ -17,7 +17,7 @@ from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient
 from chassis.data.errors import lock_timed_out
-from chassis.data.isolation import Progress, isolating, run_batch
+from chassis.data.isolation import BatchLimit, Progress, isolating, run_batch
 from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
 from chassis.effects import metrics
@@ -65,6 +65,7 @@ class Results:
         self, database: Database, performers: Mapping[str, Performer[Any, Any]], aggregate: type[Aggregate]
     ) -> None:
         self._database = database
+        self._limit = BatchLimit()
         self.fault = database.faults["effects"]
         self._performers = performers
         self._aggregate = aggregate
@@ -166,7 +167,9 @@ class Results:
 
         Waits while the database is unavailable. Raises a systemic error if the table `effects` cannot be written.
         """
-        await isolating(batch, self._commit, self._set_aside, outage_seconds=None, lock_seconds=lock_seconds)
+        await isolating(
+            batch, self._commit, self._set_aside, outage_seconds=None, lock_seconds=lock_seconds, limit=self._limit
+        )
 
     async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
         async with self._database.transaction("effects") as transaction:

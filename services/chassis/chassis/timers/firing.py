@@ -15,7 +15,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Cause, Database, Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.isolation import Progress, isolating, run_batch
+from chassis.data.isolation import BatchLimit, Progress, isolating, run_batch
 from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -66,6 +66,7 @@ class Firing:
     def __init__(self, aggregate: type[Aggregate], handlers: Handlers, timeout_seconds: float) -> None:
         self._aggregate = aggregate
         self._handlers = handlers
+        self._limit = BatchLimit()
         self.timeout_seconds = timeout_seconds
 
     async def step(self, database: Database) -> bool:
@@ -89,7 +90,7 @@ class Firing:
             await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
             get_logger().error("a timer failed, and will be retried", row=key[0], timer=key[1], error=reason)
 
-        await isolating(due, commit, postpone, outage_seconds=database.patience_seconds)
+        await isolating(due, commit, postpone, outage_seconds=database.patience_seconds, limit=self._limit)
         return ours and len(due) == BATCH
 
     async def _fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:

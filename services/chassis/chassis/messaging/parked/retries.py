@@ -17,7 +17,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database
 from chassis.data.database import retrying
-from chassis.data.isolation import Progress, isolating
+from chassis.data.isolation import BatchLimit, Progress, isolating
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming.handling import Consumer, labels, rehandle
 from chassis.messaging.consuming.processing import BATCH
@@ -94,6 +94,7 @@ class Retries:
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
+        self._limit = BatchLimit()
         self._handled = 0  # events in the last step
         self._start = FIRST  # of the window
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
@@ -111,7 +112,7 @@ class Retries:
             if not allowed:
                 await self._record(due[0].row, LETHAL)
             patience = self._database.patience_seconds
-            await isolating(due[: len(allowed)], self._commit, self._failed, outage_seconds=patience)
+            await isolating(due[: len(allowed)], self._commit, self._failed, outage_seconds=patience, limit=self._limit)
         return self._handled > 0
 
     async def _due(self, subjects: int) -> Sequence[Row[Any]]:
