@@ -5,8 +5,20 @@ import asyncio
 import pytest
 from chassis_site import until
 from sqlalchemy import Column, Integer, Table, Text, event, inspect, select, text
+from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import DeclarativeBase, Session, deferred, reconstructor, validates, with_loader_criteria
+from sqlalchemy.orm import (
+    DeclarativeBase,
+    Session,
+    deferred,
+    foreign,
+    reconstructor,
+    relationship,
+    remote,
+    selectinload,
+    validates,
+    with_loader_criteria,
+)
 
 
 def model(members=lambda _: {}):
@@ -53,6 +65,29 @@ async def test_get_returns_what_a_session_returns(lone, name):
             assert described(row) == described(await session.get(MODELS[name], key))
             assert row is await query.get(MODELS[name], key)
             assert row is None or row is await query.scalar(select(MODELS[name]))
+
+
+@pytest.mark.parametrize("name", sorted(MODELS.keys() - {"dog", "deferred"}))
+@pytest.mark.parametrize("key", [1, {"id": 1}])
+async def test_a_repeated_get_reads_again(lone, lone_sql, name, key):
+    async with lone.query("api") as query:
+        row = await query.get(MODELS[name], key)
+        await lone_sql.execute("UPDATE pets SET name = 'tim'")
+        assert await query.get(MODELS[name], key) is row
+        await lone_sql.execute("DELETE FROM pets")
+        assert await query.get(MODELS[name], key) is None
+        assert "tim" in vars(row).values()
+        with pytest.raises(NoResultFound):
+            await query.get_one(MODELS[name], key)
+
+
+async def test_a_repeated_get_keeps_loaded_relationships(lone, lone_sql):
+    pet = model(lambda c: {"kin": relationship("Pet", primaryjoin=c.kind == remote(foreign(c.kind)), viewonly=True)})
+    async with lone.query("api") as query:
+        row = await query.get(pet, 1, options=[selectinload(pet.kin)])
+        await lone_sql.execute("UPDATE pets SET name = 'tim'")
+        assert await query.get(pet, 1) is row
+        assert (row.name, row.kin) == ("tim", [row])
 
 
 async def test_get_applies_the_criteria_of_a_listener(lone):

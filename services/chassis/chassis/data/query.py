@@ -6,8 +6,10 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from sqlalchemy import Row, bindparam, inspect, select
+from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm.attributes import set_committed_value
 
 from chassis.compat.sessions import FormerQuery
 from chassis.data.driver.access import SESSION_LISTENERS, SessionAccess
@@ -34,8 +36,8 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
 class Query(FormerQuery):
     """Reads rows. Each statement is a transaction of its own, and sees what was committed before it.
 
-    `execute`, `scalar`, `scalars`, `get` and `get_one` are those of SQLAlchemy's session. Changes of a row are not
-    written. After the end of its request or block, every method raises `RuntimeError`.
+    `execute`, `scalar` and `scalars` are those of SQLAlchemy's session. Changes of a row are not written.
+    After the end of its request or block, every method raises `RuntimeError`.
     """
 
     def __init__(self, session: AsyncSession) -> None:
@@ -48,14 +50,20 @@ class Query(FormerQuery):
         self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # after `release`, runs a read elsewhere
         if TYPE_CHECKING:
             self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
-            self.get_one = session.get_one
 
     async def get(self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
         """The row with this primary key, or `None`.
 
+        Each call reads the database. A row that is already loaded gets new columns, and keeps its relationships.
         A model that has only columns is read by the driver itself, which takes half of the CPU.
         """
         return await self._run(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
+
+    async def get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
+        """As `get`, but raises `NoResultFound` if there is no such row."""
+        if (row := await self.get(entity, ident, **options)) is None:
+            raise NoResultFound(f"there is no {entity.__name__} with this primary key")
+        return row
 
     async def find(self, model: type[DeclarativeBase], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key. Returns those that exist, by key."""
@@ -111,19 +119,39 @@ class Query(FormerQuery):
         session = self._session.sync_session
         is_simple = not options and mapper.is_mapper and is_loadable(model) and not any(SESSION_LISTENERS)
         reader = _reader(mapper) if is_simple else None
-        if reader is None or not isinstance(key, reader.key_type) or (model, (key,), None) in session.identity_map:
-            return await self._session.get(model, key, **options)
+        if reader is None or not isinstance(key, reader.key_type):
+            loaded = len(session.identity_map)
+            found = await self._session.get(model, key, **options)
+            return found if found is None or len(session.identity_map) > loaded else await self._refresh(found)
         if (record := await (await self._connect()).fetchrow(reader.sql, key)) is None:
             return None
         row: RowT = reader.make(record)
         identity = (model, (vars(row)[reader.key_name],), None)  # `citext` may have matched another spelling
         if (known := session.identity_map.get(identity)) is not None:
+            for name in mapper.local_table.c.keys():  # noqa: SIM118  it iterates over columns
+                set_committed_value(known, name, vars(row)[name])
             return known
         attach_loaded(session, row, identity)
         return row
 
+    async def _refresh(self, row: RowT) -> RowT | None:
+        """Read the loaded columns again. `Session.refresh` would leave a deleted row's attributes unreadable."""
+        state: Any = inspect(row)
+        mapper, values = state.mapper, vars(row)
+        stored = (each for each in mapper.column_attrs if ("query_expression", True) not in each.strategy_key)
+        names = [each.key for each in stored if each.key in values]
+        key = (column == value for column, value in zip(mapper.primary_key, state.identity, strict=True))
+        statement = select(*(getattr(mapper.class_, name) for name in names)).where(*key)
+        if (record := (await self._session.execute(statement)).first()) is None:
+            return None
+        for name, value in zip(names, record, strict=True):
+            set_committed_value(row, name, value)
+        for composite in mapper.composites:
+            values.pop(composite.key, None)  # it is rebuilt from its columns
+        return row
+
     if not TYPE_CHECKING:
-        execute, scalar, scalars, get_one = map(_of_session, ("execute", "scalar", "scalars", "get_one"))
+        execute, scalar, scalars = map(_of_session, ("execute", "scalar", "scalars"))
 
 
 class _Reader(NamedTuple):
