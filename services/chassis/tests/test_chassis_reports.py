@@ -43,6 +43,14 @@ async def test_a_failed_or_cancelled_report_leaves_no_setting_behind(lone, isola
         assert await connection.scalar(SETTINGS) == "off auto"
 
 
+async def test_a_report_restores_the_transactions_own_settings(lone):
+    async with lone.transaction("test") as transaction:
+        await transaction.execute(text("SET LOCAL enable_seqscan = on"))
+        await transaction.execute(text("SET LOCAL plan_cache_mode = force_generic_plan"))
+        await transaction.execute(REPORT)
+        assert await transaction.scalar(SETTINGS) == "on force_generic_plan"
+
+
 async def test_a_report_can_be_streamed(lone):
     async with lone.engines["primary"].connect() as connection:
         rows = await connection.stream_scalars(text("SELECT n FROM generate_series(1, 500) AS n ORDER BY n"))

@@ -6,8 +6,14 @@ from functools import lru_cache
 from typing import Any
 
 # A report is planned for each execution, so that it keeps no plan from when its tables were small.
-ALLOW = "SELECT set_config('enable_seqscan', 'on', $1), set_config('plan_cache_mode', 'force_custom_plan', $1)"
-RESTORE = "SELECT set_config('enable_seqscan', 'off', $1), set_config('plan_cache_mode', NULL, $1)"
+ALLOW = """
+    WITH previous (scans, plans) AS MATERIALIZED (
+        SELECT current_setting('enable_seqscan'), current_setting('plan_cache_mode')
+    )
+    SELECT scans, plans, set_config('enable_seqscan', 'on', $1), set_config('plan_cache_mode', 'force_custom_plan', $1)
+    FROM previous
+"""
+RESTORE = "SELECT set_config('enable_seqscan', $2, $1), set_config('plan_cache_mode', $3, $1)"
 
 
 @lru_cache(maxsize=1000)
@@ -33,11 +39,12 @@ def execute_report(cursor: Any, sql: str, parameters: Any, context: Any) -> bool
     connection = context.root_connection.connection.dbapi_connection
     settings, local = connection.cursor(), not connection.autocommit
     settings.execute(ALLOW, (local,))
+    previous = settings.fetchone()[:2]
     try:
         cursor.execute(sql, parameters)
     except Exception:  # after a cancellation SQLAlchemy discards the connection
         with suppress(context.dialect.loaded_dbapi.Error):  # the rollback of a failed transaction restores them
-            settings.execute(RESTORE, (local,))
+            settings.execute(RESTORE, (local, *previous))
         raise
-    settings.execute(RESTORE, (local,))
+    settings.execute(RESTORE, (local, *previous))
     return True
