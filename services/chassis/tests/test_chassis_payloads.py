@@ -195,14 +195,44 @@ def test_a_value_that_cannot_be_stored_is_rejected(base, kind, value):
         (str | bytes, b"4711"),
         (Annotated[int, pydantic.AfterValidator(lambda euros: euros * 100)], 4711),
         (dict[SecretStr, int], {"4711": 1}),
-        (Json[str], '"a4711"'),
+        (str | Decimal, Decimal(4711)),
     ],
 )
-def test_a_value_that_would_change_is_named(kind, value):
-    with pytest.raises(ValueError, match=r"^Sent\.door (?!.*4711)"):
-        dump(make(define(Effect, {"door": kind}), door=value))
+@pytest.mark.parametrize("base", [Event, Effect, Timer])
+def test_a_value_that_would_change_is_named(base, kind, value):
     with pytest.warns(RuntimeWarning, match=r"^Sent\.door (?!.*4711)"):
-        dump(make(define(Event, {"door": kind}), door=value))
+        dump(make(define(base, {"door": kind}), door=value))
+
+
+def test_a_value_that_cannot_be_parsed_is_rejected_unless_other_classes_read_it():
+    with pytest.raises(ValueError, match=r"^Sent\.door (?!.*4711)"):
+        dump(make(define(Effect, {"door": Json[str]}), door='"a4711"'))
+    with pytest.warns(RuntimeWarning, match=r"^Sent\.door (?!.*4711)"):
+        dump(make(define(Event, {"door": Json[str]}), door='"a4711"'))
+
+
+def test_only_an_events_validator_may_fail_on_its_own_json():
+    name = Annotated[str, pydantic.BeforeValidator(lambda cat: cat.name)]
+    assert dump(make(define(Event, {"door": name}), door=Cat())) == '{"door":"4711"}'
+    with pytest.raises(ValueError, match="Sent cannot be read back"):
+        dump(make(define(Effect, {"door": name}), door=Cat()))
+
+
+@pytest.mark.parametrize(
+    ("kind", "value"),
+    [
+        (Size, Size.SMALL),
+        (Annotated[int, Field(gt=0)] | None, 1),
+        (Annotated[str, Field(pattern="a")], "a"),
+        (list[Cat], [Cat()]),
+        (tuple[float, ...], (1.5,)),
+        (dict[str, Any], {"a": [1, None]}),
+    ],
+)
+def test_an_ordinary_payload_is_not_read_back(monkeypatch, kind, value):
+    monkeypatch.delattr("chassis.messaging.payloads._read_back")
+    sent = make(define(Effect, {"door": kind}), door=value)
+    assert arrived(sent, dump(sent)) == sent
 
 
 def test_a_consumer_reads_by_alias_first_and_stays_strict():

@@ -1,20 +1,21 @@
 """Writes and reads the JSON of events, effects and timers, so that a field arrives as it was sent.
 
 The format is that of `model_dump_json`, but for secrets and floats, which it would lose. Whether other fields survive
-depends on their values. So a payload is read back when it is written, unless its class has only plain fields.
+depends on their values. So a payload is read back when it is written, unless it has only plain values.
 """
 
 import math
 import re
 import warnings
 from collections import deque
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import fields, is_dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
+from enum import Enum
 from functools import cache
 from types import NoneType, UnionType
-from typing import Any, Literal, TypeVar, Union, get_args, get_origin
+from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 from uuid import UUID
 
 import pydantic
@@ -24,7 +25,9 @@ from pydantic_core import from_json, to_json, to_jsonable_python
 
 # Validation errors are logged and stored, so they must not contain the input, which may be personal data.
 MODEL = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True, validate_by_name=True)
-PLAIN = (str, int, bool, NoneType, UUID, Decimal, datetime, date, time, timedelta, list, Literal, Union, UnionType)
+PLAIN = (str, int, bool, NoneType, UUID, Decimal, datetime, date, time, timedelta, Literal)
+PLAIN_CONFIG = {*MODEL, "validate_by_alias", "populate_by_name", "from_attributes", "title", "json_schema_extra"}
+MAX_PLAIN_FLOAT = 1e15  # larger ones may be written with an exponent
 SECRETS = (pydantic.Secret, pydantic.SecretStr, pydantic.SecretBytes)
 SERIALIZERS = (pydantic.PlainSerializer, pydantic.WrapSerializer)
 SEQUENCES = (list, tuple, deque)
@@ -32,6 +35,7 @@ NUL = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
 STRING_OR_LARGE_FLOAT = re.compile(r'"(?:[^"\\]++|\\.)*+"|(\d[\d.]*+e\+?\d+)')
 
 ModelT = TypeVar("ModelT", bound=BaseModel)
+Check = Callable[[Any], bool]
 
 
 def written_keys(model: type[BaseModel]) -> list[str]:
@@ -53,24 +57,22 @@ def read_keys(name: str, field: FieldInfo) -> list[str]:
 def dump(payload: BaseModel) -> str:
     """The payload as JSON for a `jsonb` column, with secrets in clear text.
 
-    Raises `ValueError` that names a field which cannot be stored, or which its class would read as another value. For
-    an event the latter is a `RuntimeWarning`, because its consumers read it with other classes.
+    Raises `ValueError` that names a field which cannot be stored, or which an effect or a timer cannot parse. A field
+    that its class would read as another value gives a `RuntimeWarning`.
     """
-    model = type(payload)
+    model, plain = type(payload), _is_plain(payload)
     try:
-        text = _write(payload)
+        text = _write(payload, plain=plain)
     except ValueError:
         for name in model.model_fields:
             try:
-                _write(payload, include={name})
+                _write(payload, plain=plain, include={name})
             except ValueError as error:
                 raise ValueError(
                     f"{model.__name__}.{name} cannot be stored as JSON ({error}): send text, or `Base64Bytes`"
                 ) from None
         raise
-    if not _is_plain(model) and (loss := next(_read_back(payload, text), None)):
-        if isinstance(payload, StoredPayload):
-            raise ValueError(loss)
+    if not plain and (loss := next(_read_back(payload, text), None)):
         warnings.warn(loss, RuntimeWarning, stacklevel=3)
     return text
 
@@ -102,9 +104,9 @@ def _locate(data: Any, location: tuple[int | str, ...]) -> tuple[Any, int | str 
     return parent, key
 
 
-def _write(payload: BaseModel, **options: Any) -> str:
+def _write(payload: BaseModel, *, plain: bool, **options: Any) -> str:
     text = payload.model_dump_json(**options)
-    if not _is_plain(type(payload)):
+    if not plain:
         text = to_json(_restore(payload, from_json(text), MODEL), inf_nan_mode="strings").decode()
         # `jsonb` would return 1e30 as an integer.
         text = STRING_OR_LARGE_FLOAT.sub(lambda found: f"{Decimal(found[1]):.1f}" if found[1] else found[0], text)
@@ -158,16 +160,25 @@ def _text(value: Any) -> str:
 
 
 def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
-    """A sentence for each field that its own class reads differently."""
+    """A sentence for each field that its own class reads differently. Raises `ValueError` as `dump` says."""
     model, stored = type(payload), isinstance(payload, StoredPayload)
     try:
         got = parse(model, text if stored else {**from_json(text), "subject": vars(payload)["subject"]})
     except ValidationError as error:
         first = error.errors()[0]
+        path = ".".join(map(str, (model.__name__, *first["loc"][:1])))
+        unreadable = f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
+        if stored:
+            raise ValueError(unreadable) from None
         # An event's fields may be excluded, renamed or serialized for its consumers' classes.
-        if stored or not (first["type"] == "missing" or any(map(_has_serializers, _models(model)))):
-            path = ".".join(map(str, (model.__name__, *first["loc"][:1])))
-            yield f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
+        if not (first["type"] == "missing" or any(map(_has_serializers, _models(model)))):
+            yield unreadable
+    except Exception as error:
+        if stored:  # an event's validators need to accept only what its producer passes
+            raise ValueError(
+                f"{model.__name__} cannot be read back from its JSON ({type(error).__name__}):"
+                " its validators must also accept what it writes"
+            ) from error
     else:
         yield from _losses(payload, got, model.__name__, None)
 
@@ -244,16 +255,60 @@ def _has_validators(model: type[BaseModel]) -> bool:
     return bool(model.__pydantic_decorators__.field_validators or model.__pydantic_decorators__.model_validators)
 
 
+def _is_plain(payload: BaseModel) -> bool:
+    """Whether this payload is known to survive `model_dump_json`."""
+    checks = _checks(type(payload))
+    if not checks:
+        return checks is not None
+    return all(check(getattr(payload, name, None)) for name, check in checks.items())
+
+
 @cache
-def _is_plain(model: type[BaseModel]) -> bool:
-    """Whether every value of this class survives `model_dump_json`."""
-    if model.model_config != MODEL or model.model_computed_fields or _has_validators(model) or _has_serializers(model):
-        return False
-    return all(
-        not field.validation_alias and (get_origin(part) or part) in PLAIN and part is not list and not _is_choice(part)
-        for field in model.model_fields.values()
-        for part in _parts(field.rebuild_annotation())
-    )
+def _checks(model: type[BaseModel]) -> dict[str, Check] | None:
+    """A check for each field of which only some values are plain. `None` if no instance of the class is."""
+    config, declared = model.model_config, model.model_fields
+    if config.keys() - PLAIN_CONFIG or config.get("extra") == "allow" or model.model_computed_fields:
+        return None
+    if _has_validators(model) or _has_serializers(model) or any(each.validation_alias for each in declared.values()):
+        return None
+    return {name: check for name, field in declared.items() if (check := _check(field.rebuild_annotation()))}
+
+
+def _check(annotation: Any) -> Check | None:  # noqa: PLR0911  a branch for each shape
+    """A function that tells whether a value of this type is plain. `None` if all are."""
+    kind, args = get_origin(annotation) or annotation, get_args(annotation)
+    if kind in PLAIN or (isinstance(kind, type(Enum)) and all(type(each.value) in (str, int) for each in kind)):
+        return None
+    if kind in (float, Any):
+        return _is_json
+    if kind is Annotated and _only_constrains(args[1:]):
+        return _check(args[0])
+    if isinstance(kind, type(BaseModel)):
+        return lambda value: type(value) is kind and _is_plain(value)
+    if kind in (Union, UnionType) and not _is_choice(annotation):
+        inner = _check(next(each for each in args if each is not NoneType))
+        return inner and (lambda value: value is None or inner(value))
+    if (kind in (list, set, frozenset) and args) or (kind is tuple and args[1:] == (...,)):
+        item = _check(args[0])
+        return item and (lambda value: type(value) is kind and all(map(item, value)))
+    if kind is dict and args and args[0] in (str, int, UUID):
+        member = _check(args[1])
+        return member and (lambda value: type(value) is dict and all(map(member, value.values())))
+    return lambda _: False
+
+
+def _only_constrains(metadata: Iterable[Any]) -> bool:
+    """Whether these arguments of `Annotated` bring no code that validates or serializes."""
+    flat = (part for each in metadata for part in (each.metadata if isinstance(each, FieldInfo) else [each]))
+    return not any(hasattr(each, "__get_pydantic_core_schema__") for each in flat)
+
+
+def _is_json(value: Any) -> bool:
+    if type(value) is dict:
+        return all(type(key) is str and _is_json(item) for key, item in value.items())
+    if type(value) is list:
+        return all(map(_is_json, value))
+    return abs(value) < MAX_PLAIN_FLOAT if type(value) is float else type(value) in PLAIN
 
 
 class StoredPayload(BaseModel):
