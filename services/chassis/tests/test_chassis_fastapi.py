@@ -1,6 +1,7 @@
 """FastAPI's user guide, feature by feature: each works, or is rejected at the start."""
 
 import asyncio
+import gzip
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
@@ -110,7 +111,7 @@ def sync_resource():
 async def translating():
     try:
         yield
-    except UnicornError:
+    except (UnicornError, ConnectionError):
         raise HTTPException(400, "translated") from None
 
 
@@ -339,6 +340,64 @@ async def test_a_dependency_with_yield_ends_before_the_next_attempt(client, meth
     assert seen == ["open", "failed", "close", "open", "close"]
 
 
+@pytest.mark.parametrize("method", ["GET", "POST"])
+@pytest.mark.parametrize("scope", ["request", "function"])
+async def test_a_dependency_translates_a_transient_error_only_after_the_last_attempt(lone, monkeypatch, method, scope):
+    seen.clear()
+    new = APIRouter(route_class=ServiceRoute, dependencies=[Depends(translating, scope=scope)])
+    new.add_api_route("/once", fail_once, methods=[method])
+    new.add_api_route("/always", lambda: fail(ConnectionError()), methods=[method])
+    async with site(lone, Http(new)) as client:
+        assert (await client.request(method, "/once")).status == 200
+        monkeypatch.setattr(lone, "retry_seconds", 0)
+        assert (await client.request(method, "/always")).status == 400
+
+
+@pytest.mark.parametrize("method", ["GET", "POST"])
+@pytest.mark.parametrize("reads_first", [False, True])
+async def test_a_route_class_reads_and_decodes_the_body(lone, method, reads_first):
+    class Unzipped(Request):
+        async def body(self):
+            return gzip.decompress(await super().body())
+
+    class Unzipping(ServiceRoute):
+        def get_route_handler(self):
+            handler = super().get_route_handler()
+
+            async def handle(received):
+                request = Unzipped(received.scope, received.receive)
+                if reads_first:
+                    await request.body()
+                response = await handler(request)
+                assert await request.json() == [1, 2]
+                return response
+
+            return handle
+
+    async def total(numbers: list[int]):
+        return sum(numbers)
+
+    new = APIRouter(route_class=Unzipping)
+    new.add_api_route("/", total, methods=[method])
+    async with site(lone, Http(new)) as client:
+        assert await (await client.request(method, "/", json=[1, 2], compress="gzip")).json() == 3
+
+
+@pytest.mark.parametrize("chunked", [None, True])
+async def test_middleware_cannot_read_more_than_the_body_limit(lone, chunked):
+    sizes = []
+
+    async def measure(request, call_next):
+        sizes.append(len(await request.body()))
+        return await call_next(request)
+
+    middleware = [Middleware(BaseHTTPMiddleware, each) for each in (stamp, measure)]
+    async with site(lone, Http(router, middleware=middleware)) as client:
+        for size, status in ((100_000, 200), (140_000, 413)):
+            assert (await client.post("/raw/a", data=bytes(size), chunked=chunked)).status == status
+    assert sizes == [100_000]
+
+
 async def test_an_upload_is_read_by_each_attempt_and_is_the_same_request_with_another_boundary(client):
     async def send(content):
         data = aiohttp.FormData()
@@ -350,10 +409,10 @@ async def test_an_upload_is_read_by_each_attempt_and_is_the_same_request_with_an
     assert (await send(b"two")).status == 422
 
 
-async def test_a_replay_has_the_cookies_and_headers_but_no_background_task(client):
+async def test_a_replay_has_the_headers_but_no_cookie_or_background_task(client):
     first, replay = [await client.post("/labelled?label=a", headers=KEY) for _ in range(2)]
     assert (replay.status, replay.headers["X-Label"]) == (201, "a")
-    assert replay.headers.getall("Set-Cookie") == first.headers.getall("Set-Cookie")
+    assert [len(each.headers.getall("Set-Cookie", [])) for each in (first, replay)] == [3, 0]
     await until(lambda: seen)
     await client.get("/later")
     await until(lambda: 1 in seen)

@@ -5,7 +5,7 @@
 
 import asyncio
 import tomllib
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack
 from importlib.metadata import version
 from pathlib import Path
@@ -15,8 +15,9 @@ import aiormq
 import asyncpg
 import pytest
 from chassis_kit import Thing, eventually
-from fastapi import Depends
-from fastapi.routing import APIRoute
+from fastapi import APIRouter, Depends, FastAPI
+from fastapi.dependencies.models import _is_async_gen_callable, _is_gen_callable
+from fastapi.routing import APIRoute, _effective_route_context_var
 from packaging.requirements import Requirement
 from sqlalchemy import inspect, text
 from sqlalchemy.orm import make_transient_to_detached
@@ -63,6 +64,43 @@ async def test_fastapi_closes_a_functions_dependencies_with_the_scopes_fastapi_f
             await APIRoute("/", endpoint).get_route_handler()(request)
             assert seen == ["called"]
         assert seen == ["called", "closed"]
+
+
+def test_fastapi_recognizes_generators_by_is_gen_callable_and_is_async_gen_callable() -> None:
+    """`http/routes.py` finds streams and dependencies with `yield` by them."""
+
+    def blocking() -> Iterator[None]:
+        yield
+
+    async def awaiting() -> AsyncIterator[None]:
+        yield
+
+    assert [*filter(_is_gen_callable, (blocking, awaiting, uuid7))] == [blocking]
+    assert [*filter(_is_async_gen_callable, (blocking, awaiting, uuid7))] == [awaiting]
+
+
+async def test_fastapi_has_an_included_routes_dependencies_in_effective_route_context_var() -> None:
+    """`http/routes.py` reads it while it builds a handler."""
+    seen = set()
+
+    class Route(APIRoute):
+        def get_route_handler(self) -> Any:
+            if (included := _effective_route_context_var.get()) and included.original_route is self:
+                seen.add(len(included.dependant.dependencies))
+            return super().get_route_handler()
+
+    app, router, messages = FastAPI(), APIRouter(route_class=Route), asyncio.Queue[Any]()
+    router.get("/")(lambda: None)
+    app.include_router(router, dependencies=[Depends(lambda: None)])
+    await app({**SCOPE}, messages.get, messages.put)
+    assert seen == {1}
+
+
+async def test_starlette_keeps_a_requests_body_in_body() -> None:
+    """`http/bodies.py` sets it."""
+    request = JsonRequest(SCOPE)
+    request.set_body(b"read")
+    assert await request.body() == b"read"
 
 
 async def test_starlette_keeps_a_requests_json_and_parameters_in_json_and_query_params() -> None:

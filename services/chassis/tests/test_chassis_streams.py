@@ -10,7 +10,7 @@ import aiohttp
 import pytest
 from chassis_kit import Thing, make
 from chassis_site import site, until
-from fastapi import APIRouter
+from fastapi import APIRouter, BackgroundTasks
 from fastapi.responses import StreamingResponse
 from fastapi.sse import EventSourceResponse
 from prometheus_client import REGISTRY
@@ -19,6 +19,7 @@ from starlette.middleware import Middleware
 from starlette.middleware.base import BaseHTTPMiddleware
 
 from chassis.data.ids import uuid7
+from chassis.data.reading import LATE_READS, LATE_READS_PER_CALLER, Reads
 from chassis.http import CurrentChanges, CurrentQuery, CurrentReading, FreshQuery, Http, ServiceRoute
 from chassis.overload.shedding import START
 
@@ -79,6 +80,16 @@ async def command(changes: CurrentChanges) -> StreamingResponse:
     return StreamingResponse(iter(["made"]))
 
 
+@router.post("/call")
+async def call_elsewhere() -> StreamingResponse:
+    return StreamingResponse(iter(["called"]))
+
+
+@router.post("/generate")
+async def generate() -> AsyncIterator[int]:
+    yield 1
+
+
 @router.get("/plain")
 async def plain(query: CurrentQuery) -> int:
     return await query.scalar(ONE)
@@ -118,7 +129,7 @@ async def begun(client, path, caller="somebody", method="GET"):
 async def test_a_stream_reads_its_query_which_is_closed_with_the_request(client, http):
     for path in KINDS * 3:  # the pool has two connections
         await (await begun(client, path)).read()
-        await until(lambda: not http._streams)
+        await until(lambda: not http._server.server_state.tasks)
         with pytest.raises(RuntimeError, match="this query is closed"):
             await queries[-1].scalar(ONE)
 
@@ -143,12 +154,15 @@ async def test_idle_streams_hold_no_connection_and_no_admission_but_have_a_limit
     assert REGISTRY.get_sample_value("http_server_request_duration_seconds_count", labels) == before + START // 4
     assert await (await client.get("/plain")).json() == 1
     assert await (await client.post("/command")).text() == "made"
+    assert await (await client.post("/call")).text() == "called"
+    assert (await client.post("/generate")).status == 503
     for path in KINDS:
         assert (await client.get(f"{path}?then=idle", headers={"Authorization": path})).status == 429
         rejected = await client.get(f"{path}?then=flood")
         assert (rejected.status, rejected.headers["X-Unavailable"]) == (503, "streams")
     held.pop().close()
     await until(lambda: len(http._server.server_state.tasks) == len(held))
+    await (await begun(client, "/generate", method="POST")).read()
     await begun(client, "/events")
 
 
@@ -204,3 +218,36 @@ async def test_head_does_not_run_an_endless_stream(client, http):
     for path in KINDS:
         assert (await client.head(f"{path}?then=poll")).status == 200
     await until(lambda: not http._streams)
+
+
+async def test_a_background_task_holds_no_slot(lone):
+    new, done = APIRouter(route_class=ServiceRoute), asyncio.Event()
+
+    @new.get("/")
+    async def export(tasks: BackgroundTasks) -> StreamingResponse:
+        tasks.add_task(done.wait)
+        return StreamingResponse(iter(["all"]))
+
+    async with site(lone, Http(new, max_streams=1)) as client:
+        bodies = [await (await client.get("/")).text() for _ in range(2)]
+        done.set()
+    assert bodies == ["all", "all"]
+
+
+async def test_one_callers_slow_reads_leave_room_for_others(client, monkeypatch):
+    run_late, running, done = Reads.run_late, [], asyncio.Event()
+
+    def delayed(reads, need, query, caller):
+        async def slow(reading):
+            running.append(reading)
+            await done.wait()
+            return await query(reading)
+
+        return run_late(reads, need, slow if caller == "slow" else query, caller)
+
+    monkeypatch.setattr(Reads, "run_late", delayed)
+    held = [await client.get("/returned", headers={"Authorization": "slow"}) for _ in range(LATE_READS)]
+    await begun(client, "/returned")
+    assert len(running) == LATE_READS_PER_CALLER
+    done.set()
+    assert [await each.text() for each in held] == ["1\n"] * LATE_READS

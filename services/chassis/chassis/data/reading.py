@@ -12,6 +12,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from functools import partial
 from typing import Any, Literal, Protocol, TypeVar
+from weakref import WeakValueDictionary
 
 from sqlalchemy.ext.asyncio import AsyncSession
 
@@ -24,6 +25,7 @@ from chassis.data.query import CLOSED, Query, Read
 POLL_SECONDS = 0.001  # between checks of the replica's position
 CANCEL_SECONDS = 0.25  # for the replica to cancel a query that has timed out; then its connection is terminated
 LATE_READS = 4  # at a time, so that streams leave the rest of the pool to requests
+LATE_READS_PER_CALLER = 2
 
 ServedBy = Literal["cache", "replica", "primary"]
 T = TypeVar("T")
@@ -44,6 +46,8 @@ class SlowReplicaError(NoNodeError):
 
 class Reading:
     """One attempt at a query that must see the log up to `need`. `served_by` is set when a query is opened."""
+
+    caller: str | None = None  # whose share its late reads use; anonymous callers have one together
 
     def __init__(self, reads: "Reads", need: Position, avoid: str | None, deadline: asyncio.Timeout) -> None:
         self.need = need
@@ -81,7 +85,7 @@ class Reading:
             async with opener(reading) as query:
                 return await read(query)
 
-        return await self._reads.run_late(self.need, attempt)
+        return await self._reads.run_late(self.need, attempt, self.caller)
 
     @asynccontextmanager
     async def _unconnected(self, opener: "Opener") -> AsyncIterator[Query]:
@@ -158,6 +162,7 @@ class Reads:
         self.database = database
         self.replica: Replica | None = None  # without the part `ReplicaReads` there is none
         self._late_slots = asyncio.Semaphore(LATE_READS)
+        self._caller_slots = WeakValueDictionary[str | None, asyncio.Semaphore]()
         self._late: set[asyncio.Task[Any]] = set()
 
     async def run(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
@@ -169,24 +174,31 @@ class Reads:
                 raise
         return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
 
-    async def run_late(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
+    async def run_late(self, need: Position, query: Callable[[Reading], Awaitable[T]], caller: str | None) -> T:
         """As `run`, for a late read.
 
         It has a task of its own, which is cancelled only once. Starlette cancels a stream again at every `await`, which
         would interrupt SQLAlchemy while it returns the connection.
         """
-        await self._late_slots.acquire()
+        share = self._caller_slots.setdefault(caller, asyncio.Semaphore(LATE_READS_PER_CALLER))
+        await share.acquire()
+        try:
+            await self._late_slots.acquire()
+        except BaseException:
+            share.release()
+            raise
         task = asyncio.create_task(self.run(need, query))
         self._late.add(task)
-        task.add_done_callback(self._end_late)
+        task.add_done_callback(partial(self._end_late, share))
         try:
             return await asyncio.shield(task)
         finally:
             task.cancel()
 
-    def _end_late(self, task: "asyncio.Task[Any]") -> None:
+    def _end_late(self, share: asyncio.Semaphore, task: "asyncio.Task[Any]") -> None:
         self._late.remove(task)
         self._late_slots.release()
+        share.release()
 
     async def _attempt(self, need: Position, avoid: str | None, query: Callable[[Reading], Awaitable[T]]) -> T:
         deadline = asyncio.timeout(None)

@@ -53,6 +53,10 @@ class JsonRequest(Request):
             self._json = content
         return self._json
 
+    def set_body(self, body: bytes) -> None:
+        """Use a body that another `Request` has read."""
+        self._body = body  # Starlette's name for it
+
     def keep(self, parameters: QueryParams) -> None:
         """These are the request's query parameters from now on."""
         self._query_params = parameters  # Starlette's name for them

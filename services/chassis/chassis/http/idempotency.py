@@ -10,7 +10,6 @@ import json
 import re
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
-from itertools import product
 from typing import Any
 from uuid import UUID
 
@@ -27,7 +26,7 @@ HEADER = "Idempotency-Key"
 MEANING = "__meaning__"  # an endpoint's function that reads a text as it is meant
 MAX_LENGTH = 255
 BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
-COOKIE = "set-cookie"
+NOT_STORED = ("content-length", "set-cookie")  # a cookie is often a credential
 STREAMED = "an `@idempotent` command stores its response, so it cannot send a stream or a file: serve that from a GET"
 
 LOCK = "hashtextextended(key, hashtextextended(caller || ' ' || route, 0))"
@@ -198,18 +197,12 @@ def _meant(value: Any, meaning: Callable[[str], str]) -> Any:
 def _headers(response: Response) -> dict[str, str]:
     """The headers as an object of strings, which is what instances of every release can replay.
 
-    Repeated headers are joined (RFC 9110, 5.3). Cookies cannot be, so each gets another capitalization of the name.
+    Repeated headers are joined (RFC 9110, 5.3).
     """
     headers: dict[str, str] = {}
-    cookies = []
     for name, value in response.headers.items():
-        if name == COOKIE:
-            cookies.append(value)
-        elif name != "content-length":
+        if name not in NOT_STORED:
             headers[name] = f"{headers[name]}, {value}" if name in headers else value
-    if cookies:
-        names = map("".join, product(*(sorted({letter.upper(), letter}) for letter in COOKIE)))  # in jsonb's sort order
-        headers.update(zip(names, cookies, strict=False))
     return headers
 
 

@@ -141,6 +141,13 @@ def _span(scope: Scope, method: str, correlation_id: UUID) -> AbstractContextMan
     return tracing.span(method, SpanKind.SERVER, caller, attributes)
 
 
+class BodyTooLargeError(HTTPException):
+    """More of a body was read than its limit allows."""
+
+    def __init__(self, limit: int) -> None:
+        super().__init__(413, TOO_LONG.format(limit=limit))
+
+
 class BodyLimit:
     """Answers 413 if a body exceeds the limit: before it is read, if its declared size is too large.
 
@@ -160,17 +167,7 @@ class BodyLimit:
         declared = dict(scope["headers"]).get(b"content-length", b"0")
         if declared.isdigit() and int(declared) > limit:
             return await problem(413, TOO_LONG.format(limit=limit))(scope, receive, send)
-        read = 0
-
-        async def counted() -> Message:
-            nonlocal read
-            message = await receive()
-            read += len(message.get("body", b""))
-            if read > limit:
-                raise HTTPException(413, TOO_LONG.format(limit=limit))
-            return message
-
-        return await self._app(scope, counted, send)
+        return await self._app(scope, _limited(receive, limit), send)
 
     def _limit(self, scope: Scope) -> int:
         sent: str = scope["path"]
@@ -179,6 +176,47 @@ class BodyLimit:
                 if scope["method"] in (route.methods or ()) and route.path_regex.match(path):
                     return MAX_BODY_BYTES if route.max_body_size is None else int(route.max_body_size)
         return MAX_BODY_BYTES
+
+
+class OuterBodyLimit(BodyLimit):
+    """The same limit for a service's middleware. It acts only on a read, so that other 413s get CORS headers."""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["path"] in self._exempt and scope["method"] == "POST":
+            await self._app(scope, receive, send)
+            return
+        limit, started = self._limit(scope), False
+
+        async def forward(message: Message) -> None:
+            nonlocal started
+            started = True
+            await send(message)
+
+        try:
+            await self._app(scope, _limited(receive, limit), forward)
+        except* BodyTooLargeError:
+            if started:
+                raise
+            await problem(413, TOO_LONG.format(limit=limit))(scope, receive, send)
+
+
+def _limited(receive: Receive, limit: int) -> Receive:
+    read = 0
+
+    async def counted() -> Message:
+        nonlocal read
+        try:
+            message = await receive()
+        except ExceptionGroup as group:  # `BaseHTTPMiddleware` wraps the outer limit's error
+            if group.subgroup(BodyTooLargeError):
+                raise BodyTooLargeError(limit) from None
+            raise
+        read += len(message.get("body", b""))
+        if read > limit:
+            raise BodyTooLargeError(limit)
+        return message
+
+    return counted
 
 
 class LifespanState:

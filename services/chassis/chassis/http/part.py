@@ -18,7 +18,7 @@ from chassis.http.checks import check_handlers, check_routes
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
-from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, Telemetry
+from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, OuterBodyLimit, Telemetry
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
@@ -116,6 +116,7 @@ def create_api(
         health.reports("requests", failures.describe, ejects=True)
     routes = _routes(routers)
     exempt = [str(route.path) for route in routes if getattr(route.endpoint, OWN_BODY_LIMIT, False)]
+    streams = Streams() if streams is None else streams
     api = FastAPI(
         docs_url=None,
         redoc_url=None,
@@ -125,14 +126,15 @@ def create_api(
         middleware=[
             Middleware(Telemetry, failures),
             *shared.get(Admission).middleware,
-            *middleware,
-            Middleware(BodyLimit, exempt, routes),  # inside, because `BaseHTTPMiddleware` would wrap its error
-            Middleware(Streaming, Streams() if streams is None else streams),
+            *([Middleware(OuterBodyLimit, exempt, routes), *middleware] if middleware else []),
+            Middleware(BodyLimit, exempt, routes),  # inside, so that the service's middleware sees its 413
+            Middleware(Streaming, streams),
         ],
     )
     for router in routers:
         api.include_router(router)
     api.state.shared = shared
+    api.state.streams = streams
     problems.install(api)
     api.exception_handlers.update(handlers or {})
     return api

@@ -23,6 +23,7 @@ from starlette.responses import FileResponse, Response, StreamingResponse
 
 from chassis.compat.names import deprecated
 from chassis.data import Cause, Changes, Database, Query, Transaction, consistency
+from chassis.data.database import transient
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.data.reading import Opener, Reading, Reads
@@ -33,7 +34,7 @@ from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, Commands
 from chassis.http.idempotency import MEANING, STREAMED, Key, once
 from chassis.http.parameters import Parameters
-from chassis.http.streams import COMMITTED
+from chassis.http.streams import COMMITTED, Streams
 from chassis.runtime import Shared
 
 KEYED = "__keyed__"
@@ -42,9 +43,12 @@ ANONYMOUS = "__anonymous__"
 SERVED_BY_HEADER = "X-Served-By"
 # Where FastAPI keeps the exit stacks of dependencies with `yield`, by their scope.
 FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack"
+# In the scope: an attempt's transient error, and what a dependency with `yield` has raised in its place.
+TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
 SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
+Attempts = Callable[[JsonRequest], Coroutine[Any, Any, Response]]
 T = TypeVar("T")
 EndpointT = TypeVar("EndpointT", bound=Callable[..., Any])
 
@@ -67,7 +71,8 @@ class ServiceRoute(APIRoute):
         endpoint, dependant = super().get_route_handler(), self._included_dependant()
         self._check(dependant)
         keyed = getattr(self.endpoint, KEYED, False)
-        writes, yields = depends_on(dependant, *WRITING), _yields(dependant)
+        yields = _yields(dependant)
+        endpoint = partial(_record_transient, endpoint) if yields else endpoint
         # A shared command runs in another task, and a dependency with `yield` must end in the task that began it.
         shares = keyed and not (getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, _transaction))
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
@@ -94,7 +99,10 @@ class ServiceRoute(APIRoute):
                         return await _alone(request, endpoint, cause, key)
             raise AssertionError("retrying() returns or raises")
 
-        attempts = partial(_read, endpoint, yields=yields) if reads_only else command
+        attempts: Attempts = partial(_read, endpoint, yields=yields) if reads_only else command
+        attempts = partial(_translate_last_error, attempts) if yields else attempts
+        attempts = partial(_limit_streams, attempts) if _is_generator(dependant) and not reads_only else attempts
+        subclassed = type(self) is not ServiceRoute  # it may read or decode any body, before or after this handler
 
         async def admitted(received: Request) -> Response:
             request = JsonRequest(received.scope, received.receive)
@@ -105,11 +113,12 @@ class ServiceRoute(APIRoute):
                 await shared.get(Admission).admit(caller, begins_work=keyed)
             if request.scope["query_string"]:
                 request.keep(parameters.checked(request.query_params))
-            if request.method != "GET":
-                await request.body()  # every attempt needs it, and none should hold a connection while it arrives
+            if subclassed or request.method != "GET":
+                # Every attempt needs it, and none should hold a connection while it arrives.
+                request.set_body(await received.body())
             response = await attempts(request)
             if isinstance(response, StreamingResponse):
-                _prepare_stream(request, response, committed=writes)
+                _prepare_stream(request, response, committed=not reads_only)
             return response
 
         return admitted
@@ -204,13 +213,54 @@ async def _dependencies(request: Request) -> AsyncIterator[None]:
     stack = request.scope[REQUEST_STACK] = AsyncExitStack()
     try:
         yield
-    except BaseException as error:
-        await stack.__aexit__(type(error), error, error.__traceback__)
-        raise
+    except BaseException as error:  # noqa: BLE001  every branch raises
+        original = request.scope.pop(TRANSIENT, error)
+        try:
+            await stack.__aexit__(type(error), error, error.__traceback__)
+            raise
+        except Exception as raised:
+            if transient(raised) or not transient(original):
+                raise
+            request.scope[TRANSLATED] = original, raised
+        raise original from original.__cause__
     else:
         outer.push_async_exit(stack)
     finally:
         request.scope[REQUEST_STACK] = outer
+
+
+async def _record_transient(endpoint: Endpoint, request: Request) -> Response:
+    """Keep a transient error for `_dependencies`, because those of the scope `function` may replace it first."""
+    try:
+        return await endpoint(request)
+    except Exception as error:
+        if transient(error):
+            request.scope[TRANSIENT] = error
+        raise
+
+
+async def _translate_last_error(attempts: Attempts, request: JsonRequest) -> Response:
+    """A dependency's translation of a transient error applies only when no retry is left."""
+    try:
+        return await attempts(request)
+    except Exception as error:
+        original, translated = request.scope.pop(TRANSLATED, (None, None))
+        if error is original:
+            raise translated from error
+        raise
+
+
+async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
+    """Reject a command that is known to stream before it runs. Afterwards it is too late."""
+    streams: Streams = request.app.state.streams
+    if rejection := streams.rejection(_principal(request)):
+        metrics.STREAMS_TOTAL.labels("rejected").inc()
+        return rejection
+    return await attempts(request)
+
+
+def _principal(request: Request) -> str | None:
+    return getattr(request.scope["state"].get("caller"), "principal", None)
 
 
 def _prepare_stream(request: Request, response: StreamingResponse, *, committed: bool) -> None:
@@ -250,6 +300,7 @@ async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *,
     async with _dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:
         request.scope[FUNCTION_STACK] = stack
         request.state.reading = reading
+        reading.caller = _principal(request)
         response = await endpoint(request)
         reading.end_attempt()
         if reading.served_by is not None:

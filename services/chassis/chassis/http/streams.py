@@ -58,10 +58,11 @@ class Streams:
         self._callers[stream.caller] += 1
         metrics.STREAMS_ACTIVE.inc()
 
-    def remove(self, stream: "Stream") -> None:
-        self._open.remove(stream)
-        self._callers -= Counter([stream.caller])
-        metrics.STREAMS_ACTIVE.dec()
+    def discard(self, stream: "Stream") -> None:
+        if stream in self._open:
+            self._open.remove(stream)
+            self._callers -= Counter([stream.caller])
+            metrics.STREAMS_ACTIVE.dec()
 
     def stop(self) -> None:
         """End event streams now, so that their clients reconnect. Abort the others after `drain_seconds`."""
@@ -83,19 +84,17 @@ class Stream:
         self._streams = streams
         self._scope = scope
         self._send = send
-        self._admitted = False
         self._outcome: str | None = None
         self._sending = asyncio.Lock()
         self._tail = EVENT_ENDS[0]  # the last bytes that were sent
         self._heartbeat: asyncio.Task[None] | None = None
 
     async def start(self, message: Message, receive: Receive) -> None:
-        """Send the headers, or a rejection. A command that has committed is never rejected: its client would retry."""
+        """Send the headers, or a rejection. A command that has run is never rejected: its client would retry."""
         if COMMITTED not in self._scope and (rejection := self._streams.rejection(self.caller)):
             self._outcome = "rejected"
             await rejection(self._scope, receive, self._send)
             return
-        self._admitted = True
         self._streams.add(self)
         headers = Headers(raw=list(message.get("headers", ())))
         await self._send(message)
@@ -112,6 +111,7 @@ class Stream:
                 await self._send(message)
                 if not message.get("more_body", False):
                     self._outcome = self._outcome or "completed"
+                    self._streams.discard(self)  # the route may go on with background tasks
                     return
         await asyncio.sleep(0)  # a generator that never waits would block the event loop, also after a disconnect
 
@@ -123,15 +123,15 @@ class Stream:
                 abort()
 
     def close(self) -> None:
-        """Free the stream's slot, after its route has ended."""
+        """Count the outcome after the route has ended, and free the slot of an incomplete stream."""
         if self._heartbeat is not None:
             self._heartbeat.cancel()
-        if self._admitted:
-            self._streams.remove(self)
+        self._streams.discard(self)
         metrics.STREAMS_TOTAL.labels(self._outcome or "disconnected").inc()
 
     async def _complete(self, outcome: str) -> None:
         await self._send({"type": "http.response.body", "body": b""})
+        self._streams.discard(self)
         self._outcome = outcome
 
     async def _beat(self) -> None:
