@@ -50,6 +50,7 @@ class Query(FormerQuery):
         self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # after `release`, runs a read elsewhere
         if TYPE_CHECKING:
             self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
+            self.get_one = session.get_one
 
     async def get(self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
         """The row with this primary key, or `None`.
@@ -59,7 +60,7 @@ class Query(FormerQuery):
         """
         return await self._run(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
 
-    async def get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
+    async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
         """As `get`, but raises `NoResultFound` if there is no such row."""
         if (row := await self.get(entity, ident, **options)) is None:
             raise NoResultFound(f"there is no {entity.__name__} with this primary key")
@@ -152,6 +153,7 @@ class Query(FormerQuery):
 
     if not TYPE_CHECKING:
         execute, scalar, scalars = map(_of_session, ("execute", "scalar", "scalars"))
+        get_one = _get_one
 
 
 class _Reader(NamedTuple):
