@@ -264,3 +264,8 @@ async def test_cancelling_ends_the_charge_under_way(transaction: Transaction) ->
 
 def test_the_table_is_total() -> None:
     assert set(TRANSITIONS) == set(PAIRS)
+
+
+async def test_the_trigger_that_stamps_a_payment_costs_its_batch_no_round_trips(transaction: Transaction) -> None:
+    await transaction.access.connect()
+    assert "payments" not in transaction.access.opaque_tables

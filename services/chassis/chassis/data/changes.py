@@ -174,14 +174,13 @@ class Changes(FormerChanges):
     async def collect(self) -> tuple[list[Write], Iterable[Rule]]:
         """Run the deferred hooks. Returns what is left to write, and the rules to apply before that."""
         writes: list[Write] = []
-        await self._flush()
-        while self._deferred:  # a hook may defer another hook
+        while True:
             hooks, self._deferred = self._deferred, {}
             writes += [write for hook in hooks if (write := await hook(self)) is not None]
-            if self._has_hooks:
-                await self._flush()
-        rules, self._rules = self._rules, {}
-        return [*self._take_writes(), *writes], rules
+            await self._flush()
+            if not self._deferred:  # else a hook, or a listener of the flush, has deferred more
+                rules, self._rules = self._rules, {}
+                return [*self._take_writes(), *writes], rules
 
     @property
     def is_pending(self) -> bool:
@@ -200,6 +199,11 @@ class Changes(FormerChanges):
 
     def _take_writes(self) -> list[Write]:
         return self._buffer.take_writes()
+
+    def seal(self) -> None:
+        """Reject further changes, because the transaction has ended."""
+        self.closed = True
+        self._undo.clear()  # its reference cycles would leave every row to the garbage collector
 
     def _require_open(self) -> None:
         if self.closed:

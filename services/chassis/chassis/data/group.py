@@ -45,7 +45,7 @@ class CommandTransaction(Transaction):
     async def end_reads(self) -> None:
         """Cancel the members' reads in flight, and reject further ones, so that none outlives the transaction."""
         for member in self._opened:
-            member.closed = True
+            member.seal()
         await self._loader.close()
 
     async def write_members(self, members: Sequence[Changes]) -> Refused:

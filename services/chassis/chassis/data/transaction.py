@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mappi
 from contextlib import asynccontextmanager
 from typing import Any
 from uuid import UUID
+from weakref import ref
 
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
@@ -45,7 +46,7 @@ class Transaction(Changes, FormerSession):
         shared: Mapping[type, object],
     ) -> None:
         self.access = SessionAccess(session) if isinstance(session, AsyncSession) else session
-        self.rows = UnitOfWork(self.access, self)
+        self.rows = UnitOfWork(self.access, ref(self))
         self.rollbacks = 0
         self._boundary = boundary
         self._listeners = listeners
@@ -183,6 +184,8 @@ class Transaction(Changes, FormerSession):
     async def write(self) -> None:
         """Write all changes, with the deferred hooks and the rules."""
         self._require_open()
+        if self.rows.in_session:
+            await self._flush()  # its listeners may emit
         if self._deferred:
             self._undo.append(None)
         self.rows.staged, rules = await self.collect()
@@ -248,5 +251,5 @@ class Transaction(Changes, FormerSession):
 
     async def end(self) -> None:
         """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
-        self.closed = True
+        self.seal()
         await self.rows.close()

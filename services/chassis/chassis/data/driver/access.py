@@ -26,10 +26,14 @@ SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": Fa
 SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
-OPAQUE_TABLES = """
+# A trigger without statements and without calls, other than of the clock, can only change its own row.
+OPAQUE_TABLES = r"""
     SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
-        SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal
-        UNION SELECT ev_class FROM pg_rewrite WHERE oid >= 16384)))
+        SELECT ev_class FROM pg_rewrite WHERE oid >= 16384
+        UNION SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal AND NOT EXISTS (
+            SELECT FROM pg_proc WHERE oid = tgfoid AND prosrc ~* 'return new'
+              AND regexp_replace(prosrc, '\m(now|clock_timestamp)\(\)', '', 'gi')
+                  !~* '\(|\m(select|insert|update|delete|merge|truncate|execute|perform|from)\M'))))
 """
 PROBE = text("SELECT 1")
 
@@ -73,8 +77,7 @@ class DriverAccess:
 
     With `autocommit`, each `fetch` is a transaction of its own, and takes only statements that can be `compiled`.
 
-    `opaque_tables` is set by `connect`: views, and tables with triggers or rules. A write may have consequences there
-    that no model shows.
+    `opaque_tables` is set by `connect`: views, and tables whose triggers or rules may use other rows.
     """
 
     def __init__(self, engine: AsyncEngine, *, autocommit: bool = False) -> None:

@@ -127,8 +127,12 @@ def previous_values(row: object) -> Mapping[str, Any]:
     return instance_state(row).committed_state
 
 
-def mark_written(row: object) -> None:
-    instance_state(row)._commit_all(vars(row))
+def mark_stored(row: object) -> None:
+    """Declare that a plain row has the values of its table. `make_transient_to_detached` does more, and is slower."""
+    state, values = instance_state(row), vars(row)
+    state.key = (type(row), (values["id"],), None)
+    if state.modified:
+        state._commit_all(values)
 
 
 def attach_loaded(session: Session, row: object, identity: Any) -> None:

@@ -4,10 +4,11 @@ from collections.abc import Collection, Iterable
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy.orm import make_transient_to_detached
+from sqlalchemy.orm import ClassManager
 from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
+from chassis.data.driver.internals import mark_stored
 from chassis.data.orm import plain
 from chassis.data.orm.rows import Found, Model
 from chassis.data.orm.session import Snapshot
@@ -40,7 +41,7 @@ class Buffer:
             row = self.objects[key] = model.__mapper__.class_manager.new_instance() if known is None else known
             vars(row).update(zip(plain.columns_of(model), record[1:], strict=True))
             if known is None:
-                make_transient_to_detached(row)
+                mark_stored(row)
             elif key in self.used:
                 self.used[key].renew()
 
@@ -87,7 +88,8 @@ class Buffer:
 
     def is_opaque(self, opaque_tables: frozenset[str], *read: Model) -> bool:
         """Whether a model that is read is a view, or a write of the buffer may fire a trigger."""
-        return not opaque_tables.isdisjoint(each.__table__.description for each in (*read, *self._models))
+        tables = (each.__table__.description for each in (*read, *self._models))
+        return bool(opaque_tables) and not opaque_tables.isdisjoint(tables)
 
     def take_writes(self) -> list[Write]:
         """The statements for all pending rows, which count as written from now on."""
@@ -102,5 +104,5 @@ class Buffer:
         """Drop the attributes of these rows that are not stored, such as the value of a `cached_property`."""
         for model, id_ in keys:
             values = getattr(self.objects[model, id_], "__dict__", {})
-            for name in values.keys() - plain.columns_of(model).keys() - {model.__mapper__.class_manager.STATE_ATTR}:
+            for name in values.keys() - plain.columns_of(model).keys() - {ClassManager.STATE_ATTR}:
                 del values[name]

@@ -17,12 +17,11 @@ from uuid import UUID
 import sqlalchemy as sa
 from pydantic_core import to_json
 from sqlalchemy.dialects.postgresql import JSONB
-from sqlalchemy.orm import make_transient_to_detached
 from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
 from chassis.data.driver.compiled import DIALECT
-from chassis.data.driver.internals import mark_written, previous_values
+from chassis.data.driver.internals import mark_stored, previous_values
 from chassis.data.orm.rows import Model
 from chassis.data.orm.session import has_load_listeners
 from chassis.data.writes import RowWrite, Write
@@ -79,10 +78,11 @@ def is_plain(model: Model) -> bool:
 def has_plain_values(row: Aggregate) -> bool:
     """Whether `take_writes` can write this row of a plain model. An SQL expression, for example, is not plain."""
     values, columns = vars(row), columns_of(type(row))
-    names = _changed(row) if instance_state(row).has_identity else columns
-    return all(
-        (value := values.get(name)) is None or columns[name].accepts(value, columns[name].kind) for name in names
-    )
+    for name in previous_values(row) if instance_state(row).key else columns:
+        value, column = values.get(name), columns[name]
+        if value is not None and not column.accepts(value, column.kind):
+            return False
+    return True
 
 
 def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
@@ -95,11 +95,10 @@ def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
             if names := _changed(row):
                 changed = {name: values.get(name) for name in ("id", *names)}
                 texts.setdefault(_update(model, names), []).append(_encoded(changed, columns))
-            mark_written(row)
         else:
             given = _set_defaults(values, columns)
             texts.setdefault(_insert(model, tuple(given)), []).append(_encoded(given, columns))
-            make_transient_to_detached(row)
+        mark_stored(row)
     return [RowWrite(name, sql, {"rows": rows}) for (name, sql), rows in texts.items()]
 
 
@@ -107,7 +106,11 @@ def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
 def columns_of(model: Model) -> dict[str, Column]:
     """The model's columns in the table's sequence; none if one has another type, or a value that is computed."""
     table, columns = model.__table__, {}
-    if table.schema or model.__mapper__.version_id_generator or len(model.__mapper__.primary_key) != 1:
+    if (
+        table.schema
+        or model.__mapper__.version_id_generator
+        or [key.name for key in model.__mapper__.primary_key] != ["id"]
+    ):
         return {}
     column: Any
     for column in table.c:

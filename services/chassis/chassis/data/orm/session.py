@@ -7,6 +7,7 @@
 
 import re
 from collections.abc import Callable, Iterable
+from functools import cache
 from itertools import islice
 from typing import Any, Protocol
 from weakref import WeakKeyDictionary
@@ -18,6 +19,7 @@ from sqlalchemy.orm.attributes import flag_modified, instance_state
 from sqlalchemy.orm.exc import StaleDataError
 from sqlalchemy.schema import sort_tables
 from sqlalchemy.sql import ClauseElement
+from sqlalchemy.types import Indexable, TypeDecorator
 from sqlalchemy.util import await_only, greenlet_spawn
 
 from chassis.compat.values import coerce_values
@@ -62,8 +64,10 @@ class Snapshot:
         self.texts = self._read()
 
     def _read(self) -> dict[str, str]:
-        columns, values = self.row.__mapper__.columns, vars(self.row).items()
-        return {name: repr(value) for name, value in values if isinstance(value, dict | list) and name in columns}
+        values, names = vars(self.row), _containers(self.row.__mapper__)
+        return (
+            {name: repr(values[name]) for name in names if isinstance(values.get(name), dict | list)} if names else {}
+        )
 
     def renew(self, names: Iterable[str] | None = None) -> None:
         """Accept the present values of these attributes, or of all, as stored."""
@@ -76,7 +80,7 @@ class Snapshot:
 
     def flag_changes(self) -> None:
         """Tell SQLAlchemy what was changed."""
-        for name in self.changed():
+        for name in self.changed() if self.texts else ():
             flag_modified(self.row, name)
 
 
@@ -270,6 +274,13 @@ def has_load_listeners(model: Any) -> bool:
     return len(dispatch.load) + len(dispatch.refresh) > 2 * issubclass(model, Base)
 
 
+@cache
+def _containers(mapper: Mapper[Any]) -> list[str]:
+    """The columns that may hold a dict or a list."""
+    return [name for name in _columns(mapper) if isinstance(mapper.columns[name].type, Indexable | TypeDecorator)]
+
+
+@cache
 def _columns(mapper: Mapper[Any]) -> set[str]:
     """The attributes that are stored, unlike those of `column_property`."""
     return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}

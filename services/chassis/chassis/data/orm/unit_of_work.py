@@ -10,7 +10,7 @@ and the objects that it sees, depend on its own code only, never on its batch.
 
 import asyncio
 import re
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from functools import cache
 from itertools import islice
 from typing import Any
@@ -39,9 +39,9 @@ TRANSACTION_STATE = re.compile(r"^\s*(?:SET|CREATE\s+TEMP)|set_config\(", re.IGN
 class UnitOfWork:
     """Loads and writes the rows of the handlers that run in one transaction, one after the other."""
 
-    def __init__(self, access: Access, owner: Owner) -> None:
+    def __init__(self, access: Access, owner: Callable[[], Owner | None]) -> None:
         self._access = access
-        self._owner = owner
+        self._owner = owner  # a weak reference: a cycle would leave every row to the garbage collector
         self._session: TransactionSession | None = None
         self.in_session = False  # whether the current handler has moved to the session
         self.error: Exception | None = None  # of an early write; a handler may have caught it, and another caused it
@@ -69,7 +69,7 @@ class UnitOfWork:
         """The session. The current handler moves there with its rows."""
         if self._session is None:
             joining = "control_fully" if isinstance(self._access, DriverAccess) else "create_savepoint"
-            ours: dict[str, Any] = {"connect": self._connect, "owner": self._owner, "held": self._held}
+            ours: dict[str, Any] = {"connect": self._connect, "owner": self._owner(), "held": self._held}
             self._session = TransactionSession(
                 self._access.engine, expire_on_commit=False, join_transaction_mode=joining, **ours
             )
@@ -105,12 +105,12 @@ class UnitOfWork:
         return bind
 
     def _reject_commit(self, _: Connection) -> None:
-        if self._owner.is_atomic:
+        if (owner := self._owner()) and owner.is_atomic:
             raise RuntimeError("a handler is one transaction, so it must not commit its connection: use `flush`")
 
     def _note_rollback(self, _: Connection) -> None:
-        if self._owner.is_atomic:
-            self._owner.rolled_back()
+        if (owner := self._owner()) and owner.is_atomic:
+            owner.rolled_back()
 
     def _note_statement(self, _: object, __: object, sql: str, *___: object) -> None:
         self._has_state = self._has_state or bool(TRANSACTION_STATE.search(sql))
@@ -159,11 +159,15 @@ class UnitOfWork:
 
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """The row as it is stored now, locked."""
-        if isinstance(id_, UUID) and self._buffers(model):
+        key, buffer = (model, id_), self._buffer
+        # The usual case needs no checks: the handler's first row, which its batch has loaded and nobody has used.
+        is_ready = not self._own and key in buffer.current and key not in buffer.used
+        if not is_ready and isinstance(id_, UUID) and self._buffers(model):
             await self.lock(model, [id_], None)
-            if not self.in_session:
-                self._own[model, id_] = None
-                return self._buffer.use((model, id_))
+            is_ready = not self.in_session
+        if is_ready:
+            self._own[key] = None
+            return buffer.use(key)
         return await self.session().run_sync(self._lock_in_session, model, id_)
 
     def _lock_in_session(self, session: Any, model: type[Aggregate], id_: Any) -> Aggregate | None:
