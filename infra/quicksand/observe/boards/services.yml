@@ -97,16 +97,18 @@ rows:
         (rate(http_server_request_duration_seconds_bucket{service=~"$service",instance=~"$instance"}[5m]))) > 0)
       columns: {route: Route, method: Method, Value: p95}
       needs: requests
+    - title: Ended streams
+      normal: Completed, disconnected by their clients, or ended by a deployment. None has failed or was rejected.
+      unit: suffix:/s
+      queries: sum by (outcome) (rate(http_server_streams_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
     - title: Failing routes
       normal: 0. After five 500s in a row on one route, the edge ejects the instance if enough others serve.
       unit: none
       queries: sum by (service, instance) (http_route_failing{job="services",service=~"$service",instance=~"$instance"})
-      size: [12, 8]
     - title: Transaction retries
       normal: 0, except in a failover, when each command waits for the new primary.
       unit: suffix:/s
       queries: sum by (service) (rate(transaction_retries_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
-      size: [12, 8]
   Resources:
     - title: CPU
       normal: Below one core for each instance, because a process has one event loop.
