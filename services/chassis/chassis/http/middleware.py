@@ -21,6 +21,7 @@ from chassis.http import metrics
 from chassis.http.failures import Failures
 from chassis.http.problems import LATER, of_bug, problem
 from chassis.telemetry import bound, get_logger, tracing
+from chassis.telemetry.metrics import child
 
 CORRELATION_HEADER = b"x-correlation-id"
 CLIENT_LEFT = 499  # nginx's status for it, in metrics and traces only, because no client receives it
@@ -106,7 +107,7 @@ class Exchange:
         self.status, self._route = status, _template(self._scope)
         seconds = time.perf_counter() - self._started
         metrics.HTTP_ACTIVE.dec()
-        metrics.HTTP_DURATION.labels(self._route, self.method, status).observe(seconds, tracing.exemplar())
+        child(metrics.HTTP_DURATION, self._route, self.method, status).observe(seconds, tracing.exemplar())
         self._failures.record(self._scope, self._route, self.method, status)
 
 

@@ -11,6 +11,7 @@ from sqlalchemy.util import await_only
 from chassis.data import metrics
 from chassis.data.driver.internals import Connection, Pool, is_executing
 from chassis.telemetry import get_logger
+from chassis.telemetry.metrics import child
 
 
 class FairPool(Pool):
@@ -35,7 +36,7 @@ class FairPool(Pool):
         try:
             await_only(self._turn())
         finally:
-            metrics.POOL_WAIT.labels(self.logging_name).observe(time.perf_counter() - started)
+            child(metrics.POOL_WAIT, self.logging_name).observe(time.perf_counter() - started)
         try:
             record = super().acquire()
         except BaseException:

@@ -75,7 +75,13 @@ class Buffer:
         return found
 
     def can_write(self, keys: Iterable[Key]) -> bool:
-        return all(row.id == key[1] and plain.has_plain_values(row) for key, row in self.pending(keys).items())
+        """Whether the pending changes of these rows are plain. A change in place always is."""
+        for key in keys:
+            if (snapshot := self.used.get(key)) and instance_state(row := snapshot.row).modified:
+                has_same_id = vars(row).get("id") == key[1]
+                if not (has_same_id and plain.has_plain_values(row)):
+                    return False
+        return True
 
     def affects(self, model: Model, ids: Collection[Any], opaque_tables: frozenset[str]) -> bool:
         """Whether a read of these rows could observe a pending change."""

@@ -78,9 +78,10 @@ def is_plain(model: Model) -> bool:
 def has_plain_values(row: Aggregate) -> bool:
     """Whether `take_writes` can write this row of a plain model. An SQL expression, for example, is not plain."""
     values, columns = vars(row), columns_of(type(row))
+    usual = _usual_types(type(row))
     for name in previous_values(row) if instance_state(row).key else columns:
-        value, column = values.get(name), columns[name]
-        if value is not None and not column.accepts(value, column.kind):
+        value = values.get(name)
+        if not (value is None or type(value) is usual.get(name) or columns[name].accepts(value, columns[name].kind)):
             return False
     return True
 
@@ -121,6 +122,13 @@ def columns_of(model: Model) -> dict[str, Column]:
         encode = kind.dialect_impl(DIALECT).bind_processor(DIALECT) if isinstance(kind, sa.JSON | sa.Enum) else None
         columns[column.name] = Column(kind, ACCEPTS[type(kind)], encode, default and default.arg)
     return columns
+
+
+@cache
+def _usual_types(model: Model) -> dict[str, type]:
+    """By column: a type all of whose values are plain."""
+    kinds = {name: column.kind for name, column in columns_of(model).items()}
+    return {name: kind.python_type for name, kind in kinds.items() if kind.python_type in (int, str, bool, UUID)}
 
 
 @cache

@@ -61,7 +61,7 @@ class Snapshot:
 
     def __init__(self, row: Any) -> None:
         self.row = row
-        self.texts = self._read()
+        self.texts = self._read() if instance_state(row).key else {}  # a new row is written whole
 
     def _read(self) -> dict[str, str]:
         values, names = vars(self.row), _containers(self.row.__mapper__)
