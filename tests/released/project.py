@@ -40,6 +40,7 @@ def make(clone: Path, commit: str) -> None:
     run(clone.parent, "git", "clone", "--quiet", "--no-checkout", str(CHECKOUT), str(clone))
     run(clone, "git", "checkout", "--quiet", "-b", "mine", commit)
     with_environment(clone)
+    run(clone, "make", "tools")  # puts the clone's packages on the path
     page, service = _page(clone, "how-to/services.md", "your-own-service.md"), clone / "services" / "shipping"
     new_service = examples.command(("make new-service", "quicksand new-service"), page)
     run(clone, *([] if new_service[0] == "make" else [".venv/bin/python", "-m"]), *new_service)
