@@ -10,6 +10,7 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from alembic.script import Script
 
+from chassis.schema import chassis_migrations
 from chassis.schema.migrations import _scripts
 from quicksand.base.services import SERVICES
 
@@ -19,6 +20,7 @@ MIGRATIONS = {
     for service in SERVICES
     for script in reversed(list(_scripts(service).walk_revisions()))
 }
+OF_CHASSIS = {f"chassis {migration.name}": migration.sql for migration in chassis_migrations.known()}
 # What reads or writes a whole table while it is locked.
 SLOW = {
     r"CREATE (UNIQUE )?INDEX (?!IF NOT EXISTS)": "make it CONCURRENTLY before the job, and write IF NOT EXISTS here",
@@ -47,7 +49,8 @@ def slow(statements: str) -> list[str]:
 
 def test_landed_migrations_are_as_they_were() -> None:
     landed = {name: digest for digest, name in (line.split("  ") for line in LANDED.read_text().splitlines())}
-    found = {name: hashlib.sha256(sql(script).encode()).hexdigest() for name, script in MIGRATIONS.items()}
+    statements = {name: sql(script) for name, script in MIGRATIONS.items()} | OF_CHASSIS
+    found = {name: hashlib.sha256(each.encode()).hexdigest() for name, each in statements.items()}
     changed = [name for name, digest in landed.items() if found.get(name) != digest]
     assert not changed, "a database may have it: undo the edit, and write a new migration"
     released = {name.split()[0] for name in landed}  # the shop's services, and not yours
@@ -58,6 +61,10 @@ def test_landed_migrations_are_as_they_were() -> None:
 @pytest.mark.parametrize("name", [name for name, script in MIGRATIONS.items() if script.down_revision])
 def test_a_migration_locks_no_table_for_long(name: str) -> None:
     assert slow(sql(MIGRATIONS[name])) == []
+
+
+def test_the_chassis_migrations_lock_no_table_for_long() -> None:
+    assert slow("".join(OF_CHASSIS.values())) == []
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from chassis.data.database import Database
 from chassis.data.ids import uuid7
 from chassis.data.settings import DatabaseSettings
 from chassis.messaging.broker import Publisher
-from chassis.schema import create_chassis_tables
+from chassis.schema import chassis_migrations, create_chassis_tables
 from chassis.testing.databases import _recreate, settings_at
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, passwords
@@ -76,6 +76,7 @@ async def database_name(stack: Stack, socket: Path, new_database: Callable[[str]
 def _create_tables(connection: Connection) -> None:
     with Operations.context(MigrationContext.configure(connection)):
         create_chassis_tables()
+    chassis_migrations.apply(connection)
     for statement in TABLES.split(";\n"):
         connection.execute(text(statement))
 

@@ -22,7 +22,7 @@ from alembic.migration import MigrationContext
 from alembic.operations import ops
 
 from chassis.data.orm.registries import registry_of
-from chassis.schema import migrations, tables
+from chassis.schema import chassis_migrations, migrations, tables
 from chassis.testing import databases
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -33,7 +33,11 @@ from quicksand.dev.scaffold.differences import DIALECT, Differences, stored_as
 from quicksand.runtimes.native.temporary import temporary_postgres
 
 NOT_IMPORTED = ("app", "__main__", "migrations")  # they run something, or have no model
-CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", tables.TABLES), "applied_migrations", "alembic_version"}
+CHASSIS_SQL = tables.TABLES + "".join(migration.sql for migration in chassis_migrations.known())
+CHASSIS_TABLES = {
+    *re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?(\w+)", CHASSIS_SQL),
+    *("alembic_version", "applied_migrations", "chassis_migrations"),
+}
 PARTITIONS = sa.text("SELECT relname FROM pg_class WHERE relispartition")
 MAX_DESCRIPTION = 110  # characters: it is the first line of the file
 TEMPLATE = '''"""{description}"""

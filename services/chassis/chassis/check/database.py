@@ -14,7 +14,7 @@ from chassis.data.connect import DENIALS, PLANNER, Connector, Node, role_of
 from chassis.data.consistency import written
 from chassis.data.database import POOLS
 from chassis.data.errors import DRIVER_ERRORS
-from chassis.schema import migrations
+from chassis.schema import chassis_migrations, migrations
 
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
@@ -124,6 +124,13 @@ async def _run(checks: "list[_Check]") -> list[Finding]:
     return findings
 
 
+async def _applied(session: Session, statement: str) -> list[tuple[str, Any]]:
+    try:
+        return [(row[0], row[1]) for row in await session.fetch(statement)]
+    except asyncpg.UndefinedTableError:
+        return []
+
+
 class _Check:
     """The check of one node."""
 
@@ -224,12 +231,10 @@ class _Check:
         return [f"{self._settings.user} has {', '.join(f'{name} = {now[name]}' for name in wrong)}"] if wrong else []
 
     async def _schema(self, session: Session) -> Finding:
+        applied = await _applied(session, migrations.APPLIED.text)
+        of_chassis = dict(await _applied(session, chassis_migrations.APPLIED.text))
         try:
-            applied = [(row[0], row[1]) for row in await session.fetch(migrations.APPLIED.text)]
-        except asyncpg.UndefinedTableError:
-            applied = []
-        try:
-            waiting = migrations.waits_for(self._service, applied)
+            waiting = migrations.waits_for(self._service, applied, of_chassis)
         except migrations.NotMigratedError as error:
             return Finding(ok=False, sentence=str(error))
         state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"

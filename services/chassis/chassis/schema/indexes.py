@@ -14,7 +14,7 @@ from sqlalchemy import text
 
 from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
-from chassis.schema import metrics
+from chassis.schema import chassis_migrations, metrics
 from chassis.schema.migrations import _scripts
 from chassis.telemetry import get_logger
 
@@ -29,6 +29,7 @@ MISSING = text("""
     SELECT name FROM unnest(CAST(:names AS text[])) AS name
     WHERE NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid)
       AND (SELECT revision FROM applied_migrations ORDER BY position DESC LIMIT 1) = :revision
+      AND NOT EXISTS (SELECT FROM chassis_migrations WHERE name <> ALL(CAST(:of_chassis AS text[])))
 """)
 
 
@@ -43,7 +44,7 @@ class Index:
 
 
 def rendered(service: str) -> tuple[str, str]:
-    """The SQL of all the service's migrations, and the name of the last one. Raises whatever a migration raises."""
+    """The SQL of all migrations, and the name of the service's last one. Raises whatever a migration raises."""
     sql = io.StringIO()
     context = MigrationContext.configure(
         dialect_name="postgresql",
@@ -54,6 +55,7 @@ def rendered(service: str) -> tuple[str, str]:
     with Operations.context(context):
         for migration in reversed(migrations):
             migration.module.upgrade()
+    sql.writelines(each.sql for each in chassis_migrations.known())
     return sql.getvalue(), migrations[0].revision
 
 
@@ -90,6 +92,7 @@ class Indexes(Looping):
         self._service = service
         self._indexes: list[Index] = []
         self._revision = ""
+        self._of_chassis = [migration.name for migration in chassis_migrations.known()]
         self.loops = [Loop("indexes", self.compare, self.interval_seconds)]
 
     def join(self, shared: Shared) -> None:
@@ -106,7 +109,8 @@ class Indexes(Looping):
 
     async def compare(self) -> None:
         """Ask the primary once."""
-        asked = {"names": [index.name for index in self._indexes], "revision": self._revision}
+        names = [index.name for index in self._indexes]
+        asked = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
         missing = {row.name for row in await self._database.poll(MISSING, asked)}
         for index in self._indexes:
             metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)

@@ -4,6 +4,7 @@ Each migration declares the oldest code that works with it, by that code's last 
 migration that only adds something (*expand*) names an old one. Then releases can be rolled out instance by instance,
 and rolled back. A migration that removes something (*contract*) declares nothing: only code that has it works with it.
 The table `applied_migrations` holds these declarations for older code, which lacks the migration's file.
+The same job applies the chassis' own migrations (`chassis.schema.chassis_migrations`).
 """
 
 import asyncio
@@ -14,7 +15,7 @@ from alembic.config import Config
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from alembic.script import ScriptDirectory
-from sqlalchemy import text
+from sqlalchemy import TextClause, text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
@@ -23,7 +24,7 @@ from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import first_format
+from chassis.schema import chassis_migrations, first_format
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
@@ -47,7 +48,7 @@ WRITE_DOWN = text("""
 TABLES = text("""
     SELECT relname FROM pg_class
     WHERE relnamespace = CAST('public' AS regnamespace) AND relkind IN ('r', 'p')
-      AND relname NOT IN ('applied_migrations', 'alembic_version')
+      AND relname NOT IN ('applied_migrations', 'alembic_version', 'chassis_migrations')
       AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
     ORDER BY relname
 """)
@@ -157,8 +158,13 @@ def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | Non
     scripts = _scripts(service)
     code = _revisions(scripts)
     applied = [(row.revision, row.compatible_from) for row in connection.execute(APPLIED)]
+    of_chassis = chassis_migrations.applied_in(connection)
+    _refuse_newer_chassis(service, of_chassis)
+    if while_serving and applied and (left := chassis_migrations.needs_downtime(of_chassis)):
+        return f"chassis/{left}"
     if list(code)[-1] in dict(applied):
         _refuse_unless_compatible(service, list(code)[-1], applied)
+        chassis_migrations.apply(connection)
         return None
     missing = scripts._upgrade_revs  # noqa: SLF001  Alembic itself uses it, but only with an `env.py`
     migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: missing("head", heads)})
@@ -173,6 +179,7 @@ def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | Non
         migrations.run_migrations()
     for revision, compatible_from in code.items():
         connection.execute(WRITE_DOWN, {"revision": revision, "compatible_from": compatible_from})
+    chassis_migrations.apply(connection)
     return None
 
 
@@ -232,6 +239,14 @@ def _refuse_unless_compatible(service: str, wanted: str, applied: list[tuple[str
             )
 
 
+def _refuse_newer_chassis(service: str, applied: chassis_migrations.Applied) -> None:
+    if name := chassis_migrations.needs_newer_code(applied):
+        raise NotMigratedError(
+            f"the database of '{service}' has migration chassis/{name}, which this chassis cannot work with:"
+            f" start a newer version of the {service} service"
+        )
+
+
 async def check_migrated(database: Database, service: str) -> None:
     """Raise `NotMigratedError` unless the database has the code's schema, or a newer compatible one.
 
@@ -240,31 +255,37 @@ async def check_migrated(database: Database, service: str) -> None:
     """
     try:
         async with asyncio.timeout(CHECK_SECONDS):
-            applied = await _applied(database, service)
+            applied = await _applied(database, service, APPLIED)
+            of_chassis = dict(await _applied(database, service, chassis_migrations.APPLIED))
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
     except TimeoutError:
         silent = TimeoutError(f"the database of '{service}' has not responded within {CHECK_SECONDS:.0f} s")
         raise NoDatabaseError(silent, "database_password") from None
-    if wanted := waits_for(service, applied):
+    if wanted := waits_for(service, applied, of_chassis):
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
 
 
-def waits_for(service: str, applied: list[tuple[str, str]]) -> str | None:
-    """The code's last migration, unless it is applied. Raises `NotMigratedError` if a later one needs newer code."""
+def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:
+    """The last pending migration of the service, or else of the chassis.
+
+    Raises `NotMigratedError` if an applied one needs newer code.
+    """
+    _refuse_newer_chassis(service, of_chassis)
     wanted = list(revisions(service))[-1]
     if wanted not in dict(applied):
         return wanted
     _refuse_unless_compatible(service, wanted, applied)
-    return None
+    pending = chassis_migrations.pending(of_chassis)
+    return f"chassis/{pending[-1].name}" if pending else None
 
 
-async def _applied(database: Database, service: str) -> list[tuple[str, str]]:
+async def _applied(database: Database, service: str, statement: TextClause) -> list[tuple[str, Any]]:
     async with database.query("primary") as session:
         try:
-            return [(row.revision, row.compatible_from) for row in await session.execute(APPLIED)]
+            return [(row[0], row[1]) for row in await session.execute(statement)]
         except ProgrammingError as error:
             if getattr(error.orig, "sqlstate", None) == UNDEFINED_TABLE:
                 return []

@@ -1,4 +1,4 @@
-"""The chassis' tables, which each service's first migration creates.
+"""The chassis' tables, as each service's first migration creates them. `chassis.schema.versions` has later changes.
 
 `outbox` and `inbox` are range-partitioned by their UUIDv7 ids, with one partition per day. A redelivered event finds
 its row in the same partition, and old days are dropped instead of deleted row by row. A service's role may not create

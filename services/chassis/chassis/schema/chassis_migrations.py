@@ -1,0 +1,76 @@
+"""Applies the migrations in `chassis.schema.versions`, which change what `create_chassis_tables` has created.
+
+They are no part of a service's Alembic history, so a new chassis needs no new file in the service. The table
+`chassis_migrations` records them.
+"""
+
+import importlib
+import pkgutil
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from sqlalchemy import Connection, text
+
+from chassis.schema import versions
+
+APPLIED_TABLE = """
+    CREATE TABLE IF NOT EXISTS chassis_migrations (
+        name text PRIMARY KEY,
+        compatible_from text,
+        applied_at timestamptz NOT NULL DEFAULT now()
+    )
+"""
+APPLIED = text("SELECT name, compatible_from FROM public.chassis_migrations ORDER BY name")
+RECORD = text("INSERT INTO chassis_migrations (name, compatible_from) VALUES (:name, :compatible_from)")
+
+Applied = Mapping[str, str | None]  # `compatible_from` by name
+
+
+@dataclass(frozen=True)
+class Migration:
+    """Only code that has the migration `compatible_from` works with this one. With `None`, all code does."""
+
+    name: str
+    statements: tuple[str, ...]
+    compatible_from: str | None = None
+
+    @property
+    def sql(self) -> str:
+        return "".join(f"{statement.strip()};\n" for statement in self.statements)
+
+
+def known() -> list[Migration]:
+    """This code's migrations, sorted by name."""
+    names = sorted(module.name for module in pkgutil.iter_modules(versions.__path__))
+    modules = {name: importlib.import_module(f"{versions.__name__}.{name}") for name in names}
+    return [Migration(name, each.STATEMENTS, getattr(each, "COMPATIBLE_FROM", None)) for name, each in modules.items()]
+
+
+def pending(applied: Applied) -> list[Migration]:
+    """This code's migrations that the database lacks."""
+    return [migration for migration in known() if migration.name not in applied]
+
+
+def needs_newer_code(applied: Applied) -> str | None:
+    """The first applied migration with which this code cannot work."""
+    satisfied = {None, *(migration.name for migration in known())}
+    return next((name for name, compatible_from in applied.items() if compatible_from not in satisfied), None)
+
+
+def needs_downtime(applied: Applied) -> str | None:
+    """The first pending migration with which the code of the applied ones could not work."""
+    return next((each.name for each in pending(applied) if each.compatible_from not in {None, *applied}), None)
+
+
+def applied_in(connection: Connection) -> Applied:
+    """The database's migrations. Creates their table if it is missing."""
+    connection.execute(text(APPLIED_TABLE))
+    return {row.name: row.compatible_from for row in connection.execute(APPLIED)}
+
+
+def apply(connection: Connection) -> None:
+    """Apply the pending migrations in the caller's transaction."""
+    for migration in pending(applied_in(connection)):
+        for statement in migration.statements:
+            connection.exec_driver_sql(statement)
+        connection.execute(RECORD, {"name": migration.name, "compatible_from": migration.compatible_from})

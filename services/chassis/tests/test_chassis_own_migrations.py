@@ -1,0 +1,84 @@
+"""The chassis' migrations reach a service through its migration job, with no file in the service."""
+
+import asyncio
+from collections.abc import AsyncIterator
+
+import pytest
+from chassis_kit import connected
+from sqlalchemy.exc import ProgrammingError
+
+from chassis.data import Database, DatabaseSettings
+from chassis.schema import chassis_migrations
+from chassis.schema.chassis_migrations import Migration
+from chassis.schema.migrations import MigrationPendingError, NotMigratedError, check_migrated, upgrade
+from chassis.testing.databases import _recreate, settings_at
+
+TODAY = chassis_migrations.known()
+EXPAND = Migration("9001_note", ("ALTER TABLE parked ADD COLUMN note text DEFAULT '100% :plain'",))
+CONTRACT = Migration("9002_no_tries", ("ALTER TABLE suspects DROP COLUMN tries",), compatible_from=EXPAND.name)
+
+
+class Deployment:
+    """A database, and code that has the chassis' migrations in `code`."""
+
+    def __init__(self, settings: DatabaseSettings) -> None:
+        self.settings = settings
+        self.database = Database(settings)
+        self.code: list[Migration] = []
+
+    async def migrate(self, *, while_serving: bool = False) -> str | None:
+        return await asyncio.to_thread(upgrade, "maker", Database(self.settings), while_serving=while_serving)
+
+    async def start(self) -> None:
+        await check_migrated(self.database, "maker")
+
+
+@pytest.fixture
+async def deployment(database_address: str, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Deployment]:
+    """Its database has all the service's migrations, from a chassis that had none."""
+    deployment = Deployment(settings_at(database_address, "test_own_migrations"))
+    monkeypatch.setattr(chassis_migrations, "known", lambda: deployment.code)
+    await _recreate(deployment.settings)
+    await deployment.migrate()
+    async with connected(deployment.settings) as sql:
+        await sql.execute("DROP TABLE chassis_migrations")
+    yield deployment
+    await deployment.database.close()
+
+
+async def test_new_code_waits_for_the_job_and_older_code_keeps_working(deployment: Deployment) -> None:
+    deployment.code = [*TODAY, EXPAND]
+    with pytest.raises(MigrationPendingError, match=r"needs chassis/9001_note: run python -m chassis migrate maker"):
+        await deployment.start()
+    assert list(await asyncio.gather(deployment.migrate(while_serving=True), deployment.migrate())) == [None, None]
+    await deployment.start()
+    deployment.code = TODAY
+    await deployment.migrate()
+    await deployment.start()
+
+
+async def test_a_contraction_waits_for_its_expansion_and_rejects_older_code(deployment: Deployment) -> None:
+    deployment.code = [EXPAND, CONTRACT]
+    assert await deployment.migrate(while_serving=True) == "chassis/9002_no_tries"
+    deployment.code = [EXPAND]
+    with pytest.raises(MigrationPendingError):
+        await deployment.start()
+    await deployment.migrate()
+    deployment.code = [EXPAND, CONTRACT]
+    assert await deployment.migrate(while_serving=True) is None
+    deployment.code = [EXPAND]
+    await deployment.start()
+    deployment.code = []
+    for step in (deployment.start, deployment.migrate):
+        with pytest.raises(NotMigratedError, match=r"has migration chassis/9002_no_tries, .* start a newer version"):
+            await step()
+
+
+async def test_a_migration_that_fails_leaves_nothing_of_itself(deployment: Deployment) -> None:
+    deployment.code = [Migration(EXPAND.name, (*EXPAND.statements, "DROP TABLE nothing"))]
+    with pytest.raises(ProgrammingError):
+        await deployment.migrate()
+    deployment.code = [EXPAND]
+    await deployment.migrate()
+    async with connected(deployment.settings) as sql:
+        assert await sql.fetch("SELECT note FROM parked") == []
