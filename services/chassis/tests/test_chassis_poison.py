@@ -55,15 +55,33 @@ async def test_a_malformed_message_is_parked_once_and_its_neighbours_are_handled
     assert await sql.fetchval("SELECT count(*) FROM quarantine") == 0
 
 
+@pytest.mark.parametrize(
+    "body",
+    [
+        b'{"id":7}',
+        b'{"n":' + b"9" * 5000 + b"}",
+        b"[" * 300 + b"]" * 300,
+        b'{"a":"\\ud800"}',
+        b'{"a":"\xff"}',
+        b'{"a":}',
+    ],
+    ids=["no envelope", "a huge number", "deep", "surrogate", "no text", "no json"],
+)
 async def test_a_malformed_event_is_parked_without_the_others_of_its_message(
-    database: Database, settings: SettingsOf, broker: Broker, partition: str, sql: Sql, listening: Listening
+    database: Database,
+    settings: SettingsOf,
+    broker: Broker,
+    partition: str,
+    sql: Sql,
+    listening: Listening,
+    body: bytes,
 ) -> None:
     before, after = said("before", "after")
-    await broker.put_together(partition, before, b'{"id":7}', after)
+    await broker.put_together(partition, before, body, after)
     async with working(listening.consumer, database, settings(), partition):
         await eventually(lambda: is_noted(sql, ["before", "after"]))
     assert await broker.ready(partition) == 0
-    assert [bytes(row["body"]) for row in await sql.fetch("SELECT body FROM parked")] == [b'{"id":7}']
+    assert [bytes(row["body"]) for row in await sql.fetch("SELECT body FROM parked")] == [body]
 
 
 @pytest.mark.parametrize("digits", [15, 18], ids=["microseconds", "nanoseconds"])

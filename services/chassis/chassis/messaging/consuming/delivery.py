@@ -12,10 +12,11 @@ from pydantic_core import to_json
 from chassis.data import Database
 from chassis.data.database import retrying
 from chassis.messaging.broker import EXCHANGE
+from chassis.messaging.consuming.splitting import elements
 from chassis.messaging.events import Contract, Envelope, MalformedEventError
 from chassis.messaging.link import UNDECODABLE
 from chassis.messaging.parked.parking import Parked, park
-from chassis.messaging.publishing.message import events_in
+from chassis.messaging.publishing.message import SEVERAL, events_in
 
 SUSPICIOUS_REDELIVERIES = 2  # from then on attempts are counted, because the event may kill its process (`suspects`)
 
@@ -36,7 +37,10 @@ class Delivery:
     @classmethod
     def all_in(cls, message: DeliveredMessage, contract: Contract, vhost: str) -> list[Self]:
         """A message's events: at least one. One that its publisher may not publish there is malformed, too."""
-        *earlier, latest = events_in(message.body, message.header.properties.content_type)
+        content_type = message.header.properties.content_type
+        *earlier, latest = events_in(message.body, content_type)
+        if content_type == SEVERAL and isinstance(latest, bytes):  # the batch cannot be parsed as a whole
+            *earlier, latest = elements(latest)
         events = [cls._of(message, event, contract, vhost, last=False) for event in earlier]
         return [*events, cls._of(message, latest, contract, vhost, last=True)]
 

@@ -1,0 +1,24 @@
+"""Splits a JSON array without parsing its elements.
+
+The parser rejects a whole batch for one element: a number of over 4,300 digits, 200 levels of nesting, invalid Unicode.
+"""
+
+import re
+
+TOKEN = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)  # a string, or punctuation
+
+
+def elements(array: bytes) -> list[bytes]:
+    """The text of each element. If brackets or quotes are unbalanced, or there is only one, it is the whole text."""
+    text = array.strip()
+    if not (text.startswith(b"[") and text.endswith(b"]")):
+        return [array]
+    found, start, depth = [], 1, 0
+    for token in TOKEN.finditer(text):
+        depth += (token[0] in b"[{") - (token[0] in b"]}")
+        if depth == 0:
+            return [*found, text[start:-1].strip()] if found and token.end() == len(text) else [array]
+        if depth == 1 and token[0] == b",":
+            found.append(text[start : token.start()].strip())
+            start = token.end()
+    return [array]
