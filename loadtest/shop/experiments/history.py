@@ -72,8 +72,10 @@ REMOVE = {
     "notification": "DELETE FROM notifications WHERE kind = 'past'; DELETE FROM effects WHERE kind = 'past';",
 }
 DROP_DAYS = """
-    SELECT drop_day(parent, CAST(current_date - n AS date))
-    FROM unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(1, 7) AS n;
+    DO $$ BEGIN EXECUTE (
+        SELECT 'DROP TABLE IF EXISTS ' || string_agg(parent || to_char(current_date - n, '_YYYYMMDD'), ', ')
+        FROM unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(1, 7) AS n
+    ); END $$;
 """
 
 

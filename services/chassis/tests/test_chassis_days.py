@@ -13,10 +13,10 @@ from chassis_kit import Sql, make_days
 from quicksand.runtimes.native import Stack
 
 FIRST = date(2031, 3, 1)
-INBOX = "INSERT INTO inbox (id, source, type, subject, sequence) VALUES ($1, 's', 't', $1, 1)"
+INBOX = "INSERT INTO inbox (id, source, type, subject, sequence, handled_at) VALUES ($1, 's', 't', $1, 1, '2001-01-01')"
 OUTBOX = (
     "INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)"
-    " VALUES ($1, 0, 't', $1, 1, '{}', $1, CASE WHEN $2 THEN now() END)"
+    " VALUES ($1, 0, 't', $1, 1, '{}', $1, CASE WHEN $2 THEN date '2001-01-01' END)"
 )
 
 

@@ -123,7 +123,7 @@ async def test_what_missed_its_day_is_dropped_too_unless_it_is_not_published(dat
     for id_, published in enumerate((True, False), start=1):
         await sql.execute(
             "INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)"
-            " VALUES ($1, 0, 't', $1, 1, '{}', $1, CASE WHEN $2 THEN now() END)",
+            " VALUES ($1, 0, 't', $1, 1, '{}', $1, CASE WHEN $2 THEN date '2001-01-02' END)",
             *(UUID(int=id_), published),
         )
     await maintenance_of(database)._maintain()
@@ -140,13 +140,13 @@ async def test_a_day_with_an_event_that_is_not_published_is_kept(database: Datab
     for day, published in ((1, False), (2, True)):
         await sql.execute(
             "INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)"
-            " SELECT id, 0, 't', id, 1, '{}', id, CASE WHEN $2 THEN now() END"
+            " SELECT id, 0, 't', id, 1, '{}', id, CASE WHEN $2 THEN date '2001-01-02' END"
             " FROM day_floor(make_date(2001, 1, $1)) AS id",
             *(day, published),
         )
     await maintenance_of(database)._maintain()
     assert await _days_of(sql, 2001) == ["outbox_20010101"]
-    await sql.execute("UPDATE outbox SET published_at = now()")
+    await sql.execute("UPDATE outbox SET published_at = '2001-01-02'")
     await maintenance_of(database)._maintain()
     assert await _days_of(sql, 2001) == []
 

@@ -25,6 +25,7 @@ BEGIN = f"""
     PERFORM pg_advisory_xact_lock(hashtext('days'));
     PERFORM set_config('synchronous_commit', 'off', true), set_config('lock_timeout', '{LOCK_MILLISECONDS}ms', true);
 """
+# As the first migration creates them. `chassis.schema.versions` replaces `drop_day`.
 FUNCTIONS = (
     """
 CREATE FUNCTION day_floor(day date) RETURNS uuid LANGUAGE sql IMMUTABLE AS $$
@@ -93,16 +94,21 @@ OLD = text("""
 """)
 MAKE_DAY = text("SELECT make_day(:parent, :day)")
 DROP_DAY = text("SELECT drop_day(:parent, :day)")
-# What fell into the default partitions because its day was missing.
-OF_AN_OLD_DAY = "id < day_floor(CAST(current_date - CAST(:days AS int) AS date))"
+# The default partitions have the rows whose day was missing, and in the inbox those whose id is no UUIDv7.
+FIRST_KEPT = "current_date - CAST(:days AS int)"
 DROP_STRAYS = (
-    deletion("outbox_default", f"published_at IS NOT NULL AND {OF_AN_OLD_DAY}"),
-    deletion("inbox_default", OF_AN_OLD_DAY),
+    deletion("outbox_default", f"id < day_floor({FIRST_KEPT}) AND published_at < {FIRST_KEPT}"),
+    deletion(
+        "inbox_default",
+        f"handled_at < {FIRST_KEPT} AND NOT EXISTS (SELECT FROM parked WHERE parked.id = inbox_default.id)",
+    ),
 )
 
 
 async def keep_days(database: Database, *, outbox: int, inbox: int) -> None:
-    """Create the partitions of the next days, and drop those that are older than so many days and fully published.
+    """Create the partitions of the next days, and drop what was published or handled more than so many days ago.
+
+    A day is dropped as a whole, when that holds for all its events, and none of them is parked.
 
     Every instance calls this. A step does nothing if another instance was first. If a table is too busy, its day is
     skipped until the next call.
