@@ -37,6 +37,7 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     ANALYZE handled;
     UPDATE outbox SET published_at = NULL
     WHERE type = ANY('{{{types}}}') AND published_at IS NOT NULL AND created_at >= :'since'
+      AND created_at > (SELECT at FROM heartbeat) - interval '28 days'  -- the inbox may have forgotten older ones
       AND NOT EXISTS (SELECT FROM handled WHERE handled.id = outbox.id);
     \connect postgres
 \endif
@@ -53,7 +54,7 @@ SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
     \connect postgres
 \endif
 """
-MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM applied_migrations"
+MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # runtimes
 UNCHANGED = "the databases are as they were"
 RESUME = "start the Postgres nodes that quicksand status shows as stopped, and repeat the restore"
@@ -92,10 +93,12 @@ def _reject_existing(copy: Stack, delete: str) -> None:
 
 def migrated_since(stack: Stack, moment: datetime) -> list[str]:
     """The services whose live database has had a migration after this moment, as far as it can be read."""
+    tables = ("applied_migrations", "chassis_migrations")  # an older database lacks the second
+    queries = [MIGRATED_SINCE.format(moment=moment.isoformat(), table=table) for table in tables]
     found = []
     for name, service in SERVICES.items():
         with suppress(StackError):
-            if stack.sql(MIGRATED_SINCE.format(moment=moment.isoformat()), service.database).strip() == "t":
+            if any(stack.sql(query, service.database).strip() == "t" for query in queries):
                 found.append(name)
     return found
 
