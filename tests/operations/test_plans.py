@@ -8,6 +8,7 @@ import asyncio
 import importlib
 import json
 import pkgutil
+import re
 from collections.abc import Awaitable, Callable, Iterator
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -57,7 +58,11 @@ ROWS = {
     "timers (aggregate_id, kind, payload, correlation_id, due_at, next_attempt_at)": (
         "key(n), 'x', '{}', key(n), now(), now() + INTERVAL '1 day' * CAST(done IS NOT NULL AS int)"
     ),
-    "parked (id, source, type, subject, body, reason)": "key(n), 'x', 'x', key(n), '', ''",
+    "parked (id, source, type, subject, body, reason, state, failure_kind, retry_at)": (
+        "key(n), 'x', 'x', key(n), '', '', CASE WHEN done IS NULL THEN 'retrying' ELSE 'dead' END, 'x',"
+        " CASE WHEN done IS NULL THEN now() END"
+    ),
+    "quarantine (subject)": "key(n)",
     "invalidations (cache, key, version)": "'x', CAST(n AS text), 1",
     "products (sku, name, price_cents, currency, version)": "CAST(n AS text), 'x', 1, 'EUR', 1",
     "stock (sku, stocked, available, reserved, sold)": "CAST(n AS text), 1, 1, 0, 0",
@@ -80,7 +85,8 @@ NAMED = {
     "room": 32,
     "batch": 100,
     "last": 20,
-    "retried": "",
+    "kind": "x",
+    "state": "retrying",
     "window": 20,
     "lost_at": datetime(2999, 1, 1, tzinfo=UTC),
     "parent": "outbox",
@@ -105,7 +111,9 @@ def statements(*packages: str) -> Iterator[tuple[str, ClauseElement]]:
     known = set()
     for package in packages:
         for found in pkgutil.walk_packages(importlib.import_module(package).__path__, f"{package}."):
-            if found.name.rpartition(".")[2] in ("app", "__main__", "env") or "migrations" in found.name:
+            if found.name.rpartition(".")[2] in ("app", "__main__", "env") or re.search(
+                "migrations|versions", found.name
+            ):
                 continue  # importing these runs something
             for name, held in vars(importlib.import_module(found.name)).items():
                 for each in held if isinstance(held, tuple) else (held,):

@@ -37,8 +37,15 @@ JOINED = f"""
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 Node = dict[str, Connection]  # by service
 
-# How the chassis begins the reason of a row in `parked` that needs no person.
-RETRYING, BEHIND = "retrying: ", "waits behind"
+# The table `parked`, with its `state`: retrying, waiting or dead. A database of version 1.1 lacks that column and
+# `failing_since`. There, Postgres finds these names in the outer query.
+PARKED_ROWS = """(
+    SELECT found.* FROM parked AS stored,
+        LATERAL (SELECT CASE WHEN reason ^@ 'retrying: ' THEN 'retrying' WHEN reason ^@ 'waits behind' THEN 'waiting'
+                             ELSE 'dead' END AS state, parked_at AS failing_since) AS derived,
+        LATERAL (SELECT id, position, type, subject, state, failing_since,
+                        regexp_replace(reason, '^retrying: ', '') AS reason FROM (SELECT stored.*) AS own) AS found
+) AS parked"""
 
 KEPT_DAYS = 6  # services drop published events after seven days: one day less, because midnight may pass meanwhile
 TODAY = "SELECT current_date"

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 
 from quicksand.base.project import PROJECT
 from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, declared
-from quicksand.clients.database import BEHIND, INBOX_EVENTS, RETRYING, Node, from_each, kept_since, with_timers
+from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
 from quicksand.verify.report import Result
 
@@ -33,13 +33,13 @@ DUE = """
     SELECT count(*) FROM timers
     WHERE due_at <= now() AND (kind <> ALL($1::text[]) OR error IS NOT NULL OR due_at < now() - interval '5 seconds')
 """
-RETRIED = """
+RETRIED = f"""
     SELECT count(*) FROM (
-        SELECT FROM parked GROUP BY subject
-        HAVING bool_and(reason ^@ ANY($2))
+        SELECT FROM {PARKED_ROWS} GROUP BY subject
+        HAVING bool_and(state <> 'dead')
            AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
     ) AS subjects
-"""
+"""  # noqa: S608  a constant
 PUBLISHED = "SELECT type, count(*) FROM outbox WHERE id >= $1 GROUP BY type"
 RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE id >= $1 GROUP BY type"  # noqa: S608  a constant
 
@@ -67,7 +67,7 @@ class Sample:
 async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
     """What is on its way now. Queues are read last: what leaves an outbox meanwhile is seen there."""
     since, subscribers = await kept_since(primary), declared()
-    retried = await from_each(primary, RETRIED, list(explained), [RETRYING, BEHIND])
+    retried = await from_each(primary, RETRIED, list(explained))
     polls = project.invariants().polls
     opened = await from_each(primary, OPEN, polls)
     due = await from_each(await with_timers(primary), DUE, polls)

@@ -15,8 +15,8 @@ from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, put_aside
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Event, MalformedEventError, read
+from chassis.messaging.parked.parking import BEHIND, Outcome
 from chassis.messaging.publishing.outbox import emit
-from chassis.schema.tables import BEHIND
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 
@@ -176,7 +176,7 @@ async def test_an_event_behind_one_that_another_process_parks_this_moment_is_par
 
     async with database.transaction("consumer") as transaction:
         await inbox.record(transaction, [first])
-        await put_aside(transaction, first, "impossible")
+        await put_aside(transaction, first, Outcome("dead", "impossible"))
         other = asyncio.create_task(listening.process(database, [first, second]))
         await eventually(waits)
     await other

@@ -8,10 +8,12 @@ from chassis_kit import connected
 from sqlalchemy.exc import ProgrammingError
 
 from chassis.data import Database, DatabaseSettings
+from chassis.messaging.parked.parking import BEHIND
 from chassis.schema import chassis_migrations
 from chassis.schema.chassis_migrations import Migration
 from chassis.schema.migrations import MigrationPendingError, NotMigratedError, check_migrated, upgrade
 from chassis.testing.databases import _recreate, settings_at
+from quicksand.clients.database import PARKED_ROWS
 
 TODAY = chassis_migrations.known()
 EXPAND = Migration("9001_note", ("ALTER TABLE parked ADD COLUMN note text DEFAULT '100% :plain'",))
@@ -82,3 +84,16 @@ async def test_a_migration_that_fails_leaves_nothing_of_itself(deployment: Deplo
     await deployment.migrate()
     async with connected(deployment.settings) as sql:
         assert await sql.fetch("SELECT note FROM parked") == []
+
+
+async def test_parked_rows_keep_their_state_and_the_tools_read_it_before_and_after(deployment: Deployment) -> None:
+    insert = "INSERT INTO parked (id, source, type, body, reason) VALUES (gen_random_uuid(), 's', 't', '', $1)"
+    states = f"SELECT array_agg(state ORDER BY position) FROM {PARKED_ROWS}"  # noqa: S608  a constant
+    async with connected(deployment.settings) as sql:
+        await sql.executemany(insert, [("retrying: KeyError: 1",), (BEHIND,), ("ParkError: impossible",)])
+        assert await sql.fetchval(states) == ["retrying", "waiting", "dead"]
+        deployment.code = TODAY
+        await deployment.migrate()
+        assert await sql.fetchval(states) == ["retrying", "waiting", "dead"]
+        await sql.execute("UPDATE parked SET state = 'dead' WHERE retry_at <= now()")
+        assert await sql.fetchval(states) == ["dead", "waiting", "dead"]

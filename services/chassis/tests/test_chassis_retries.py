@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import asynccontextmanager
+from types import SimpleNamespace
 
 import pytest
 from chassis_calls import Call, ask, leased
@@ -15,14 +16,19 @@ from chassis.data import ParkError, SystemicError
 from chassis.data.ids import uuid7
 from chassis.data.isolation import isolating
 from chassis.effects.results import Result, Results
+from chassis.messaging.consuming.handling import put_aside
 from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
 from chassis.messaging.parked import replaying
-from chassis.messaging.parked.retries import FEWEST, Retries
-from chassis.schema.tables import BEHIND
+from chassis.messaging.parked.parking import BEHIND, outcome_of
+from chassis.messaging.parked.retries import Retries
+from chassis.messaging.parked.schedule import FEWEST
 
 LEFT = "SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)"
 FORMER = "failed like others, and is tried again: "
-AGED = "UPDATE parked SET parked_at = parked_at - make_interval(secs => $1)"
+AGED = """
+    UPDATE parked SET parked_at = parked_at - make_interval(secs => $1),
+        retry_at = retry_at - make_interval(secs => $1), failing_since = failing_since - make_interval(secs => $1)
+"""
 
 
 @pytest.fixture
@@ -143,9 +149,10 @@ async def test_failing_retries_have_a_budget_and_a_backlog_drains_in_growing_bat
 
 async def test_the_backoff_grows_with_the_age_of_a_failure_up_to_a_limit(lone, lone_sql, listening, retries):
     async def is_retried(failed_for, tried_ago):
-        ago = "now() - make_interval(secs => $1)"
-        await lone_sql.execute(f"UPDATE parked SET parked_at = {ago}", failed_for + tried_ago)  # noqa: S608  a constant
-        await lone_sql.execute(f"UPDATE suspects SET tried_at = {ago}", tried_ago)  # noqa: S608  a constant
+        await lone_sql.execute("UPDATE parked SET failing_since = now(), retry_at = now()")
+        await lone_sql.execute(AGED, failed_for)
+        await retries.step()
+        await lone_sql.execute(AGED, tried_ago)
         listening.calls.clear()
         await retries.step()
         return listening.calls["raise"] == 1
@@ -175,6 +182,94 @@ async def test_a_frequent_bug_does_not_delay_the_retry_of_another_failure(lone, 
     assert await noted(lone_sql) == ["transient"]
 
 
+async def failed(database, events, error):
+    """Set them aside without calling their handlers."""
+    async with database.transaction("test") as transaction:
+        for event in events:
+            await put_aside(transaction, event, outcome_of(error))
+
+
+async def until_noted(retries, sql, count):
+    for _ in range(30):
+        await retries.step()
+        if len(await noted(sql)) == count:
+            return
+    pytest.fail("the healthy events are starved")
+
+
+async def test_a_subject_with_a_long_queue_does_not_take_the_turns_of_others(lone, lone_sql, listening, retries):
+    await listening.process(lone, said("raise", *["behind"] * 150, subject=uuid7()))
+    await failed(lone, said("healthy"), listening.error)
+    assert await retries.step()
+    assert await noted(lone_sql) == ["healthy"]
+
+
+async def test_a_thousand_hanging_subjects_do_not_starve_healthy_retries(
+    lone, lone_sql, listening, retries, monkeypatch
+):
+    """For the schedule, each failure takes 30 s."""
+    clock = SimpleNamespace(monotonic=lambda: 30 * listening.calls["raise"])
+    monkeypatch.setattr("chassis.messaging.parked.retries.time", clock)
+    await failed(lone, said(*["raise"] * 500), listening.error)
+    await failed(lone, said(*["of another kind"] * 200), KeyError())
+    await failed(lone, said(*["raise"] * 500, "of the same kind", "raise"), listening.error)
+    await until_noted(retries, lone_sql, 201)
+    assert listening.calls["raise"] <= 2 * FEWEST
+
+
+async def test_new_failures_do_not_starve_an_old_one(lone, lone_sql, listening, retries):
+    await failed(lone, said("raise", "raise", "old"), listening.error)
+    await lone_sql.execute("UPDATE parked SET retries = 99")
+    for _ in range(3):
+        await listening.process(lone, said(*["raise"] * 2 * FEWEST))
+        await retries.step()
+    assert await noted(lone_sql) == ["old"]
+
+
+async def test_a_grown_batch_ends_at_its_first_failures(lone, lone_sql, listening, retries):
+    await failed(lone, said(*["healthy"] * 14), listening.error)
+    await until_noted(retries, lone_sql, 14)
+    await failed(lone, said(*["raise"] * 16), listening.error)
+    await retries.step()
+    assert listening.calls["raise"] == FEWEST
+    tries = await lone_sql.fetchval("SELECT array_agg(tries) FROM suspects JOIN parked USING (id)")
+    assert tries == [0] * 16, "none is suspected of killing the process"
+
+
+async def test_the_age_of_an_event_counts_from_its_own_first_failure(lone, lone_sql, listening, retries):
+    await listening.process(lone, events := said("park", "raise", subject=uuid7()))
+    await lone_sql.execute(AGED, 7 * retries.give_up_seconds)
+    await replaying.drop(lone, events[0].id)
+    states = []
+    for _ in range(3):
+        await retries.step()
+        states.append(await lone_sql.fetchval("SELECT state FROM parked"))
+        await lone_sql.execute(AGED, 0.6 * retries.give_up_seconds)
+    assert states == ["retrying", "retrying", "dead"]
+
+
+async def test_an_unblocked_event_is_found_among_many_dead_letters(lone, lone_sql, listening, retries):
+    await listening.process(lone, events := [*said(*["park"] * 7), *said("park", "behind", subject=uuid7())])
+    await replaying.drop(lone, events[-2].id)
+    retries.schedule.window = 2
+    await until_noted(retries, lone_sql, 1)
+
+
+async def test_the_state_follows_an_older_instance_that_writes_only_the_reason(lone_sql):
+    state = "RETURNING state, failure_kind, retry_at IS NOT NULL, failing_since > parked_at"
+    insert = "INSERT INTO parked (id, source, type, subject, body, reason) VALUES ($1, 's', 't', $1, '', $2) " + state  # noqa: S608  a constant
+    update = "UPDATE parked SET reason = $2 WHERE id = $1 " + state  # noqa: S608  a constant
+    first, second = uuid7(), uuid7()
+    for statement, id_, reason, expected in [
+        (insert, first, "retrying: KeyError: 1", ("retrying", "t KeyError", True, False)),
+        (insert, second, BEHIND, ("waiting", "", False, None)),
+        (update, first, "retrying: OSError: 2", ("retrying", "t OSError", True, False)),
+        (update, first, "OSError: 2", ("dead", "t OSError", False, False)),
+        (update, second, "retrying: KeyError: 1", ("retrying", "t KeyError", True, True)),
+    ]:
+        assert tuple(await lone_sql.fetchrow(statement, id_, reason)) == expected
+
+
 async def test_a_later_event_is_not_judged_while_an_earlier_one_fails(lone, lone_sql, listening, retries):
     await listening.process(lone, said(REFUSED, "park", subject=uuid7()))
     await retries.step()
@@ -195,12 +290,11 @@ async def test_the_gauges_tell_what_is_retried_from_what_needs_a_person(lone, li
     assert [REGISTRY.get_sample_value(name) for name in ("retrying_subjects", "parked_messages")] == [1, 3]
 
 
-async def test_every_subject_has_its_turn_among_more_than_a_step_looks_at(lone, lone_sql, listening, retries):
+async def test_every_subject_has_its_turn(lone, lone_sql, listening, retries):
     listening.broken = KeyError()
     await listening.process(lone, said(*["raise"] * 6, "amid", *["raise"] * 6))
-    listening.broken, retries.window = None, 2
-    for _ in range(14):
-        await retries.step()
+    listening.broken = None
+    await until_noted(retries, lone_sql, 1)
     assert await noted(lone_sql) == ["amid"]
     assert await lone_sql.fetchval("SELECT count(*) FROM suspects") == 13
 

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import asyncpg
 
 from quicksand.base.project import PROJECT
-from quicksand.clients.database import RETRYING, Connection
+from quicksand.clients.database import PARKED_ROWS, Connection
 from quicksand.ops.doctor.findings import Finding, broken
 
 REFUSED = "SystemicFault"
@@ -46,10 +46,11 @@ ROW_HOLDERS = """
     GROUP BY pid, usename, application_name
 """
 # A retry after a short conflict is no finding.
-FAILING = """
-    SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM parked WHERE starts_with(reason, $1)) AS subjects
-    FROM parked WHERE starts_with(reason, $1) AND parked_at < now() - interval '3 seconds' ORDER BY position LIMIT 1
-"""
+FAILING = f"""
+    WITH failing AS (SELECT * FROM {PARKED_ROWS} WHERE state = 'retrying')
+    SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM failing) AS subjects
+    FROM failing WHERE failing_since < now() - interval '3 seconds' ORDER BY position LIMIT 1
+"""  # noqa: S608  a constant
 NAMED = 3  # tables
 
 
@@ -82,8 +83,8 @@ def _session(row: asyncpg.Record) -> str:
 
 async def failing_events(service: str, connection: Connection) -> AsyncIterator[Finding]:
     """One finding if events are retried. It names the oldest, with its subject and its error."""
-    if row := await connection.fetchrow(FAILING, RETRYING):
-        error = row["reason"].removeprefix(RETRYING).partition("\n")[0]
+    if row := await connection.fetchrow(FAILING):
+        error = row["reason"].partition("\n")[0]
         others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""
         event = f"{row['type']} of {PROJECT.subject} {row['subject']}"
         yield broken(service, f"retries {event}{others}: {error}", "EventsFailing")

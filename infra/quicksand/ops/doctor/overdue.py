@@ -9,7 +9,7 @@ import asyncpg
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
-from quicksand.clients.database import BEHIND, RETRYING, Connection, Node, from_each, joined, with_timers
+from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
 from quicksand.ops.doctor.project import PLACE, declarations
 
 SLICE = 1_000  # subjects
@@ -26,7 +26,7 @@ EVENTS = """
     FROM outbox LEFT JOIN outbox_blocked USING (subject) WHERE outbox.subject = ANY($1) ORDER BY seq
 """
 HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1)"
-PARKED = "SELECT id, type, subject, reason FROM parked WHERE subject = ANY($1) ORDER BY position"
+PARKED = f"SELECT * FROM {PARKED_ROWS} WHERE subject = ANY($1) ORDER BY position"  # noqa: S608  a constant
 # One that has just been requested is not late: a saga may poll an external system for days.
 EFFECTS = """
     SELECT subject, kind, attempt, outcome, greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
@@ -81,9 +81,9 @@ async def _waiting(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Ove
     for name, rows in parked.items():
         for row in rows:
             reason = row["reason"].partition("\n")[0]
-            if reason.startswith(RETRYING):
-                words = f"a repair: {name} retries {row['type']} ({reason.removeprefix(RETRYING)})"
-            elif reason.startswith(BEHIND):
+            if row["state"] == "retrying":
+                words = f"a repair: {name} retries {row['type']} ({reason})"
+            elif row["state"] == "waiting":
                 words = f"{name} to handle {row['type']}, which {reason}"
             else:
                 words = f"an operator: {name} has parked {row['type']} ({reason})"

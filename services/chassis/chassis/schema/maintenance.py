@@ -11,14 +11,14 @@ from chassis.runtime.health import Health
 from chassis.schema import metrics
 from chassis.schema.days import keep_days
 from chassis.schema.deleting import delete_all, deletion
-from chassis.schema.tables import INBOX_RETENTION_DAYS, NEEDS_NO_PERSON, OUTBOX_RETENTION_DAYS
+from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
 SAMPLE_SECONDS = 2.0
 MAINTENANCE_SECONDS = 3600.0
 
 SAMPLE = text("""
-    WITH subjects AS (SELECT count(*) AS events, bool_and(reason ~ :retried) AS retried FROM parked GROUP BY subject)
+    WITH subjects AS (SELECT count(*) AS events, bool_and(state <> 'dead') AS retried FROM parked GROUP BY subject)
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox_pending,
            coalesce((SELECT extract(epoch FROM now() - min(created_at)) FROM outbox WHERE published_at IS NULL), 0)
                AS outbox_age,
@@ -82,9 +82,7 @@ class Maintenance(Looping):
         return time.monotonic() - self._answered < self.away_seconds
 
     async def _sample(self) -> None:
-        [sample] = await self._database.poll(
-            SAMPLE, {"retried": NEEDS_NO_PERSON}, ages=lambda rows: rows[0].outbox_pending > 0
-        )
+        [sample] = await self._database.poll(SAMPLE, ages=lambda rows: rows[0].outbox_pending > 0)
         metrics.OUTBOX_PENDING.set(sample.outbox_pending)
         metrics.OUTBOX_AGE.set(sample.outbox_age)
         metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)

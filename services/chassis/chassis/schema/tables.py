@@ -11,13 +11,10 @@ from chassis.data.cluster import TIMELINE
 from chassis.schema.days import DAYS_AHEAD
 from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 
-OUTBOX_RETENTION_DAYS = 7
 PARTITIONS = 4  # at first; quicksand partitions changes their number
+# From publishing and from handling. The function `drop_day` has the same numbers: a change needs a migration.
+OUTBOX_RETENTION_DAYS = 7
 INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
-# The `reason` of a row in `parked` also says what happens to it. A column for that would make every service migrate.
-RETRYING = "retrying: "  # before the error of an event that is retried
-BEHIND = "waits behind an earlier parked event of its subject"  # it is handled when that one is gone
-NEEDS_NO_PERSON = f"^({RETRYING}|{BEHIND}|failed like others)"  # a regular expression; the last is format 3's prefix
 
 DAYS = f"unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(-1, {DAYS_AHEAD - 1}) AS n"
 

@@ -14,10 +14,9 @@ from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
-from chassis.messaging.parked.parking import Parked, park
+from chassis.messaging.parked.parking import WAITING, Outcome, Parked, store
 from chassis.runtime import crash_points
 from chassis.runtime.loop import failing_on_foreign_cancellation
-from chassis.schema.tables import BEHIND, RETRYING
 from chassis.telemetry import bound
 from chassis.telemetry.metrics import OTHER
 
@@ -96,7 +95,7 @@ async def handle(
         if envelope.id not in found.fresh:
             results.append("duplicate")
         elif envelope.subject in found.quarantined:
-            results.append(await put_aside(transaction, envelope, BEHIND))
+            results.append(await put_aside(transaction, envelope, WAITING))
         else:
             results.append("ok")
             events[position] = envelope
@@ -143,11 +142,11 @@ async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Env
             raise
 
 
-async def put_aside(transaction: Transaction, envelope: Envelope, reason: str) -> str:
+async def put_aside(transaction: Transaction, envelope: Envelope, outcome: Outcome) -> str:
     """Park the event. Returns its result: retry or parked."""
     body = envelope.model_dump_json().encode()
-    await park(transaction, Parked(envelope.id, envelope.source, envelope.type, envelope.subject, body), reason)
-    return "retry" if reason.startswith(RETRYING) else "parked"
+    await store(transaction, Parked(envelope.id, envelope.source, envelope.type, envelope.subject, body), outcome)
+    return "retry" if outcome.state == "retrying" else "parked"
 
 
 def labels(contract: Contract, envelope: Envelope) -> tuple[str, str, int]:

@@ -14,9 +14,8 @@ from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, handle, labels, put_aside
 from chassis.messaging.events import Envelope
-from chassis.messaging.parked.parking import reason_for
+from chassis.messaging.parked.parking import WAITING, Outcome, outcome_of
 from chassis.messaging.partitions.ownership import LostPartitionError
-from chassis.schema.tables import BEHIND
 
 BATCH = 100  # events in one transaction; a message that begins within it is handled whole
 
@@ -47,7 +46,7 @@ class Processor:
 
     async def park(self, envelope: Envelope, reason: str) -> None:
         """Put the event into the inbox and park it for a person, in one transaction. Raises as `process` does."""
-        await self._put_aside(envelope, reason, may_wait=False)
+        await self._put_aside(envelope, Outcome("dead", reason), may_wait=False)
 
     async def _commit(self, envelopes: Sequence[Envelope], progress: Progress) -> None:
         with spans.processing(self._consumer.contract, envelopes) as batch:
@@ -58,9 +57,9 @@ class Processor:
 
     async def _set_aside(self, envelope: Envelope, error: Exception) -> None:
         # It may have failed only because an earlier event of its batch, which was set aside since, had not.
-        await self._put_aside(envelope, reason_for(error), may_wait=True)
+        await self._put_aside(envelope, outcome_of(error), may_wait=True)
 
-    async def _put_aside(self, envelope: Envelope, reason: str, *, may_wait: bool) -> None:
+    async def _put_aside(self, envelope: Envelope, outcome: Outcome, *, may_wait: bool) -> None:
         async for attempt in retrying(self._database.patience_seconds):
             with attempt, spans.processing(self._consumer.contract, [envelope]) as batch:
                 async with self._database.transaction("consumer", envelope.cause) as transaction:
@@ -68,9 +67,9 @@ class Processor:
                     if envelope.id not in found.fresh:
                         result = "duplicate"
                     elif may_wait and envelope.subject in found.quarantined:
-                        result = await put_aside(transaction, envelope, BEHIND)
+                        result = await put_aside(transaction, envelope, WAITING)
                     else:
-                        result = await put_aside(transaction, envelope, reason)
+                        result = await put_aside(transaction, envelope, outcome)
                 batch.tell([result])
         self._report([envelope], [result])
 

@@ -30,7 +30,7 @@ COUNT = text("""
 """)
 UNCOUNT = text("""
     WITH survived AS (SELECT id FROM suspects WHERE id = ANY(CAST(:ids AS uuid[])) ORDER BY id FOR UPDATE)
-    UPDATE suspects SET tries = tries - 1 FROM survived WHERE suspects.id = survived.id
+    UPDATE suspects SET tries = greatest(0, tries - 1) FROM survived WHERE suspects.id = survived.id
 """)
 
 

@@ -1,10 +1,11 @@
 """Parking: an event or an effect that cannot be handled now is kept in Postgres.
 
 Its subject is quarantined in this service: later events of the subject are kept behind it. Other subjects are not
-affected. The reason of its first row says whether it is retried (`retries`), or waits for a person.
+affected. The state of its first row says whether it is retried (`retries`), or waits for a person.
 """
 
 from dataclasses import asdict, dataclass
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import text
@@ -13,14 +14,15 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import ParkError, Transaction
 from chassis.messaging import metrics
 from chassis.messaging.events import MalformedEventError
-from chassis.schema.tables import BEHIND, RETRYING
 from chassis.telemetry import get_logger
 from chassis.values import printable
 
 PARK = text("""
-    INSERT INTO parked (id, source, type, subject, body, reason)
-    VALUES (:id, :source, :type, :subject, :body, :reason)
-    ON CONFLICT (id) DO UPDATE SET reason = excluded.reason
+    INSERT INTO parked (id, source, type, subject, body, reason, state, failure_kind, failing_since, retry_at)
+    VALUES (:id, :source, :type, :subject, :body, :reason, :state, :failure_kind,
+            CASE WHEN :state <> 'waiting' THEN now() END, CASE WHEN :state = 'retrying' THEN now() END)
+    ON CONFLICT (id) DO UPDATE SET reason = excluded.reason, state = excluded.state, retries = parked.retries + 1,
+        failure_kind = excluded.failure_kind, failing_since = excluded.failing_since, retry_at = excluded.retry_at
 """)
 # It locks an existing row, so that a concurrent replay does not lift the quarantine.
 QUARANTINE = text("""
@@ -28,6 +30,7 @@ QUARANTINE = text("""
 """)
 
 PERMANENT = (ParkError, MalformedEventError)
+BEHIND = "waits behind an earlier parked event of its subject"
 
 
 @dataclass(frozen=True)
@@ -41,25 +44,52 @@ class Parked:
     body: bytes
 
 
+@dataclass(frozen=True)
+class Outcome:
+    """Why an event is set aside. A `waiting` one is handled after those before it. A `dead` one needs a person."""
+
+    state: Literal["retrying", "waiting", "dead"]
+    description: str
+    error_class: str = ""
+
+    @property
+    def reason(self) -> str:
+        """The text for a person. Instances up to version 1.1 take the state from its beginning."""
+        return printable(f"retrying: {self.description}" if self.state == "retrying" else self.description)
+
+    def columns(self, type_: str) -> dict[str, str]:
+        """What is stored for an event of this type."""
+        kind = f"{type_} {self.error_class}" if self.error_class else ""
+        return {"state": self.state, "reason": self.reason, "failure_kind": kind}
+
+
+WAITING = Outcome("waiting", BEHIND)
+
+
 async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
-    """Park it in this transaction, and quarantine its subject if that is known."""
-    texts = {"source": printable(parked.source), "type": printable(parked.type), "reason": printable(reason)}
+    """Park it for a person in this transaction, and quarantine its subject if that is known."""
+    await store(transaction, parked, Outcome("dead", reason))
+
+
+async def store(transaction: Transaction, parked: Parked, outcome: Outcome) -> None:
+    """As `park`, in any state."""
+    texts = {"source": printable(parked.source), "type": printable(parked.type), **outcome.columns(parked.type)}
     await transaction.access.fetch(PARK, {**asdict(parked), **texts})
     if parked.subject is not None:
         await transaction.access.fetch(QUARANTINE, {"subject": parked.subject})
-    report(parked, reason)
+    report(parked, outcome)
 
 
-def report(parked: Parked, reason: str) -> None:
+def report(parked: Parked, outcome: Outcome) -> None:
     """Log it, and count it if it waits for a person."""
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
-    if reason.startswith(RETRYING):
-        get_logger().warning("an event failed, and will be retried", error=reason.removeprefix(RETRYING), **fields)
-    elif reason == BEHIND:
+    if outcome.state == "retrying":
+        get_logger().warning("an event failed, and will be retried", error=outcome.description, **fields)
+    elif outcome.state == "waiting":
         get_logger().info(f"an event {BEHIND}", **fields)
     else:
         metrics.parked(parked.source, parked.type)
-        get_logger().error("parked", reason=reason, **fields)
+        get_logger().error("parked", reason=outcome.description, **fields)
 
 
 def described(error: Exception) -> str:
@@ -69,6 +99,7 @@ def described(error: Exception) -> str:
     return printable(f"{type(error).__name__}: {error}")
 
 
-def reason_for(error: Exception) -> str:
-    """The reason of an event that has failed with this error. It is retried, unless that cannot help."""
-    return described(error) if isinstance(error, PERMANENT) else RETRYING + described(error)
+def outcome_of(error: Exception) -> Outcome:
+    """An event that has failed with this error is retried, unless that cannot help."""
+    description = described(error)
+    return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, description.partition(":")[0])

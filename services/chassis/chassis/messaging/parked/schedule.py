@@ -1,0 +1,120 @@
+"""Chooses the parked events that are retried next.
+
+Only the first event of a subject is scheduled (`retry_at`). The kinds of failure share an instance's time equally
+(*fair queueing*), so that handlers which hang get few turns. Within a kind, half of a turn goes to the subjects that
+have been due longest, so that none starves. The other half goes to those with the fewest retries, newest first, because
+they are the most likely to succeed. No statement reads more rows when more are parked.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row, text
+
+from chassis.data import Database, Transaction
+from chassis.messaging.consuming.processing import BATCH
+
+FEWEST = 2  # subjects in a turn while retries fail
+FIRST = UUID(int=0)
+NOT_FAILED = ""  # the kind of an event that has only waited behind another
+
+# `kinds` skips through the index. `unblocked` has subjects whose first event was dropped or replayed.
+SURVEY = text("""
+    WITH RECURSIVE kinds AS (
+        (SELECT failure_kind, retry_at FROM parked WHERE retry_at IS NOT NULL ORDER BY 1, 2 LIMIT 1)
+        UNION ALL
+        SELECT next.* FROM kinds, LATERAL (
+            SELECT failure_kind, retry_at FROM parked
+            WHERE retry_at IS NOT NULL AND failure_kind > kinds.failure_kind ORDER BY 1, 2 LIMIT 1) AS next
+    )
+    SELECT ARRAY(SELECT failure_kind FROM kinds) AS kinds,
+           ARRAY(SELECT failure_kind FROM kinds WHERE retry_at <= now() ORDER BY retry_at DESC) AS due,
+           ARRAY(SELECT subject
+                 FROM (SELECT subject FROM quarantine WHERE subject >= :start ORDER BY subject LIMIT :window) AS seen
+                 WHERE (SELECT state = 'waiting' AND retry_at IS NULL FROM parked
+                        WHERE parked.subject = seen.subject ORDER BY position LIMIT 1)) AS unblocked,
+           (SELECT subject FROM quarantine WHERE subject >= :start ORDER BY subject OFFSET :window LIMIT 1) AS start
+""")
+UNBLOCK = text("""
+    UPDATE parked SET retry_at = now() WHERE id = ANY(ARRAY(
+        SELECT id FROM parked WHERE state = 'waiting' AND retry_at IS NULL AND id = ANY(ARRAY(
+            SELECT (SELECT id FROM parked WHERE parked.subject = given.subject ORDER BY position LIMIT 1)
+            FROM unnest(CAST(:subjects AS uuid[])) AS given (subject)))
+        FOR UPDATE SKIP LOCKED))
+""")
+IS_FIRST = "id = (SELECT id FROM parked AS first WHERE first.subject = parked.subject ORDER BY position LIMIT 1)"
+# A locked row is being retried by another instance. Each subject gets an equal share of the batch. `IS TRUE` keeps the
+# planner from reading all due rows by `parked_due`, and sorting them.
+DUE = text(f"""
+    WITH longest_due AS (
+        SELECT subject FROM parked WHERE failure_kind = :kind AND retry_at <= now() AND {IS_FIRST}
+        ORDER BY retry_at LIMIT :half FOR UPDATE SKIP LOCKED
+    ), least_retried AS (
+        SELECT subject FROM parked
+        WHERE failure_kind = :kind AND retry_at IS NOT NULL AND (retry_at <= now()) IS TRUE AND {IS_FIRST}
+          AND subject <> ALL(ARRAY(SELECT subject FROM longest_due))
+        ORDER BY retries, position DESC LIMIT :half FOR UPDATE SKIP LOCKED
+    ), chosen AS (
+        SELECT subject, 2 * row_number() OVER () AS rank FROM longest_due
+        UNION ALL SELECT subject, 2 * row_number() OVER () + 1 FROM least_retried
+    )
+    SELECT id, source, type, chosen.subject, reason, body,
+           coalesce(date_part('epoch', now() - failing_since), 0) AS failing_seconds
+    FROM chosen, LATERAL (
+        SELECT *, bool_and(state <> 'dead') OVER (ORDER BY position) AS free FROM parked
+        WHERE parked.subject = chosen.subject ORDER BY position LIMIT :batch / (SELECT count(*) FROM chosen)) AS events
+    WHERE free ORDER BY rank, position
+""")  # noqa: S608  a constant of this module
+
+
+@dataclass
+class Share:
+    """What one kind of failure has had: how much more time than the others, and how many events in its last turn."""
+
+    seconds: float = 0.0
+    handled: int = 0
+
+
+class Schedule:
+    """One instance's turns."""
+
+    window = 250  # quarantined subjects that a turn checks for an event which need not wait any more
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._shares: dict[str, Share] = {}
+        self._start = FIRST  # of the window
+
+    @property
+    def empty(self) -> bool:
+        """Whether no retry was scheduled at the last turn."""
+        return not self._shares
+
+    async def next_turn(self) -> tuple[Share, Sequence[Row[Any]]]:
+        """Due events of one kind, each with those behind it. The caller adds the turn's result to the share."""
+        for kind in sorted(await self._due_kinds(), key=lambda kind: self._shares[kind].seconds):
+            share = self._shares[kind]
+            half = min(max(FEWEST // 2, share.handled), BATCH // 2)
+            if rows := await self._database.fetch(DUE, {"kind": kind, "half": half, "batch": BATCH}):
+                lead = share.seconds
+                for each in self._shares.values():  # a kind that has nothing due saves no time for later
+                    each.seconds = max(0.0, each.seconds - lead)
+                return share, rows
+        return Share(), []
+
+    async def _due_kinds(self) -> list[str]:
+        [found] = await self._database.fetch(SURVEY, {"start": self._start, "window": self.window})
+        self._start = found.start or FIRST
+        due: list[str] = found.due
+        if found.unblocked:
+            await self._database.fetch(UNBLOCK, {"subjects": found.unblocked})
+            due = [NOT_FAILED, *due]
+        self._shares = {kind: self._shares.get(kind, Share()) for kind in (*found.kinds, *due)}
+        return due
+
+
+async def unblock(transaction: Transaction, subjects: Collection[UUID]) -> None:
+    """Schedule the first event of each of these subjects, if it has only waited behind another."""
+    await transaction.access.fetch(UNBLOCK, {"subjects": list(subjects)})
