@@ -25,6 +25,10 @@ WebhooksMissing:
   fires: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+1"}
   silent: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+8"}
   silent for a single poll: {'payment_updates_total{trigger="poll"}': "0x30 1x30", 'payment_updates_total{trigger="webhook"}': 0}
+EmailsFailing:
+  fires: {'emails_total{result="failed"}': "0+3", 'emails_total{result="sent"}': "0+7"}
+  silent: {'emails_total{result="failed"}': "0+1", 'emails_total{result="sent"}': "0+19"}
+  silent for a single email: {'emails_total{result="failed"}': "0x30 1x30", 'emails_total{result="sent"}': 0}
 LoadShed:
   fires: {'http_requests_refused_total{service="order",reason="overload"}': "0+20"}
   silent: {'http_requests_refused_total{service="order",reason="rate"}': "0+20"}

@@ -45,6 +45,7 @@ PATIENCE_SECONDS = 60.0
 NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
+    "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
     "TimersOverdue",  # the shop has no timers; tests/scaffold/test_timers.py lets one fail

@@ -172,7 +172,8 @@ def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
     for words in (typed.split() for line in lines for typed in SUBCOMMAND.findall(line)):
         if words[0] not in ("help", "admin"):  # the options of admin are those of a server's client
             command, rest = commands.find(words)
-            text = sources("chassis" if command.name in ("parked", "outbox") else command.module)
+            delegated = {"parked": "chassis", "outbox": "chassis", "resend": "notification.resend"}
+            text = sources(delegated.get(command.name, command.module))
             options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}
             assert [option for option in options if f'"{option}"' not in text] == [], words
 

@@ -1,5 +1,10 @@
 """The mail server is away, or refuses: orders go on, and each mail arrives once or is failed for good."""
 
+import asyncio
+import os
+import subprocess
+import sys
+
 from outside.mailbox import Mailbox, message_id
 from outside.outages import away
 from outside.shop import Shop, fresh
@@ -24,8 +29,8 @@ async def test_orders_go_on_without_the_mail_server_and_their_mails_arrive_once_
         await mailbox.got(customer, message_id(order_id, CONFIRMED))
 
 
-async def test_a_recipient_refused_for_good_fails_the_notification_and_not_the_order(
-    shop: Shop, mailbox: Mailbox, customer: str, sku: str
+async def test_a_recipient_refused_for_good_fails_the_notification_until_it_is_resent(
+    shop: Shop, mailbox: Mailbox, stack: Stack, customer: str, sku: str
 ) -> None:
     async with mailbox.refusing(550):
         order_id = await shop.placed(customer, {sku: 1})
@@ -37,6 +42,12 @@ async def test_a_recipient_refused_for_good_fails_the_notification_and_not_the_o
     assert found[CONFIRMED]["reason"].startswith("550 ")
     assert (await shop.order(customer, order_id))["status"] == "confirmed"
     assert await mailbox.mails(customer) == []
+
+    command = [sys.executable, "-m", "shop.resend", str(order_id)]
+    environment = {**os.environ, "STACK": stack.name, "RUNTIME": "native"}
+    done = await asyncio.to_thread(subprocess.run, command, env=environment, capture_output=True, text=True)
+    assert (done.stderr, done.stdout.splitlines()[-1:]) == ("", ["1 queued again"])
+    await mailbox.got(customer, message_id(order_id, CONFIRMED))
 
 
 async def test_a_recipient_refused_for_now_gets_the_mail_later(

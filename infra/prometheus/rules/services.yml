@@ -48,3 +48,14 @@ groups:
       summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late
       runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
+- name: notification
+  rules:
+  - alert: EmailsFailing
+    expr: sum(rate(emails_total{result="failed"}[5m])) / sum(rate(emails_total[5m])) > 0.2 and sum(increase(emails_total{result="failed"}[5m])) > 5 or sum(rate(emails_total{result="failed"}[6h])) / sum(rate(emails_total[6h])) > 0.5 and sum(increase(emails_total{result="failed"}[6h])) > 5
+    for: 30s
+    labels:
+      severity: ticket
+    annotations:
+      summary: '{{ $value | humanizePercentage }} of the emails fail permanently'
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#EmailsFailing'
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'

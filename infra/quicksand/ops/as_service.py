@@ -20,7 +20,15 @@ from quicksand.runtimes.kubernetes.stack import KubernetesStack
 
 
 def main() -> None:
-    service = _arguments().service
+    run_as(_arguments().service, "chassis")
+
+
+def run_as(service: str, module: str, *command: str) -> None:
+    """Run a module with this process' arguments and the service's settings, on any runtime.
+
+    `command` is what precedes these arguments in the container `tools`. Raises `SystemExit` if it ran in a container.
+    """
+    typed = [*command, *sys.argv[1:]]
     with sentences():
         if service not in SERVICES:
             raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
@@ -30,16 +38,18 @@ def main() -> None:
             os.environ.update(own_servers.variables(service))
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
             words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
-            sys.exit(docker.show(*words, *sys.argv[1:], environment=stack.environment()))
+            sys.exit(docker.show(*words, *typed, environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
-            sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *sys.argv[1:]]))
+            sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *typed]))
         elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`
             if not (ready := [one for one in stack.containers.values() if one.service == service and one.ready]):
                 raise StackError(f"no instance of {service} is ready: see quicksand status")
-            sys.exit(docker.show(*ready[0].engine, "exec", ready[0].id, "python", "-m", "chassis", *sys.argv[1:]))
+            sys.exit(docker.show(*ready[0].engine, "exec", ready[0].id, "python", "-m", module, *sys.argv[1:]))
         else:
             os.environ.update(stack.variables(service))
-    runpy.run_module("chassis", run_name="__main__", alter_sys=True)
+    if not hasattr(sys.modules.get(module), "__path__"):
+        sys.modules.pop(module, None)  # runpy warns of a plain module that is imported already
+    runpy.run_module(module, run_name="__main__", alter_sys=True)
 
 
 def _arguments() -> argparse.Namespace:

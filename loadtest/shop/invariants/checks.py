@@ -10,6 +10,7 @@ from quicksand.verify.progress import progress
 from quicksand.verify.report import Result
 from quicksand.verify.snapshot import Snapshot
 from shop.invariants import asynchronous, emitted, endings, facts, lost, mails, money, promises, stock
+from shop.invariants.failed_mails import FailedMails
 from shop.invariants.liveness import liveness
 from shop.invariants.reads import check_reads
 from shop.invariants.responses import check_responses
@@ -55,6 +56,7 @@ async def _results(snapshot: Snapshot) -> AsyncGenerator[Result]:
         raise StackError("the invariants cannot be checked without the provider's ledger: set PROVIDER_URL")
     unmailed = Result(5, "mails", asked=False, remark="no mail server is configured")
     paid: Counter[str] = Counter()
+    failed = FailedMails()
     async with facts.reading(snapshot) as reading:
         whole = reading.whole
         with liveness(snapshot.bounds, recorded=whole.recorded) as waits, progress("orders ", whole.orders) as advance:
@@ -65,9 +67,11 @@ async def _results(snapshot: Snapshot) -> AsyncGenerator[Result]:
                 yield mails.check_mails(found) if simulators["mailsink"] else unmailed
                 yield Result(1, "told", losses, loud=bool(losses))
                 paid.update(stock.paid_for(found))
+                failed.add(found)
                 waits.add(found)
                 advance(len(found.orders))
             yield waits.result()
+    yield failed.result()
     yield emitted.check_forgotten(whole)
     yield check_statements(whole)
     yield stock.check_stock(whole, paid)

@@ -24,6 +24,7 @@ class States(NamedTuple):
     asked: Mapping[str, str] = {}  # by kind of call: in which states it must have been asked for
     moved: Mapping[str, str] = {}  # by kind of call: in which states the row must be, once the call came back
     same: str = "true"  # which of an order's rows an event is about
+    outdated: str = "false"  # which events tell of a state that the row has rightly left
 
 
 CALLED_OFF = "status = 'voided' AND currency <> 'XXX'"  # not a tombstone, of which nobody hears
@@ -36,6 +37,8 @@ AT_ONCE = """EXISTS (
 # A void that finds the charge captured starts a refund: neither was the capture published, nor the refund requested.
 VOID = "EXISTS (SELECT FROM effects AS void WHERE void.subject = state.id AND void.kind = 'void')"
 RETURNING = "status IN ('refunding', 'refund_pending', 'refunded')"
+# Each request of an email ends with one event. An operator may request a failed one again.
+RESENT = "state.id IN (SELECT aggregate_id FROM effects WHERE kind = 'mail' GROUP BY 1 HAVING count(*) > 1)"
 BUYER = ("customer", "total_cents", "currency", "email")
 
 STATED: Mapping[str, States] = {
@@ -84,8 +87,9 @@ STATED: Mapping[str, States] = {
         {"notification.sent.v1": "status = 'sent'", "notification.failed.v1": "status = 'failed'"},
         {"notification.failed.v1": ("reason",)},
         asked={"mail": "true"},
-        moved={"mail": "status IN ('sent', 'failed')"},
+        moved={"mail": f"status IN ('sent', 'failed') OR {RESENT}"},
         same="outbox.data ->> 'kind' = state.kind",
+        outdated=f"(sequence < version OR status = 'waiting') AND {RESENT}",
     ),
 }
 
@@ -127,7 +131,7 @@ def _untrue(states: States, type_: str, columns: Sequence[str]) -> str:
     return f"""
         SELECT '{type_} contradicts the stored state', 'order ' || subject || ': ' || {said}
         FROM outbox JOIN {states.table} AS state ON state.{states.order} = subject AND {states.same}
-        WHERE type = '{type_}' AND subject >= $1 AND ({others})
+        WHERE type = '{type_}' AND subject >= $1 AND ({others}) AND NOT ({states.outdated})
     """  # noqa: S608  likewise
 
 

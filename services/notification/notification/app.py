@@ -1,6 +1,7 @@
 """The notification service, put together; nothing imports this."""
 
 from chassis.cache import Redis
+from chassis.data import OnCommit
 from chassis.effects import Effects, effect_guard
 from chassis.http import Http
 from chassis.messaging import Consumers
@@ -8,7 +9,7 @@ from chassis.overload import LoadShedding, RateLimit
 from chassis.reads import ReplicaReads
 from chassis.runtime import SettingsError
 from chassis.service import Clients, Service
-from notification import api
+from notification import api, metrics
 from notification.effects import MailSender
 from notification.events import CONTRACT
 from notification.handlers import consumer
@@ -29,6 +30,7 @@ mailer = Mailer(
     retry_seconds=settings.mail_retry_seconds,
     security=settings.smtp,
 )
+guard = effect_guard("smtp", settings.smtp_effect)
 
 service = Service(
     settings,
@@ -36,7 +38,8 @@ service = Service(
     Clients(mailer),
     Http(api.router),
     Consumers(consumer),
-    Effects(settings.effect, MailSender(mailer, effect_guard("smtp", settings.effect), templates, settings.sender)),
+    Effects(settings.effect, MailSender(mailer, guard, templates, settings.sender)),
+    OnCommit(metrics.count),
     ReplicaReads(),
     RateLimit(Redis(settings.redis), settings.rate),
     LoadShedding(settings.shedding),

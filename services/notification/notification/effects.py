@@ -12,14 +12,14 @@ from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.values import digits
 from notification.events import MailAccepted, MailRefused, NotificationFailed, NotificationSent
-from notification.mail import DeferredError, Mailer
+from notification.mail import DeferredError, Mailer, RejectedError
 from notification.message import DEFAULT_SENDER, Sender
 from notification.models import Kind, Notification
 from notification.templates import BrokenTemplateError, Templates, compose
 
 UNTOLD_DECIMALS = 2  # of an effect without `decimals`: such a release writes two for every currency
 
-# For an email that the server keeps deferring, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
+# For an email that the server keeps rejecting, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
 PAUSE_SHARE = 0.1  # of the email's age
 MIN_PAUSE_SECONDS = 10  # below it, the runner's usual backoff applies
 MAX_PAUSE_SECONDS = 1800
@@ -45,7 +45,7 @@ class SendMail(Effect, kind="mail"):
 
 
 class MailSender(Performer[SendMail, Outcome]):
-    """Sends mails. An outage only delays them. After days of attempts, a mail that is deferred is given up."""
+    """Sends mails. An outage or a rejected sender only delays them. A deferred mail is given up after days."""
 
     effect = SendMail
     outcome_window_seconds = 0.2  # the customer has the email by then
@@ -70,7 +70,7 @@ class MailSender(Performer[SendMail, Outcome]):
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
             raise RetryableError(str(error), alive=True) from error
-        except DeferredError as error:
+        except RejectedError as error:
             return _deferred(error, attempt)
         except (ValueError, LookupError, HeaderParseError) as error:
             return MailRefused(f"cannot be written: {error}")
@@ -93,14 +93,14 @@ def _outcome(refusal: str | None) -> Outcome:
 async def _later(answer: Awaitable[str | None], attempt: Attempt) -> Outcome:
     try:
         return _outcome(await answer)
-    except DeferredError as error:
+    except RejectedError as error:
         return _deferred(error, attempt)
 
 
-def _deferred(error: DeferredError, attempt: Attempt) -> MailRefused:
+def _deferred(error: RejectedError, attempt: Attempt) -> MailRefused:
     """Give the email up, or raise the error with a pause that grows with the email's age."""
     age = age_of(attempt.id)
-    if age > GIVE_UP_SECONDS and attempt.tries > GIVE_UP_TRIES:
+    if isinstance(error, DeferredError) and age > GIVE_UP_SECONDS and attempt.tries > GIVE_UP_TRIES:
         return MailRefused(f"after {attempt.tries} attempts, {error}")
     if PAUSE_SHARE * age > MIN_PAUSE_SECONDS:
         error.pause_seconds = min(PAUSE_SHARE * age, MAX_PAUSE_SECONDS)

@@ -12,7 +12,7 @@ class NotificationSent(Event, type="notification.sent.v1"):
 
 
 class NotificationFailed(Event, type="notification.failed.v1"):
-    """The mail server refused a mail for good; the reply says why."""
+    """A mail failed permanently; the reply says why. If an operator resends it, another event follows."""
 
     kind: str
     reason: str

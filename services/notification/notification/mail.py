@@ -7,6 +7,7 @@ in the same way, because timeouts would open the circuit breaker for all mails.
 """
 
 import asyncio
+import sys
 from collections.abc import Collection
 from contextlib import suppress
 from typing import Self
@@ -17,29 +18,33 @@ from chassis.effects import RetryableError, Unanswered
 from chassis.runtime import NotOfferedError
 from chassis.values import printable
 from notification.message import Mail
+from notification.replies import PERMANENT, Cause, Step, classify
 from notification.settings import SmtpSettings
 
 TAKEN = 250
 FORWARDED = 251
 GO_ON = 354
 REFUSAL = 400  # what is below is the answer to something else, or none that the client could read
-UNAVAILABLE = 421
 OVER_LIMIT = 452  # also for too many recipients or mails in one session
-PERMANENT = 500  # SMTP replies from here on say that trying again is of no use
 NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the settings are wrong, not the email
 PROMPT_SHARE = 0.75  # of the timeout, within which most answers come; a later one is waited for elsewhere
+QUEUE_SHARE = 0.25  # of the timeout, to wait for a connection if all are in use
 COMMAND_SHARE = 0.1  # of `answer_seconds`, for each of the replies to RCPT and DATA
 UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a malformed host name
 
 
-class DeferredError(RetryableError):
-    """The server has rejected the recipient or the text with a 4xx reply."""
+class RejectedError(RetryableError):
+    """The server has not taken the mail, and may take it later."""
+
+
+class DeferredError(RejectedError):
+    """The cause may be this recipient or message, so the retries must end some day."""
 
 
 class Mailer:
     """Sends mails, each connection one at a time. Raises `RetryableError` where the mail may not have arrived.
 
-    `security` has the settings of TLS and the login. Without it there is neither.
+    `security` has the settings of TLS, the login and the limit of connections. Without it there are none.
     """
 
     def __init__(
@@ -58,6 +63,8 @@ class Mailer:
         self._command_seconds = max(timeout_seconds, COMMAND_SHARE * answer_seconds)
         self._retry_seconds = retry_seconds
         self._idle: list[aiosmtplib.SMTP] = []
+        # A connection is only opened if none is idle, so this limits the idle ones, too.
+        self._slots = asyncio.Semaphore(self._server.max_connections or sys.maxsize)
 
     async def __aenter__(self) -> Self:
         """Connections are made as they are needed."""
@@ -68,22 +75,17 @@ class Mailer:
         await asyncio.gather(*(client.quit() for client in self._idle), return_exceptions=True)
 
     async def send(self, mail: Mail) -> str | Unanswered[str | None] | None:
-        """Hand one mail over. Returns the server's reply if it refuses the mail for good."""
+        """Hand one mail over. Returns the server's reply if it permanently rejects the recipient or the message."""
         prompt = asyncio.get_running_loop().time() + PROMPT_SHARE * self._timeout_seconds
         sender, recipient = f"MAIL FROM:<{mail.sender}>".encode("ascii"), f"RCPT TO:<{mail.recipient}>".encode("ascii")
+        await self._take_slot()
         try:
-            reused = self._take_idle()
-            client = reused or await connect(self._server, self._timeout_seconds)
-        except UNREACHABLE as error:
-            raise RetryableError(f"cannot reach the mail server: {error}") from error
-        code, text = await self._ask(client, sender, self._timeout_seconds)
-        if code != TAKEN:
-            client.close()  # it may have reached the server's limit of mails for one session
-            if reused:  # only a new connection shows whether the reply is about the sender
-                reply = f"{code} {printable(text)}"
-                raise RetryableError(f"the mail server replied {reply} on a reused connection", alive=True)
-            return _rejection(code, text, of_mail=False)
+            client = await self._begin(sender)
+        except BaseException:
+            self._slots.release()
+            raise
         answer = asyncio.create_task(self._finish(client, recipient, mail.message))
+        answer.add_done_callback(lambda _: self._slots.release())
         if (left := prompt - asyncio.get_running_loop().time()) > 0:
             try:
                 await asyncio.wait([answer], timeout=left)
@@ -93,22 +95,46 @@ class Mailer:
         longest = 2 * self._command_seconds + self._answer_seconds
         return answer.result() if answer.done() else Unanswered(answer, longest)
 
+    async def _take_slot(self) -> None:
+        """The bulkhead does not limit connections, because a call that waits for a late reply has left it."""
+        try:
+            async with asyncio.timeout(QUEUE_SHARE * self._timeout_seconds if self._slots.locked() else None):
+                await self._slots.acquire()
+        except TimeoutError:
+            raise RetryableError("all connections that QS_SMTP_MAX_CONNECTIONS allows are in use", alive=True) from None
+
+    async def _begin(self, sender: bytes) -> aiosmtplib.SMTP:
+        """A connection on which the server has accepted this command MAIL."""
+        try:
+            reused = self._take_idle()
+            client = reused or await connect(self._server, self._timeout_seconds)
+        except UNREACHABLE as error:
+            raise RetryableError(f"cannot reach the mail server: {error}") from error
+        code, text = await self._ask(client, sender, self._timeout_seconds)
+        if code == TAKEN:
+            return client
+        client.close()  # it may have reached the server's limit of mails for one session
+        cause = classify("sender", code, text)
+        if reused and cause is not Cause.RATE:  # only a new connection shows whether the reply is about the sender
+            raise RetryableError(f"the mail server replied {code} {printable(text)} on a reused connection", alive=True)
+        raise _error(cause, code, text)
+
     async def _finish(self, client: aiosmtplib.SMTP, recipient: bytes, message: bytes) -> str | None:
         """Everything after the sender."""
         return (
-            await self._command(client, recipient, (TAKEN, FORWARDED))
-            or await self._command(client, b"DATA", (GO_ON,))
+            await self._command(client, "recipient", recipient, (TAKEN, FORWARDED))
+            or await self._command(client, "message", b"DATA", (GO_ON,))
             or await self._deliver(client, message)
         )
 
-    async def _command(self, client: aiosmtplib.SMTP, line: bytes, expected: Collection[int]) -> str | None:
+    async def _command(self, client: aiosmtplib.SMTP, step: Step, line: bytes, expected: Collection[int]) -> str | None:
         """Send a command between the sender and the text. Returns the reply if it is a permanent rejection."""
         code, message = await self._ask(client, line, self._command_seconds)
         if code in expected:
             return None
-        with suppress(aiosmtplib.SMTPException, OSError):
-            await client.rset()
-        return self._refused(client, code, message)
+        with suppress(RetryableError):
+            await self._ask(client, b"RSET", self._timeout_seconds)
+        return self._refused(client, step, code, message)
 
     async def _ask(self, client: aiosmtplib.SMTP, line: bytes, seconds: float) -> tuple[int, str]:
         """Send a command, and return the reply's code and text.
@@ -136,7 +162,7 @@ class Mailer:
                 client.protocol.write(message.replace(b"\r\n.", b"\r\n..") + b".\r\n")
                 reply = await client.protocol.read_response()
         except aiosmtplib.SMTPResponseException as error:
-            return self._refused(client, error.code, error.message)
+            return self._refused(client, "message", error.code, error.message)
         except BaseException as error:  # also when this process stops
             client.close()
             self._forget_idle()
@@ -145,7 +171,7 @@ class Mailer:
                 pause_seconds=self._retry_seconds,
             ) from error
         if reply.code != TAKEN:
-            return self._refused(client, reply.code, reply.message)
+            return self._refused(client, "message", reply.code, reply.message)
         self._idle.append(client)
         return None
 
@@ -162,27 +188,29 @@ class Mailer:
         while self._idle:
             self._idle.pop().close()
 
-    def _refused(self, client: aiosmtplib.SMTP, code: int, message: str) -> str:
-        """The reply with which the server has refused the recipient or the text, if that is final."""
-        if code < REFUSAL or code == OVER_LIMIT:  # the connection is out of step, or may be used up
+    def _refused(self, client: aiosmtplib.SMTP, step: Step, code: int, message: str) -> str:
+        """The reply, if it permanently rejects the recipient or the message. Raises `RetryableError` otherwise."""
+        cause = classify(step, code, message)
+        # The connection is out of step, may be used up, or may not notice a repair of the server's settings.
+        if code < REFUSAL or code == OVER_LIMIT or cause is not Cause.EMAIL:
             client.close()
         else:
             self._idle.append(client)
-        return _rejection(code, message, of_mail=True)
+        if cause is Cause.EMAIL and code >= PERMANENT:
+            return f"{code} {printable(message)}"
+        raise _error(cause, code, message)
 
 
-def _rejection(code: int, message: str, *, of_mail: bool) -> str:
-    """The reply, if it is permanent. Raises `DeferredError` for a 4xx about one mail, and else `RetryableError`."""
+def _error(cause: Cause, code: int, message: str) -> RetryableError:
+    """The error for a reply that is not final. The circuit breaker counts those that may concern all mails."""
     if code < REFUSAL:
-        raise RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
-    reply = f"{code} {printable(message)}"
-    if code == NOT_LOGGED_IN:
-        raise RetryableError(f"the mail server replied {reply}: set QS_SMTP_TLS and QS_SMTP_USER")
-    if code >= PERMANENT:
-        return reply
-    if of_mail and code != UNAVAILABLE:  # mailbox busy, greylisted
-        raise DeferredError(f"the mail server replied {reply}", alive=True)
-    raise RetryableError(f"the mail server replied {reply}")  # it concerns all mails, so the circuit breaker counts it
+        return RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
+    reason = f"the mail server replied {code} {printable(message)}"
+    if cause is Cause.RATE:
+        return RetryableError(reason)
+    if cause is Cause.SENDER:
+        return RejectedError(f"{reason}: set QS_SMTP_TLS and QS_SMTP_USER" if code == NOT_LOGGED_IN else reason)
+    return DeferredError(reason, alive=cause is Cause.EMAIL)
 
 
 async def connect(server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:

@@ -13,6 +13,11 @@ Status = Literal["waiting", "sent", "failed"]
 
 IGNORE = Verdict.IGNORE
 
+
+class ResendRequested:
+    """An operator wants a failed mail to be sent again."""
+
+
 TRANSITIONS = table(
     Status,
     {
@@ -21,6 +26,7 @@ TRANSITIONS = table(
         PaymentRefunded: {None: "waiting", "waiting": IGNORE, "sent": IGNORE, "failed": IGNORE},
         MailAccepted: {"waiting": "sent", "sent": IGNORE, "failed": IGNORE},
         MailRefused: {"waiting": "failed", "sent": IGNORE, "failed": IGNORE},
+        ResendRequested: {"waiting": IGNORE, "sent": IGNORE, "failed": "waiting"},
     },
 )
 
@@ -48,6 +54,8 @@ class Notification(StateMachine):
             return False
         if isinstance(event, MailRefused):
             self.reason = event.reason
+        elif isinstance(event, ResendRequested):
+            self.reason = None
         return True
 
 

@@ -1,10 +1,15 @@
-"""For `python -m chassis check notification`: whether the mail server and the templates work. Nothing is sent."""
+"""For `python -m chassis check notification`: tries the mail server, the sender and the templates. Nothing is sent."""
 
 import time
+from contextlib import closing
+
+import aiosmtplib
 
 from chassis.check import Finding
 from chassis.runtime import TlsError
-from notification.mail import UNREACHABLE, connect
+from chassis.values import printable
+from notification.mail import REFUSAL, TAKEN, UNREACHABLE, connect
+from notification.replies import Cause, classify
 from notification.settings import Settings, SmtpSettings
 from notification.templates import BrokenTemplateError, Templates
 
@@ -12,7 +17,7 @@ ANSWER_SECONDS = 10.0
 
 
 async def check(settings: Settings) -> list[Finding]:
-    findings = [await _server(settings.smtp, settings.effect.timeout_seconds)]
+    findings = [await _server(settings.smtp, settings.sender.author.address, settings.effect.timeout_seconds)]
     try:
         Templates(settings.custom_templates)
     except BrokenTemplateError as error:
@@ -20,18 +25,33 @@ async def check(settings: Settings) -> list[Finding]:
     return findings
 
 
-async def _server(smtp: SmtpSettings, timeout_seconds: float) -> Finding:
+async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Finding:
     began = time.monotonic()
     try:
-        client = await connect(smtp, max(ANSWER_SECONDS, timeout_seconds))
+        with closing(await connect(smtp, max(ANSWER_SECONDS, timeout_seconds))) as client:
+            seconds = time.monotonic() - began
+            rejection = await _try_sender(client, sender)
     except (TlsError, PermissionError) as error:
         return Finding(ok=False, sentence=str(error))
     except UNREACHABLE as error:
         advice = "check QS_SMTP_HOST and QS_SMTP_PORT, and QS_SMTP_TLS and QS_SMTP_TLS_MODE if it wants implicit TLS"
         return Finding(ok=False, sentence=f"the mail server cannot be used ({error}): {advice}")
-    client.close()
-    if (seconds := time.monotonic() - began) > timeout_seconds:
+    if rejection:
+        advice = "correct QS_MAIL_FROM, or verify this address and the account's quota at your email provider"
+        return Finding(ok=False, sentence=f"the mail server takes no email from {sender} ({rejection}): {advice}")
+    if seconds > timeout_seconds:
         advice = "raise QS_EFFECT_TIMEOUT_SECONDS, and QS_EFFECT_LEASE_SECONDS with it"
         return Finding(ok=False, sentence=f"connecting to the mail server takes {seconds:.1f} s, too long: {advice}")
     how = "with implicit TLS" if smtp.implicit_tls else "with STARTTLS" if smtp.tls else "without TLS"
-    return Finding(ok=True, sentence=f"mail server {smtp.host}:{smtp.port} lets {smtp.user or 'us'} in {how}")
+    login = f"mail server {smtp.host}:{smtp.port} lets {smtp.user or 'us'} in {how}"
+    return Finding(ok=True, sentence=f"{login}, and accepts the envelope sender {sender}")
+
+
+async def _try_sender(client: aiosmtplib.SMTP, sender: str) -> str | None:
+    """Begin an email to the sender itself, because Postfix rejects a sender only at RCPT. Returns the rejection."""
+    reply = await client.execute_command(f"MAIL FROM:<{sender}>".encode())
+    if reply.code == TAKEN:
+        reply = await client.execute_command(f"RCPT TO:<{sender}>".encode())
+        if reply.code < REFUSAL or classify("recipient", reply.code, reply.message) is Cause.EMAIL:
+            return None  # a sender needs no mailbox
+    return f"{reply.code} {printable(reply.message)}"

@@ -29,6 +29,9 @@ class SmtpSettings(TlsSettings):
     )
     user: str = Field(default="", description="SMTP user, only with TLS; empty: no authentication")
     password: SecretStr = Field(default=SecretStr(""), description="the user's password")
+    max_connections: int = Field(
+        default=0, ge=0, description="maximum of an instance's SMTP connections, including idle ones; 0: no limit"
+    )
 
     @property
     def implicit_tls(self) -> bool:
@@ -82,6 +85,12 @@ class Settings(ServiceSettings):
         if value or info.field_name == "mail_from":
             Mailbox.parse(value)
         return value
+
+    @property
+    def smtp_effect(self) -> EffectSettings:
+        """`effect`, with no more concurrent calls than connections: emails then wait before their timeout begins."""
+        concurrency = min(self.effect.concurrency, self.smtp.max_connections or self.effect.concurrency)
+        return self.effect.model_copy(update={"concurrency": concurrency})
 
     @property
     def sender(self) -> Sender:

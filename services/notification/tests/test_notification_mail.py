@@ -139,11 +139,104 @@ async def test_a_throttled_sender_counts_for_the_circuit_breaker(to):
     assert not raised.value.alive
 
 
-async def test_a_sender_that_new_connections_reject_fails_each_mail_at_once(to):
+def replying(step, reply):
+    server = Scripted(*[reply.encode()] * (step == "recipient"))
+    if step == "sender":
+        server.limit, server.over_limit = 0, reply.encode()
+    if step == "message":
+        server.after_text = reply.encode()
+    return server
+
+
+OF_SENDER = [
+    ("sender", "553 5.7.1 not yours"),
+    ("sender", "550 5.4.5 Daily user sending limit exceeded."),  # Gmail
+    ("message", "550 5.4.5 Daily user sending limit exceeded."),
+    ("message", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"),  # Microsoft 365
+    ("message", "554 5.2.252 SendAsDenied; a@shop.example not allowed to send as b@shop.example"),
+    ("message", "554 Message rejected: Email address is not verified."),  # Amazon SES
+    ("message", "454 Throttling failure: Daily message quota exceeded"),
+    ("recipient", "550 5.1.0 <a@shop.example>: Sender address rejected: User unknown"),  # Postfix
+    ("recipient", "504 5.5.2 <a@shop>: Sender address rejected: need fully-qualified address"),
+    ("recipient", "450 4.1.8 <a@shop.example>: Sender address rejected: Domain not found"),
+    ("recipient", "554 5.7.1 <c@mail.example>: Relay access denied"),
+    ("recipient", "454 4.7.1 <c@mail.example>: Relay access denied"),
+    ("recipient", "550 relay not permitted"),
+]
+AMBIGUOUS = [
+    ("recipient", "554 5.7.1 <c@mail.example>: Recipient address rejected: Access denied"),
+    ("recipient", "550 hourly quota exceeded"),
+    ("message", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException"),
+    ("message", "554 Access denied: User u is not authorized to perform ses:SendRawEmail on resource r"),
+    ("message", "550 5.7.1 looks like spam"),
+]
+OF_EMAIL = [
+    ("recipient", "550 5.1.1 <c@mail.example>: Recipient address rejected: User unknown in relay recipient table"),
+    ("recipient", "550 5.1.1 <sender@relay.example>: no such user at relay.example"),
+    ("recipient", "504 5.5.2 <c@mail>: Recipient address rejected: need fully-qualified address"),
+    ("recipient", "501 5.1.3 Invalid address"),
+    ("recipient", "552 5.2.2 over quota"),
+    ("message", "552 5.3.4 message size limit exceeded"),
+    ("message", "552 Message is too long."),
+    ("message", "554 Transaction failed: Local address contains control or whitespace"),
+]
+
+
+@pytest.mark.parametrize(("step", "reply"), OF_SENDER)
+async def test_a_rejected_sender_or_a_quota_never_fails_an_email(to, step, reply):
+    with pytest.raises(RetryableError, match=reply) as raised:
+        await perform(await to(replying(step, reply)), age_seconds=6 * 86_400, tries=300)
+    assert (raised.value.alive, raised.value.pause_seconds) == (False, 1800)
+
+
+@pytest.mark.parametrize(("step", "reply"), AMBIGUOUS)
+async def test_an_ambiguous_rejection_is_retried_for_days(to, step, reply):
+    with pytest.raises(RetryableError, match=reply):
+        await perform(await to(replying(step, reply)))
+    assert reply in (await perform(await to(replying(step, reply)), age_seconds=6 * 86_400, tries=300)).reason
+
+
+@pytest.mark.parametrize(("step", "reply"), OF_EMAIL)
+async def test_a_rejection_of_the_recipient_or_the_message_is_final(to, step, reply):
+    assert await perform(await to(replying(step, reply))) == MailRefused(reply)
+
+
+@pytest.mark.parametrize(("step", "reply"), [case for case in OF_SENDER + OF_EMAIL if case[0] != "message"])
+async def test_check_tries_the_sender_and_sends_nothing(step, reply):
+    server = replying(step, reply)
+    finding = await checked(server)
+    assert (finding.ok, server.taken) == ((step, reply) in OF_EMAIL, 0)
+    assert finding.ok or f"from {MAIL.sender} ({reply})" in finding.sentence
+
+
+async def test_the_limit_of_connections_includes_idle_ones_and_those_that_wait_for_a_late_reply(to):
     server = Scripted()
-    server.limit, server.over_limit = 0, b"553 5.7.1 unknown sender"
-    mailer = await to(server)
-    assert [await mailer.send(MAIL) for _ in range(2)] == ["553 5.7.1 unknown sender"] * 2
+    mailer = await to(server, 1, security=SmtpSettings.of(max_connections=3))
+    server.answering.clear()
+    late = await asyncio.gather(*(mailer.send(MAIL) for _ in range(3)))
+    try:
+        with pytest.raises(RetryableError, match="QS_SMTP_MAX_CONNECTIONS") as raised:
+            await mailer.send(MAIL)
+    finally:
+        server.answering.set()
+    assert raised.value.alive
+    await asyncio.gather(*(reply.answer for reply in late))
+    await asyncio.gather(*(mailer.send(MAIL) for _ in range(3)))
+    assert (server.taken, server.connections) == (6, 3)
+
+
+async def test_a_send_that_fails_or_is_cancelled_frees_its_connection(to):
+    server = replying("sender", "550 not you")
+    mailer = await to(server, security=SmtpSettings.of(max_connections=1))
+    with pytest.raises(RetryableError, match="not you"):
+        await mailer.send(MAIL)
+    server.limit = math.inf
+    server.deciding.clear()
+    sending = asyncio.create_task(mailer.send(MAIL))
+    await server.asked.wait()
+    sending.cancel()
+    server.deciding.set()
+    assert await mailer.send(MAIL) is None
 
 
 async def test_when_one_connection_is_dead_the_next_mail_goes_over_a_new_one(to: Open) -> None:
@@ -240,20 +333,25 @@ async def test_a_malformed_host_name_fails_no_mail():
     """The library rejects it before it opens a socket."""
     with pytest.raises(RetryableError, match="cannot reach"):
         await perform(Mailer("127.0.0.1\n", 1, 10))
-    assert not (await needs._server(SmtpSettings(host="127.0.0.1\n", port=1), 10)).ok
+    assert not (await needs._server(SmtpSettings(host="127.0.0.1\n", port=1), MAIL.sender, 10)).ok
 
 
-async def test_check_rejects_a_server_that_is_slower_than_the_services_timeout():
+async def checked(scripted, timeout_seconds=60):
     serving = []
 
     def serve(reader, writer):
-        serving.append(asyncio.create_task(Scripted().serve(reader, writer)))
+        serving.append(asyncio.create_task(scripted.serve(reader, writer)))
 
     async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
         smtp = SmtpSettings(host="127.0.0.1", port=server.sockets[0].getsockname()[1])
-        assert (await needs._server(smtp, 60)).ok
-        assert "raise QS_EFFECT_TIMEOUT_SECONDS" in (await needs._server(smtp, 1e-9)).sentence
+        finding = await needs._server(smtp, MAIL.sender, timeout_seconds)
     await asyncio.gather(*serving)
+    return finding
+
+
+async def test_check_rejects_a_server_that_is_slower_than_the_services_timeout():
+    assert (await checked(Scripted())).ok
+    assert "raise QS_EFFECT_TIMEOUT_SECONDS" in (await checked(Scripted(), 1e-9)).sentence
 
 
 async def test_a_send_that_is_cancelled_before_the_text_sends_none(to):

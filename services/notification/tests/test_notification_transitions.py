@@ -17,12 +17,12 @@ from notification.effects import MailSender, SendMail
 from notification.events import MailAccepted, MailRefused, OrderCancelled, OrderConfirmed, PaymentRefunded
 from notification.handlers import KINDS, consumer
 from notification.mail import Mailer
-from notification.models import TRANSITIONS, Kind, Notification, Status, notification_id
+from notification.models import TRANSITIONS, Kind, Notification, ResendRequested, Status, notification_id
 from notification.templates import compose
 
 SENT, FAILED = "notification.sent.v1", "notification.failed.v1"
 PARK = "park"
-PAIRS = [*product((None, *get_args(Status)), events_of(notification.events))]
+PAIRS = [*product((None, *get_args(Status)), [*events_of(notification.events), ResendRequested])]
 REFUSAL = "550 no such user"
 GUARD = effect_guard("smtp", EffectSettings(timeout_seconds=1))
 SENDER = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), GUARD)  # never called: settling talks to nobody
@@ -38,6 +38,10 @@ EXPECTED: dict[tuple[str | None, type], tuple[str, list[type[Effect]], list[str]
     (None, MailRefused): (PARK, [], []),
     ("waiting", MailAccepted): ("sent", [], [SENT]),
     ("waiting", MailRefused): ("failed", [], [FAILED]),
+    (None, ResendRequested): (PARK, [], []),
+    ("waiting", ResendRequested): ("waiting", [], []),
+    ("sent", ResendRequested): ("sent", [], []),
+    ("failed", ResendRequested): ("waiting", [], []),  # the command requests the effect
     **{
         (state, event): (state, [], [])
         for state in ("waiting", "sent", "failed")
@@ -74,6 +78,9 @@ async def when(transaction: Transaction, order_id: UUID, event: type) -> None:
         await deliver(transaction, consumer, told(event, order_id))
         return
     id_ = notification_id(order_id, "order_confirmed")
+    if event is ResendRequested:
+        (await transaction.locked_or_draft(Notification, id_)).apply(ResendRequested(), transaction)
+        return
     await settle(transaction, SENDER, attempt_at(id_), OUTCOMES[event])
 
 

@@ -14,6 +14,7 @@ from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around
 from faults.mutants.victims import name_of, of_order
 from notification.models import TRANSITIONS as NOTIFICATION
+from notification.models import ResendRequested
 from order.models import TRANSITIONS as ORDER
 from payment.models import TRANSITIONS as PAYMENT
 
@@ -68,8 +69,9 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
 ENDLESS = {("order", "pending", order.DeadlinePassed)}
 # Without it nobody is worse off: the order's cancellation follows, and calls off a payment that was never charged.
 HARMLESS = {("payment", "pending", payment.DeadlinePassed)}
-# The simulator never leads to these. The payment service's own tests make them.
+# No customer and no simulator leads to these. The services' own tests make them.
 UNREACHABLE = {
+    ("notification", "failed", ResendRequested),
     ("payment", "pending", payment.ChargeCreated),
     ("payment", "requires_action", payment.ChargeGivenUp),
     *(("payment", state, payment.RefundFailed) for state in ("voiding", "voided", "refunding", "refunded")),

@@ -448,6 +448,17 @@ groups:
     annotations: {summary: 'most confirmations and refunds are detected by polling, because the provider''s webhooks are lost
         or late', runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
+- name: notification
+  rules:
+  - alert: EmailsFailing
+    expr: sum(rate(emails_total{namespace="${NAMESPACE}",result="failed"}[5m])) / sum(rate(emails_total{namespace="${NAMESPACE}"}[5m]))
+      > 0.2 and sum(increase(emails_total{namespace="${NAMESPACE}",result="failed"}[5m])) > 5 or sum(rate(emails_total{namespace="${NAMESPACE}",result="failed"}[6h]))
+      / sum(rate(emails_total{namespace="${NAMESPACE}"}[6h])) > 0.5 and sum(increase(emails_total{namespace="${NAMESPACE}",result="failed"}[6h]))
+      > 5
+    for: 30s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $value | humanizePercentage }} of the emails fail permanently', runbook_url: '{{ $externalURL
+        }}/user/runbooks.html#EmailsFailing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
 - name: slo-availability
   rules:
   - record: slo:sli_error:ratio_rate1m

@@ -1,0 +1,46 @@
+"""The part of invariant 5 that needs no access to the mail server: an email fails only for a fault of its own."""
+
+import re
+from collections import deque
+
+from quicksand.verify.report import Result
+from shop.invariants.rows import Facts, Notification
+
+RECENT = 100  # emails, so that a long history does not hide an outage
+MANY = 10  # fewer failures may all be misspelt addresses
+NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[a-z][\w-]*)+", re.IGNORECASE)
+OF_SENDER = re.compile(r"sender|relay access|not verified|SubmissionQuota|^5\d\d 5\.4\.5\b", re.IGNORECASE)
+ADVICE = "repair the cause, then run quicksand resend"
+
+
+class FailedMails:
+    """Collects the slices, which come in the sequence of their orders."""
+
+    def __init__(self) -> None:
+        self._recent = deque[Notification](maxlen=RECENT)
+        self._of_sender: list[str] = []
+
+    def add(self, facts: Facts) -> None:
+        """The confirmation of a cancelled order is left out, because it is never resent."""
+        rows = sorted(facts.notifications.values(), key=lambda row: (row.order_id, row.kind))
+        outdated = {(row.order_id, "order_confirmed") for row in rows if row.kind == "order_cancelled"}
+        ended = [row for row in rows if row.status != "waiting" and (row.order_id, row.kind) not in outdated]
+        self._recent.extend(ended)
+        self._of_sender += (
+            _name(row)
+            for row in ended
+            # Without attempts, retention has deleted the email's content, so nobody can resend it.
+            if row.status == "failed" and row.attempts and OF_SENDER.search(NAMES.sub("", row.reason or ""))
+        )
+
+    def result(self) -> Result:
+        failed = [row for row in self._recent if row.status == "failed"]
+        result = Result(5, "mails", loud=2 * len(failed) > len(self._recent))
+        result.blame(f"failed permanently, although only the sender was rejected ({ADVICE})", self._of_sender)
+        if result.loud and len(failed) >= MANY:
+            result.blame(f"{len(failed)} of the last {len(self._recent)} emails failed ({ADVICE})", map(_name, failed))
+        return result
+
+
+def _name(row: Notification) -> str:
+    return f"{row.kind} of order {row.order_id}: {row.reason}"

@@ -1,0 +1,57 @@
+"""Classifies an SMTP server's negative replies: does one concern this email, or all of them?
+
+Neither the code nor the command tells. Gmail reports a daily quota with 550, Postfix rejects the sender in its reply to
+RCPT, and Amazon SES and Microsoft 365 do so after the content. So a reply counts against the email only if it is known
+to be about the recipient or the message, by its enhanced status code (RFC 3463) or else by its basic one (RFC 5321).
+"""
+
+import re
+from enum import Enum, auto
+from typing import Literal
+
+Step = Literal["sender", "recipient", "message"]
+
+PERMANENT = 500
+SESSION_CODES = {421, 432, 454, 530, 534, 535, 538}  # shutdown, TLS and login (RFC 5321, 3207, 4954)
+EMAIL_CODES = {"recipient": {501, 550, 551, 552, 553, 556}, "message": {552}}
+
+STATUS = re.compile(r"#?[45]\.(\d{1,3}\.\d{1,3})\b")  # the patterns below are for its subject and detail
+SENDER_STATUS = re.compile(r"1\.[78]|4\.5")
+EMAIL_STATUS = {
+    "recipient": re.compile(r"1\.([0-46]|10)|2\.[0-4]|6\.7"),
+    "message": re.compile(r"1\.([1-46]|10)|2\.3|3\.4|6\.\d+"),  # not 2.2: here the full mailbox is the sender's
+}
+
+NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[\w-]+)+")  # addresses and domains, which may contain any word
+THROTTLING = re.compile(r"concurrent|(sending|submission) rate|rate.?limit|too much mail|too many connections")
+SENDER_WORDS = re.compile(
+    r"sender|from address|sendas|not verified|authenticat|client host|helo|rcpthosts|daily|sending|submissionquota"
+    r"|relay(?! recipient table)"
+)
+ADDRESS_WORDS = re.compile(r"need fully-qualified address|local address contains|illegal address")
+LIMITS = re.compile(
+    r"quota|limit|too many|denied|blocked|suspended"
+)  # without a status code, they may be the account's
+
+
+class Cause(Enum):
+    """What a reply is about."""
+
+    EMAIL = auto()  # this recipient or this message
+    RATE = auto()  # too many emails or connections at the moment
+    SENDER = auto()  # its address, account or quota, or the server itself
+    UNKNOWN = auto()  # such as "access denied", which may mean either address
+
+
+def classify(step: Step, code: int, text: str) -> Cause:
+    """The cause of a 4xx or 5xx reply at this step of an email."""
+    status = found[1] if (found := STATUS.match(text)) else ""
+    words = NAMES.sub("", text.lower())
+    if code < PERMANENT and THROTTLING.search(words):
+        return Cause.RATE
+    if step == "sender" or code in SESSION_CODES or SENDER_STATUS.fullmatch(status) or SENDER_WORDS.search(words):
+        return Cause.SENDER
+    if code < PERMANENT or ADDRESS_WORDS.search(words):
+        return Cause.EMAIL
+    known = EMAIL_STATUS[step].fullmatch(status) if status else code in EMAIL_CODES[step] and not LIMITS.search(words)
+    return Cause.EMAIL if known else Cause.UNKNOWN

@@ -1,0 +1,123 @@
+"""Queue failed emails again, after the cause is repaired. The running notification service then sends them.
+
+An email that is waiting or sent is left alone, so the command can be repeated.
+"""
+
+import argparse
+import asyncio
+import json
+from collections import Counter
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row, text
+from sqlalchemy.exc import DBAPIError
+
+from chassis.data import Cause, ConnectError, Database
+from chassis.effects import request
+from notification.effects import SendMail
+from notification.models import Notification, ResendRequested
+from notification.settings import Settings
+
+BATCH = 100
+QUEUED, SELECTED = "queued again", "would be queued again"
+OUTDATED = "skipped: a confirmation of an order that is cancelled by now"
+EXPIRED = "skipped: its content was deleted after 30 days"
+CHANGED = "skipped: resent meanwhile"
+
+# Only the effect has an email's content. The emails of an order keep their sequence.
+FAILED = text("""
+    SELECT * FROM (
+        SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.reason, seq, done_at,
+            CAST(payload AS text) AS payload, correlation_id, causation_id,
+            failed.kind = 'order_confirmed' AND EXISTS (
+                SELECT FROM notifications WHERE order_id = failed.order_id AND kind = 'order_cancelled') AS outdated
+        FROM notifications AS failed LEFT JOIN effects ON aggregate_id = failed.id AND effects.kind = 'mail'
+        WHERE status = 'failed' AND strpos(failed.reason, :reason) > 0
+          AND (CAST(:order_id AS uuid) IS NULL OR order_id = :order_id)
+        ORDER BY failed.id, seq DESC) AS latest
+    WHERE CAST(:since AS timestamptz) IS NULL OR done_at >= :since
+    ORDER BY seq
+""")
+
+
+async def resend(
+    database: Database,
+    *,
+    order_id: UUID | None = None,
+    since: datetime | None = None,
+    reason: str = "",
+    dry_run: bool = False,
+) -> Counter[str]:
+    """Request the failed emails that match all arguments again, and print a line for each. Returns counts by result."""
+    rows = await database.fetch(FAILED, {"order_id": order_id, "since": since, "reason": reason})
+    counts = Counter[str]()
+    for start in range(0, len(rows), BATCH):
+        batch = rows[start : start + BATCH]
+        results = {row.id: OUTDATED if row.outdated else SELECTED if row.payload else EXPIRED for row in batch}
+        if not dry_run:
+            results |= await _queue(database, [row for row in batch if results[row.id] == SELECTED])
+        for row in batch:
+            print(f"{row.order_id} {row.kind} ({' '.join(row.reason.split())}): {results[row.id]}")
+        counts.update(results.values())
+    return counts
+
+
+async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
+    results = {row.id: CHANGED for row in rows}
+    async with database.transaction("resend") as transaction:
+        await transaction.lock(Notification, results)
+        for row in rows:
+            notification = await transaction.locked(Notification, row.id)
+            if notification and notification.apply(ResendRequested(), transaction):
+                transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
+                request(transaction, notification, _effect(row))
+                results[row.id] = QUEUED
+    return results
+
+
+def _effect(row: Row[Any]) -> SendMail:
+    """Finished effects of the first format were not migrated, and have other names for two fields."""
+    stored = json.loads(row.payload)
+    return SendMail.model_validate({"template": row.kind, "amount_cents": stored.get("total_cents"), **stored})
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("order_id", nargs="?", type=UUID, metavar="ORDER", help="an order's id; default: all orders")
+    parser.add_argument("--since", type=_time, metavar="TIME", help="only failures since, as 2026-01-31T12:00:00Z")
+    parser.add_argument("--reason", default="", metavar="TEXT", help="only failures whose reason contains this text")
+    parser.add_argument("--dry-run", action="store_true", help="list the emails with their reasons, and change nothing")
+
+
+def _time(value: str) -> datetime:
+    with suppress(ValueError):
+        if (time := datetime.fromisoformat(value)).tzinfo:
+            return time
+    raise argparse.ArgumentTypeError(f"'{value}' is no time with a time zone: write it as 2026-01-31T12:00:00Z")
+
+
+async def _run(arguments: argparse.Namespace) -> Counter[str]:
+    database = Database(Settings.load().database)
+    try:
+        return await resend(database, **vars(arguments))
+    finally:
+        await database.close()
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="python -m notification.resend", description=__doc__)
+    add_arguments(parser)
+    try:
+        counts = asyncio.run(_run(parser.parse_args()))
+    except (ConnectError, DBAPIError, OSError) as error:
+        reason = str(error).partition("\n")[0]
+        raise SystemExit(f"the database of notification failed ({reason}): repeat the command for the rest") from None
+    except KeyboardInterrupt:
+        raise SystemExit("interrupted: repeat the command for the rest") from None
+    print("\n".join(f"{count:,} {result}" for result, count in counts.items()) or "no failed email matches")
+
+
+if __name__ == "__main__":
+    main()

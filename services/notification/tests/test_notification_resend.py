@@ -1,0 +1,87 @@
+"""Resending failed emails, on a real database."""
+
+import asyncio
+import json
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.testing import deliver, uuid7
+from notification.events import OrderCancelled, OrderConfirmed
+from notification.handlers import consumer
+from notification.resend import BATCH, EXPIRED, OUTDATED, QUEUED, SELECTED, resend
+
+FIELDS = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_cents": 1250}
+FIRST_FORMAT = """
+    UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason'
+        || '{"kind": "order_confirmed", "customer": "c", "total_cents": 1250}'
+"""
+
+
+@pytest.fixture(autouse=True)
+async def empty(database):
+    await execute(database, "DELETE FROM effects", "DELETE FROM notifications")
+
+
+async def execute(database, *statements):
+    async with database.transaction("test") as transaction:
+        for statement in statements:
+            await transaction.execute(text(statement))
+
+
+def confirmed():
+    return OrderConfirmed(subject=uuid7(), **FIELDS)
+
+
+async def pending(database):
+    rows = await database.fetch(text("SELECT CAST(payload AS text) FROM effects WHERE done_at IS NULL ORDER BY seq"))
+    return [json.loads(payload) for [payload] in rows]
+
+
+async def fail(database, *events):
+    """Request these emails, and fail all. Returns their effects."""
+    async with database.transaction("test") as transaction:
+        await deliver(transaction, consumer, *events)
+    requested = await pending(database)
+    await execute(
+        database,
+        "UPDATE effects SET done_at = now(), outcome = 'done'",
+        "UPDATE notifications SET status = 'failed', reason = '550 5.4.5 quota'",
+    )
+    return requested
+
+
+async def test_two_commands_at_once_request_each_email_once(database):
+    requested = await fail(database, *(confirmed() for _ in range(BATCH + 1)))
+    one, other = await asyncio.gather(resend(database), resend(database))
+    assert one[QUEUED] + other[QUEUED] == len(requested)
+    assert await pending(database) == requested
+    assert await database.fetch(text("SELECT DISTINCT status, reason FROM notifications")) == [("waiting", None)]
+    assert await resend(database) == {}
+
+
+async def test_an_email_of_the_first_format_is_resent_as_often_as_it_fails(database):
+    requested = await fail(database, confirmed())
+    await execute(database, FIRST_FORMAT)
+    for _ in range(2):
+        assert await resend(database) == {QUEUED: 1}
+        assert await fail(database) == requested
+
+
+async def test_only_what_matches_is_resent(database):
+    first, now, day = confirmed(), datetime.now(UTC), timedelta(days=1)
+    requested = await fail(database, first, confirmed())
+    assert await resend(database, dry_run=True) == {SELECTED: 2}
+    assert await resend(database, reason="5.1.1") == await resend(database, since=now + day) == {}
+    assert await resend(database, order_id=first.subject, reason="5.4.5", since=now - day) == {QUEUED: 1}
+    assert await pending(database) == requested[:1]
+
+
+async def test_an_outdated_confirmation_and_an_email_without_content_are_skipped(database):
+    await fail(database, confirmed())
+    await execute(database, "DELETE FROM effects")
+    first = confirmed()
+    requested = await fail(database, first, OrderCancelled(subject=first.subject, reason="customer_request", **FIELDS))
+    assert await resend(database) == {EXPIRED: 1, OUTDATED: 1, QUEUED: 1}
+    assert await pending(database) == requested[1:]
