@@ -17,6 +17,7 @@ from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_AWAY
 from chassis.messaging.parked import replaying
 from chassis.messaging.publishing import backfill
+from chassis.messaging.publishing.barrier import StandbyTimeoutError
 from chassis.service import ServiceSettings
 from chassis.telemetry import tracing
 
@@ -61,7 +62,7 @@ def run(arguments: argparse.Namespace) -> None:
     settings = importlib.import_module(f"{arguments.service}.settings").Settings.load()
     try:
         asyncio.run(_run(arguments, settings))
-    except ConnectError as error:
+    except (ConnectError, StandbyTimeoutError) as error:
         raise SystemExit(f"the database of {arguments.service} cannot be used: {error}") from None
     except KeyboardInterrupt:
         raise SystemExit("interrupted: repeat the command for the rest") from None

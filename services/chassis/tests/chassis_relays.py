@@ -11,8 +11,27 @@ from sqlalchemy import Row
 
 from chassis.data.database import Database
 from chassis.messaging.broker import Publisher
-from chassis.messaging.publishing.message import Message
+from chassis.messaging.events import Envelope
+from chassis.messaging.publishing.message import Message, events_in
 from chassis.messaging.publishing.relay import FETCH, Relay
+
+
+class Accepting:
+    """A publisher without a broker. It confirms every event."""
+
+    link = "the only one"
+
+    def __init__(self) -> None:
+        self.events: list[Envelope] = []
+
+    async def publish(self, message: Message, **_: object) -> None:
+        self.events += map(Envelope.parse, events_in(message.body, message.properties.content_type))
+
+    async def ready(self) -> None:
+        pass
+
+    async def check(self) -> None:
+        pass
 
 
 class Stuck(Publisher):

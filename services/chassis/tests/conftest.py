@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -82,15 +82,27 @@ def _create_tables(connection: Connection) -> None:
 
 
 @pytest.fixture(scope="session")
-async def lone_settings(database_address: str) -> DatabaseSettings:
-    """A database with the same tables, for tests that need no stack."""
-    settings = settings_at(database_address, "test_chassis")
-    await _recreate(settings)
-    database = Database(settings)
-    async with database.engines["primary"].begin() as connection:
-        await connection.run_sync(_create_tables)
-    await database.close()
-    return settings.model_copy(update={"pool_size": 2})
+def create_database() -> Callable[[str], Awaitable[DatabaseSettings]]:
+    """Makes a database with the same tables on the server of this address."""
+
+    async def create(address: str) -> DatabaseSettings:
+        settings = settings_at(address, "test_chassis")
+        await _recreate(settings)
+        database = Database(settings)
+        async with database.engines["primary"].begin() as connection:
+            await connection.run_sync(_create_tables)
+        await database.close()
+        return settings.model_copy(update={"pool_size": 2})
+
+    return create
+
+
+@pytest.fixture(scope="session")
+async def lone_settings(
+    database_address: str, create_database: Callable[[str], Awaitable[DatabaseSettings]]
+) -> DatabaseSettings:
+    """For tests that need no stack."""
+    return await create_database(database_address)
 
 
 @pytest.fixture

@@ -14,9 +14,10 @@ from prometheus_client import REGISTRY
 
 from chassis.data.database import Database
 from chassis.messaging.broker import MissingError, Publisher
+from chassis.messaging.publishing.locks import LOCK_CLASS
 from chassis.messaging.publishing.marker import Marker
 from chassis.messaging.publishing.outbox import emit
-from chassis.messaging.publishing.recovery import LOCK_CLASS, Recovery
+from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.relay import Relay
 
 MARKER, KEY, QUORUM = "maker.marker", "maker.p99.#", {"x-queue-type": "quorum"}

@@ -3,6 +3,8 @@
 A key is unique for a caller and a route. It is inserted at the start of the command's transaction, so that a concurrent
 duplicate waits for the first request. Only committed responses are stored: a refused or failed request can be repeated
 with the same key. After the IETF draft *The Idempotency-Key HTTP Header Field*.
+
+A duplicate also writes (`seen`), so that its response waits until the first commit has reached the standby.
 """
 
 import hashlib
@@ -130,6 +132,7 @@ async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitab
     # A rollback has released the key, so a duplicate may have been faster.
     if transaction.rollbacks and (stored := key.answer(await claim(transaction, key))) is not None:
         await transaction.rollback()
+        await claim(transaction, key)  # a commit without a write would not wait for the standby
         return stored
     key.store(transaction, response)
     return response

@@ -18,6 +18,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import greenlet_spawn
 
 FIRST_OWN_OID = 16_384  # types below it are the same in every database
+STANDBY_WAIT = "SyncRepWaitForLSN"  # the server's function; unlike its messages, the name is not translated
 
 T = TypeVar("T")
 
@@ -40,6 +41,16 @@ class Connection(asyncpg.Connection):
         if max(wanted) < FIRST_OWN_OID:
             self._known[wanted] = types
         return types, statement
+
+    def _process_log_message(self, fields: Mapping[str, str], last_query: str) -> None:
+        """Treat a commit whose wait for the standby was cancelled as a lost connection: its outcome is unknown.
+
+        Postgres only warns, and reports success. A listener of asyncpg would be called after the statement's end.
+        """
+        if fields.get("R") == STANDBY_WAIT and fields.get("V") == "WARNING":
+            self.terminate()
+        else:
+            super()._process_log_message(fields, last_query)  # type: ignore[misc]  # not in the stubs, as it is private
 
     def _abort(self) -> None:
         """Keep the protocol, so that a statement between its two round trips gets `InterfaceError`.

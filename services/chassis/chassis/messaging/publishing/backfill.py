@@ -16,6 +16,7 @@ from chassis.data import Database
 from chassis.messaging.broker import Publisher
 from chassis.messaging.events import Contract
 from chassis.messaging.link import ANSWER_SECONDS
+from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.messaging.publishing.message import Message
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 
@@ -29,6 +30,8 @@ PUBLISHED = text("""
 """)
 # The oldest day that maintenance has not dropped. An outbox's days are in UTC.
 EARLIEST = text("SELECT CAST(current_date - CAST(:days AS int) AS timestamp) AT TIME ZONE 'UTC'")
+# To decode the events of several days may take longer than a transaction may be idle.
+NO_IDLE_TIMEOUT = text("SELECT set_config('idle_in_transaction_session_timeout', '0', true)")
 
 
 class TooOldError(SystemExit):
@@ -38,16 +41,19 @@ class TooOldError(SystemExit):
 async def published_since(
     database: Database, publisher: Contract, subscriber: Contract, since: datetime
 ) -> Sequence[Row[Any]]:
-    """The events published since then that the subscriber consumes. Raises `TooOldError`."""
+    """The events published since then that the subscriber consumes. Raises `TooOldError`, `StandbyTimeoutError`."""
     types = [event.type for event in subscriber.consumes.get(publisher.vhost, ())]
-    async with database.query("primary") as query:
-        earliest: datetime = (await query.execute(EARLIEST, {"days": OUTBOX_RETENTION_DAYS})).scalar_one()
+    async with database.engines["primary"].begin() as connection:
+        earliest: datetime = (await connection.execute(EARLIEST, {"days": OUTBOX_RETENTION_DAYS})).scalar_one()
         if since < earliest:
             raise TooOldError(
                 f"--since: an outbox keeps {OUTBOX_RETENTION_DAYS} days, so that it has all events only from"
                 f" {earliest.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ} on; choose that time or a later one"
             )
-        return (await query.execute(PUBLISHED, {"since": since, "types": types})).all()
+        await connection.execute(NO_IDLE_TIMEOUT)
+        rows: Sequence[Row[Any]] = (await connection.execute(PUBLISHED, {"since": since, "types": types})).all()
+        await pass_barrier(connection)
+    return rows
 
 
 async def republish(rows: Sequence[Row[Any]], publisher: Publisher, source: str, subscriber: Contract) -> None:

@@ -43,6 +43,10 @@ class Handover:
             if self._events.pop(id_, None) and confirmed:
                 self._confirmed.add(id_)
 
+    def has_received(self, ids: Iterable[UUID]) -> bool:
+        """Whether all these events were handed over recently. Then their commits are acknowledged, and replicated."""
+        return all(id_ in self._added_at for id_ in ids)
+
     def has_expired(self) -> bool:
         """Drop the overdue events. Returns whether any became overdue since the last call."""
         self._expire()

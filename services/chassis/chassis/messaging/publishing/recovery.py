@@ -27,12 +27,11 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from chassis.data import Database
 from chassis.messaging.broker import MissingError
 from chassis.messaging.events import Contract
+from chassis.messaging.publishing.locks import AWAIT_PASSES, BATCH_LOCK, LOCK_CLASS
 from chassis.messaging.publishing.marker import Marker
 from chassis.schema.tables import INBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
-LOCK_CLASS = 0x0B0B  # the namespace of the relay's advisory locks: one for each partition, and `BATCH_LOCK`
-BATCH_LOCK = -1
 ROW = "(caller, route, key) = ('', 'relay', 'marker')"
 
 # `cursor` is the highest id that may be stale; NULL when none is left.
@@ -44,11 +43,6 @@ REMEMBER = text("""
     INSERT INTO idempotency (caller, route, key, command_id, request_hash, headers, created_at)
     VALUES ('', 'relay', 'marker', gen_random_uuid(), '', '{}', 'infinity') ON CONFLICT DO NOTHING
 """)
-# A pass that has its confirms from the old broker may not have committed yet. The cursor would miss its events.
-AWAIT_PASSES = text(f"""
-    SELECT pg_advisory_xact_lock({LOCK_CLASS}, number)
-    FROM (SELECT CAST(number AS int) FROM partitions UNION SELECT {BATCH_LOCK} ORDER BY 1) AS locks (number)
-""")  # noqa: S608  constants of this module
 BEGIN = text(f"""
     UPDATE idempotency SET headers = jsonb_build_object('lost_at', clock_timestamp(), 'cursor', repeat('f', 32))
     WHERE {ROW}
@@ -155,6 +149,7 @@ class Recovery:
         if not exists:
             if known:  # committed first: with the new marker, nothing else would tell of the loss
                 async with self._engine.begin() as connection:
+                    # The cursor would miss the events of an uncommitted pass that has confirms from the old broker.
                     await connection.execute(AWAIT_PASSES)
                     await connection.execute(BEGIN)
             await self._marker.write()

@@ -7,7 +7,8 @@ subject were confirmed. Events take one of two paths:
   later, many in one statement.
 - **From the outbox.** A *pass* is a transaction that reads, sends and flags. It takes events whose predecessor
   another process has written, and overdue ones, such as those of a process that has died. Advisory locks ensure that
-  one process at a time makes a pass over a partition. A frozen process loses them with its connection.
+  one process at a time makes a pass over a partition. A frozen process loses them with its connection. Events that
+  were not handed over pass the replication `barrier` first.
 
 If the broker rejects a message, its subjects are skipped with an exponential backoff, so that they do not block their
 partition.
@@ -32,10 +33,12 @@ from chassis.messaging import metrics
 from chassis.messaging.broker import Publisher
 from chassis.messaging.events import Contract
 from chassis.messaging.partitions.ownership import Held
+from chassis.messaging.publishing.barrier import BARRIER_SECONDS, pass_barrier
 from chassis.messaging.publishing.handover import Handover
+from chassis.messaging.publishing.locks import LOCK_CLASS
 from chassis.messaging.publishing.message import OutboxRow
 from chassis.messaging.publishing.outbox import take_stored
-from chassis.messaging.publishing.recovery import LOCK_CLASS, Recovery
+from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.sending import Pass, Sender
 from chassis.runtime import Loop, crash_points, ticks
 from chassis.telemetry import get_logger
@@ -101,6 +104,7 @@ class Relay:
     # How long a pass waits for confirms. It waits in a transaction, which Postgres ends after 10 s without a statement
     # (idle_in_transaction_session_timeout). Then nothing that was confirmed would be flagged.
     confirm_seconds = 5.0
+    barrier_seconds = BARRIER_SECONDS
     flag_seconds = 0.2  # how long confirmed events wait for a common flag; after a crash they are published again
     block_seconds = 1.0  # until a refused subject is tried again; doubled by each refusal up to `BLOCK_CAP_SECONDS`
 
@@ -245,6 +249,8 @@ class Relay:
             fetched = await connection.execute(FETCH, {"partitions": sorted(mine), "batch": self.batch_per_partition})
             rows = self.handover.claimable(fetched.all()) if claimable_only else fetched.all()
             sent = await recovery.extend(connection, rows) if recovery else rows
+            if not self.handover.has_received(row.id for row in sent):
+                await pass_barrier(connection, self.barrier_seconds)
             done = await self._send(sent, {row.id for row in sent if row.stale} if recovery else ())
             if done.confirmed:
                 await connection.execute(FLAG, _keys(done.confirmed))
