@@ -248,6 +248,11 @@ RetryAmplification:
   silent:
     'effect_calls_total{service="payment",kind="charge",result="retry"}': "0+1"
     'effect_calls_total{service="payment",kind="charge",result="done"}': "0+20"
+DependencyRateLimited:
+  fires:
+    'effect_rate_limited_total{service="payment",dependency="provider"}': "0+1"
+  silent:
+    'effect_rate_limited_total{service="payment",dependency="provider"}': 7
 BulkheadSaturated:
   fires:
     'bulkhead_in_use{service="payment",dependency="provider"}': 32

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from chassis.effects import RetryableError
+from chassis.effects import RateLimitedError, RetryableError
 from gateways.proxy import error
 
 ENDED_UNPAID = ("voided", "declined")
@@ -181,7 +181,7 @@ async def test_an_outage_is_no_outcome(order_with, proxy, status):
     proxy.outage = lambda: error(status)
 
     for call in (order.step, order.void, order.refund, order.look_up):
-        with pytest.raises(RetryableError):
+        with pytest.raises(RateLimitedError if status == 429 else RetryableError):
             await call()
 
 

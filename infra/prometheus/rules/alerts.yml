@@ -278,6 +278,14 @@ groups:
           summary: "{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RetryAmplification"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      - alert: DependencyRateLimited
+        expr: sum by (service, dependency) (rate(effect_rate_limited_total[40s])) > 0
+        for: 45s
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} keeps reaching the rate limit of {{ $labels.dependency }}"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#DependencyRateLimited"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: BulkheadSaturated
         expr: max by (service, dependency) (bulkhead_in_use / bulkhead_limit) >= 1
         for: 15s

@@ -10,6 +10,8 @@ PROVIDER_TROUBLE = {
     "lost_answer_rate": "loses responses",
     "decline_rate": "declines cards",
     "latency_ms": "is slow",
+    "requests_per_second": "limits its rate",
+    "refund_error_rate": "rejects refunds",
     "refund_failure_rate": "fails refunds",
     "refund_delay_ms": "delays refunds",
     "webhook_loss_rate": "loses webhooks",

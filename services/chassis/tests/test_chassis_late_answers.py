@@ -47,7 +47,7 @@ async def test_a_pause_of_a_calls_own_is_kept_when_the_breaker_closes(
     async with start(database, call, settings()) as runner:
         await ask(database)
         await eventually(lambda: sql.fetchval(PAUSED))
-        runner.polling._recovered.add(call.guard)
+        runner.polling._recovered.add(runner._dependencies["call"])
         await runner.polling.step()
         assert await sql.fetchval(PAUSED)
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from contextlib import AsyncExitStack
 
 import pytest
 from chassis_calls import Ask, Call, ask, leased, start
@@ -248,13 +249,11 @@ async def test_what_is_asked_for_while_stopping_is_left_to_others(
 async def test_stopping_gives_back_what_a_poll_was_leasing(database: Database, settings: SettingsOf, sql: Sql) -> None:
     call = Call(timeout_seconds=5)
     call.answers = [asyncio.Event()]
-    async with start(database, call, settings()) as runner:
-        await sql.execute(
-            "INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, due_at)"
-            " SELECT id, 'call', id, id, '{}', 0, id, 'infinity' FROM (SELECT gen_random_uuid() AS id) AS row"
-        )
+    await ask(database)
+    async with AsyncExitStack() as running:
         async with sql.transaction():
-            await sql.execute("LOCK TABLE effects IN EXCLUSIVE MODE; UPDATE effects SET due_at = '-infinity'")
+            await sql.execute("LOCK TABLE effects IN EXCLUSIVE MODE")
+            runner = await running.enter_async_context(start(database, call, settings()))
             await eventually(lambda: _lease_waits(sql))
             stopping = asyncio.create_task(runner.stop(0.1))
             await asyncio.wait([stopping], timeout=0.2)

@@ -66,8 +66,8 @@ class Product(Base):
 PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' AND action IS NULL GROUP BY partition")
 # How many of the last orders that are so old have no outcome. Newest first, so that the ended ones are not read.
 UNFINISHED = text("""
-    SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL) FROM (
-        SELECT status, action FROM orders
+    SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
+        SELECT status, action, customer FROM orders
         WHERE created_at <= now() - make_interval(secs => :seconds) AND reason IS DISTINCT FROM 'customer_request'
         ORDER BY id DESC LIMIT :last
     ) AS last

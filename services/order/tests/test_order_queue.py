@@ -88,3 +88,13 @@ async def test_orders_that_wait_for_their_customers_are_no_queue(orders: Databas
     async with orders.transaction("maintenance") as transaction:
         await transaction.execute(text("UPDATE orders SET action = '{}'"))
     assert not await stands(orders)
+
+
+@pytest.mark.parametrize(("customers", "others_are_shed"), [(1, False), (3, False), (4, True)])
+async def test_the_queue_of_a_few_customers_sheds_only_them(orders, customers, others_are_shed):
+    for number in range(LAST):
+        await placed(orders, 1, 11)
+        await orders.fetch(text("UPDATE orders SET customer = :c WHERE customer = 'c'"), {"c": str(number % customers)})
+    queue = StandingQueue(UNFINISHED, TARGET_SECONDS)
+    await queue.sample(orders)
+    assert (queue.sheds("0"), queue.sheds("ann")) == (True, others_are_shed)

@@ -112,11 +112,11 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             case "pending", ChargeCreated(provider_id=id_, payment_token=token):
                 cents, currency = payment.amount_cents, payment.currency
                 charge = ChargeCard(amount_cents=cents, currency=currency, payment_token=token, provider_id=id_)
-                request(changes, payment, charge)
+                request(changes, payment, charge, tenant=payment.customer)
             case "voiding", _:
-                request(changes, payment, VoidCharge(provider_id=payment.provider_id))
+                request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
             case "refunding", _:
-                request(changes, payment, RefundCharge(provider_id=payment.provider_id))
+                request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
             case "requires_action" | "refund_pending", _:
                 self._waiting.poll_later(changes, payment)
 

@@ -13,7 +13,7 @@ from uuid import UUID
 import aiohttp
 from pydantic import AwareDatetime, BaseModel, ValidationError
 
-from chassis.effects import RetryableError
+from chassis.effects import RateLimitedError, RetryableError
 from chassis.telemetry import tracing
 from chassis.webhooks import Delivery, StandardSender
 from payment.gateway import Charge, Gateway, LedgerEntry, RejectedError
@@ -125,7 +125,9 @@ class Provider(Gateway):
             raise RetryableError(f"{type(error).__name__} {error}") from error
         status = answer.status
         tracing.annotate({"http.request.method": method, "url.path": path, "http.response.status_code": status})
-        if status in (408, 425, 429) or status >= 500:
+        if status == 429:
+            raise RateLimitedError.from_header("the provider responded 429", answer.headers.get("Retry-After"))
+        if status in (408, 425) or status >= 500:
             raise RetryableError(f"the provider responded {status}")
         if status >= 400:
             raise RejectedError(f"the provider responded {status}: {content.decode(errors='replace')[:500]}", status)

@@ -26,7 +26,7 @@ from pydantic import AliasPath, BaseModel, Field
 from stripe import PaymentIntent, Refund, RequestOptions
 from stripe.params import PaymentIntentConfirmParams, PaymentIntentCreateParams, RefundCreateParams
 
-from chassis.effects import RetryableError
+from chassis.effects import RateLimitedError, RetryableError
 from chassis.values import amount, digits
 from chassis.webhooks import Delivery, Sender, SignatureError
 from payment.gateway import Action, Charge, ChargeStatus, Gateway, LedgerEntry, RejectedError
@@ -268,6 +268,10 @@ def _translated() -> Iterator[None]:
         raise RetryableError(f"Stripe responded {error.http_status}: {advice}") from None
     except (stripe.APIConnectionError, aiohttp.ClientError, TimeoutError) as error:
         raise RetryableError(f"no response from Stripe: {type(error.__cause__ or error).__name__}") from None
+    except stripe.RateLimitError as error:
+        if error.error and error.error.code == "lock_timeout":  # another request holds the same object
+            raise RetryableError("Stripe responded 429: lock_timeout", alive=True) from None
+        raise RateLimitedError.from_header("Stripe responded 429", (error.headers or {}).get("Retry-After")) from None
     except stripe.StripeError as error:
         # 409: a request with the same idempotency key is in flight.
         raise RetryableError(f"Stripe responded {error.http_status}", alive=error.http_status == 409) from None

@@ -6,9 +6,10 @@ from typing import get_args
 
 import pytest
 from prometheus_client import REGISTRY
+from sqlalchemy import text
 
 from chassis.data import ParkError
-from chassis.effects import EffectSettings, RetryableError, effect_guard
+from chassis.effects import EffectSettings, RetryableError, effect_guard, request
 from chassis.testing import apply_outcome, attempt_at, deliver, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
 from payment import api, metrics
@@ -70,7 +71,7 @@ async def checked(transaction, payment, charge, check=None):
 
 
 def effects(transaction):
-    return [request.effect for request in requests(transaction)]
+    return [each.effect for each in requests(transaction)]
 
 
 @pytest.mark.parametrize("status", get_args(Status))
@@ -194,3 +195,13 @@ async def test_clients_see_only_the_statuses_that_they_know(transaction, status,
     payment = await given(transaction, status)
     out = api.PaymentOut.model_validate(payment)
     assert (out.status, out.waiting_for) == shown
+
+
+@pytest.mark.parametrize(("status", "kind"), [("requires_action", "void"), ("captured", "refund")])
+async def test_a_check_that_keeps_failing_does_not_hold_up_a_cancellation(transaction, status, kind):
+    payment = await given(transaction, status)
+    request(transaction, payment, CheckCharge())
+    await deliver(transaction, consumer, OrderCancelled(subject=payment.id))
+    await transaction.prepare()
+    pending = text("SELECT array_agg(kind) FROM effects WHERE subject = :id AND done_at IS NULL")
+    assert await transaction.scalar(pending, {"id": payment.id}) == [kind]

@@ -134,6 +134,8 @@ class Api:
         """Raises `Mishap` where one strikes, once that is in the log."""
         try:
             await self._mishaps.before_money()
+            if asked.command == "refund":
+                self._mishaps.before_refund()
             if asked.payment_token is not None:
                 await self._mishaps.before_charge(asked.payment_token, asked.key)
         except Mishap as mishap:

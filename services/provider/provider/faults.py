@@ -7,6 +7,7 @@ after it moved and is on disk. A client cannot tell the two apart, which is the 
 import asyncio
 import contextlib
 import random
+import time
 from typing import Annotated
 
 from prometheus_client import CollectorRegistry, Gauge
@@ -32,6 +33,8 @@ class Faults(BaseModel):
     decline_rate: Rate = 0
     lost_answer_rate: Rate = 0
     down: bool = False
+    requests_per_second: int = Field(default=0, ge=0, le=1_000_000)
+    refund_error_rate: Rate = 0
     refund_delay_ms: Delay = 0
     refund_failure_rate: Rate = 0
     webhook_delay_ms: Delay = 0
@@ -54,6 +57,7 @@ class Mishaps:
         self.choose(Faults())
         self._met: set[tuple[str, str]] = set()
         self._hurrying = asyncio.Event()
+        self._tokens, self._refilled_at = 0.0, 0.0
 
     def choose(self, faults: Faults) -> None:
         """These are at work from now on, and shown to Prometheus: dashboards draw them behind everything else."""
@@ -70,11 +74,18 @@ class Mishaps:
         faults = self.faults
         if faults.down:
             raise Mishap("down", 503, "the provider is down: an injected fault")
+        if faults.requests_per_second:
+            self._limit_rate(faults.requests_per_second)
         delay_ms = faults.latency_ms + faults.jitter_ms * random.random()  # noqa: S311  a fault, not a secret
         if delay_ms:
             await self._delay(delay_ms / 1000)
         if _happens(faults.error_rate):
             raise Mishap("error_rate", 500, "the provider failed before any money moved: an injected fault")
+
+    def before_refund(self) -> None:
+        """Raises `Mishap` if this request for a refund fails."""
+        if _happens(self.faults.refund_error_rate):
+            raise Mishap("refund_error_rate", 500, "the provider failed before the refund began: an injected fault")
 
     async def before_charge(self, payment_token: str, key: str) -> None:
         """What test tokens do to a charge: one to every attempt, two to the first."""
@@ -113,6 +124,16 @@ class Mishaps:
             return []
         copies = 2 if _happens(faults.webhook_duplicate_rate) else 1
         return [faults.webhook_delay_ms / 1000 * random.random() for _ in range(copies)]  # noqa: S311  not a secret
+
+    def _limit_rate(self, per_second: int) -> None:
+        """Take a token from a bucket that holds one second's requests. Raises `Mishap` if it is empty."""
+        now = time.monotonic()
+        self._tokens, self._refilled_at = min(per_second, self._tokens + per_second * (now - self._refilled_at)), now
+        if self._tokens < 1:
+            mishap = Mishap("requests_per_second", 429, f"more than {per_second} requests a second: an injected fault")
+            mishap.headers = {"Retry-After": "1"}
+            raise mishap
+        self._tokens -= 1
 
     async def _delay(self, seconds: float) -> None:
         with contextlib.suppress(TimeoutError):

@@ -8,6 +8,8 @@ const FAULTS = { // what a switch turns on; PUT /faults takes any other amount
   latency_ms: [1000, "Takes a second longer"],
   jitter_ms: [2000, "Takes up to two seconds longer"],
   down: [true, "Is down"],
+  requests_per_second: [5, "Accepts five requests a second"],
+  refund_error_rate: [1, "Responds 500 to refunds"],
   refund_delay_ms: [5000, "Takes five seconds for a refund"],
   refund_failure_rate: [0.5, "Fails half of the first refunds"],
   webhook_delay_ms: [5000, "Delays webhooks by up to five seconds"],

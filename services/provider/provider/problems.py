@@ -11,6 +11,8 @@ from starlette.responses import JSONResponse, Response
 class Problem(Exception):  # noqa: N818  the name RFC 9457 gives it
     """A refusal. `field` names what is wrong in the request: a body field, a header, a query or a path parameter."""
 
+    headers: Mapping[str, str] | None = None
+
     def __init__(self, status: int, detail: str, field: str | None = None) -> None:
         super().__init__(detail)
         self.status = status
@@ -20,7 +22,7 @@ class Problem(Exception):  # noqa: N818  the name RFC 9457 gives it
 
 def answer_problem(_: Request, error: Exception) -> Response:
     assert isinstance(error, Problem)
-    return _document(error.status, error.detail, error.field)
+    return _document(error.status, error.detail, error.field, headers=error.headers)
 
 
 def answer_routing(_: Request, error: Exception) -> Response:

@@ -20,6 +20,8 @@ NO_FAULTS = {
     "decline_rate": 0.0,
     "lost_answer_rate": 0.0,
     "down": False,
+    "requests_per_second": 0,
+    "refund_error_rate": 0.0,
     "refund_delay_ms": 0,
     "refund_failure_rate": 0.0,
     "webhook_delay_ms": 0,
@@ -226,3 +228,14 @@ async def test_faults_end_at_their_deadline_and_a_wrong_one_changes_nothing(clie
     assert await down("PUT", seconds="0.2") == (200, True)
     while await down("GET") == (200, True):  # noqa: ASYNC110  another process ends it
         await asyncio.sleep(0.05)
+
+
+async def test_requests_beyond_the_rate_limit_are_told_when_to_retry(client, key):
+    await set_faults(client, requests_per_second=1)
+    responses = await asyncio.gather(*(client.get(f"/v1/charges/{key}") for _ in range(20)))
+    assert {(each.status, each.headers.get("Retry-After")) for each in responses} == {(404, None), (429, "1")}
+
+
+async def test_refunds_can_fail_alone(client, key):
+    await set_faults(client, refund_error_rate=1.0)
+    assert [(await client.post(f"/v1/charges/{key}/{step}")).status for step in ("refund", "void")] == [500, 200]

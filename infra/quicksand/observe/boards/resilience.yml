@@ -82,6 +82,12 @@ rows:
       unit: none
       queries:
         "{{service}} to {{dependency}}": max by (service, dependency) (bulkhead_waiting{service=~"$service"})
+    - title: Rate-limited calls
+      normal: None. After a dependency has rejected a call for its rate limit, the service slows its calls down.
+      unit: suffix:/s
+      queries:
+        "{{service}} to {{dependency}}": sum by (service, dependency) (rate(effect_rate_limited_total{service=~"$service"}[$__rate_interval]))
+      needs: a service with effects
   Faults:
     - title: Systemic faults
       normal: Running. A service pauses an activity while its environment is broken, and its log names the cause.

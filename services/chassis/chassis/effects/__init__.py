@@ -5,7 +5,14 @@ A transaction requests them; they are performed after its commit, with retries.
 
 from chassis.effects.effect import Attempt, Effect
 from chassis.effects.part import Effects
-from chassis.effects.performer import EffectSettings, Performer, RetryableError, Unanswered, effect_guard
+from chassis.effects.performer import (
+    EffectSettings,
+    Performer,
+    RateLimitedError,
+    RetryableError,
+    Unanswered,
+    effect_guard,
+)
 from chassis.effects.requests import request
 
 __all__ = [
@@ -14,6 +21,7 @@ __all__ = [
     "EffectSettings",
     "Effects",
     "Performer",
+    "RateLimitedError",
     "RetryableError",
     "Unanswered",
     "effect_guard",

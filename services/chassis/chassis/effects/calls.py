@@ -11,10 +11,12 @@ from typing import Any
 from opentelemetry.trace import SpanKind
 
 from chassis.effects import metrics
+from chassis.effects.dependency import Dependency
 from chassis.effects.effect import Attempt
+from chassis.effects.leases import Lane
 from chassis.effects.performer import Performer, Unanswered
 from chassis.effects.results import Result, Results
-from chassis.resilience import Guard, RefusedError
+from chassis.resilience import RefusedError
 from chassis.runtime import crash_points
 from chassis.telemetry import bound, get_logger, tracing
 from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
@@ -24,65 +26,77 @@ UNANSWERED_PER_CALL = 4  # calls that may wait for a late answer without taking 
 
 
 class Calls:
-    """Performs effects, and passes the results to `Results`. Calls `listeners` when a place becomes free."""
+    """Performs effects, and passes the results to `Results`. Calls `listeners` when a slot becomes free."""
 
-    def __init__(self, performers: Mapping[str, Performer[Any, Any]], results: Results, lease_seconds: float) -> None:
+    def __init__(
+        self,
+        performers: Mapping[str, Performer[Any, Any]],
+        dependencies: Mapping[str, Dependency],
+        results: Results,
+        lease_seconds: float,
+    ) -> None:
         self._performers = performers
+        self._dependencies = dependencies
         self._results = results
         self._lease_seconds = lease_seconds
-        self._under_way: Counter[Guard] = Counter()
-        self._unanswered: Counter[Guard] = Counter()
+        self._in_flight: Counter[tuple[Dependency, Lane]] = Counter()
+        self._unanswered: Counter[tuple[Dependency, Lane]] = Counter()
         self.running: dict[asyncio.Task[None], Attempt] = {}
         self.listeners: list[Callable[[], None]] = []
 
-    def under_way(self, guard: Guard) -> int:
-        """How many calls with this guard run or wait for a slot. Late answers only count if there are too many."""
-        return self._under_way[guard] - min(self._unanswered[guard], UNANSWERED_PER_CALL * guard.policy.concurrency)
+    def in_flight(self, dependency: Dependency, lane: Lane = Lane.NEW) -> int:
+        """How many calls of this lane run or wait for a slot. Late responses only count if there are too many."""
+        most = UNANSWERED_PER_CALL * dependency.guard.policy.concurrency
+        return self._in_flight[dependency, lane] - min(self._unanswered[dependency, lane], most)
 
-    def start(self, attempt: Attempt) -> None:
+    def start(self, attempt: Attempt, lane: Lane = Lane.NEW) -> None:
         """Start a task that performs the effect, or gives it up if its deadline has passed."""
-        task = asyncio.create_task(self._perform(attempt), name=f"effect {attempt.kind}")
+        task = asyncio.create_task(self._perform(attempt, lane), name=f"effect {attempt.kind}")
         self.running[task] = attempt
-        self._under_way[self._performers[attempt.kind].guard] += 1
-        task.add_done_callback(self._end)
+        self._in_flight[self._dependencies[attempt.kind], lane] += 1
+        task.add_done_callback(partial(self._end, lane))
 
-    def _end(self, task: asyncio.Task[None]) -> None:
-        self._under_way[self._performers[self.running.pop(task).kind].guard] -= 1
+    def _end(self, lane: Lane, task: asyncio.Task[None]) -> None:
+        self._in_flight[self._dependencies[self.running.pop(task).kind], lane] -= 1
         self._tell()
 
     def _tell(self) -> None:
         for listener in self.listeners:
             listener()
 
-    async def _perform(self, attempt: Attempt) -> None:
+    async def _perform(self, attempt: Attempt, lane: Lane) -> None:
         with bound(**attempt.log_fields):
             if attempt.expired:
                 crash_points.reach("effects.after_lease")
                 self._results.add(Result(attempt))
             else:
-                await self._perform_guarded(attempt, self._performers[attempt.kind])
+                await self._perform_guarded(attempt, lane)
 
-    async def _perform_guarded(self, attempt: Attempt, performer: Performer[Any, Any]) -> None:
-        guard = performer.guard
+    async def _perform_guarded(self, attempt: Attempt, lane: Lane) -> None:
+        performer, dependency = self._performers[attempt.kind], self._dependencies[attempt.kind]
+        guard = dependency.guard
         try:
             async with guard.bulkhead.slot():
                 if time.monotonic() - attempt.leased_at > self._lease_seconds - guard.policy.timeout_seconds:
                     return  # the lease could expire during the call; after that the effect is leased again
+                if lane is Lane.NEW and dependency.failing.includes(attempt):  # found out while it waited for the slot
+                    self._results.release(attempt)
+                    return
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
                 with _span(attempt, guard.name):
-                    result = await _call(attempt, _perform(attempt, performer))
+                    result = await _call(attempt, _perform(attempt, performer, dependency))
         except RefusedError:
             self._results.release(attempt)
             return
         if isinstance(result.outcome, Unanswered):
-            result = await self._wait(attempt, guard, result.outcome)
+            result = await self._wait(attempt, (dependency, lane), result.outcome)
         metrics.EFFECT_DURATION.labels(attempt.kind).observe(time.perf_counter() - started)
         self._results.add(result)
 
-    async def _wait(self, attempt: Attempt, guard: Guard, unanswered: Unanswered[Any]) -> Result:
+    async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
         """Wait for a late answer, with a lease that lasts longer."""
-        self._unanswered[guard] += 1
+        self._unanswered[lane] += 1
         self._tell()  # its place is free
         answer = asyncio.ensure_future(unanswered.answer)
         try:
@@ -92,12 +106,12 @@ class Calls:
                 answer.cancel()  # the call must end, too, and says itself whether it may be retried soon
             return await _call(attempt, answer)
         finally:
-            self._unanswered[guard] -= 1
+            self._unanswered[lane] -= 1
 
 
-async def _perform(attempt: Attempt, performer: Performer[Any, Any]) -> Any:
+async def _perform(attempt: Attempt, performer: Performer[Any, Any], dependency: Dependency) -> Any:
     effect = performer.read(attempt)
-    return await performer.guard.once(partial(performer.perform, effect, attempt))
+    return await dependency.call(attempt, partial(performer.perform, effect, attempt))
 
 
 async def _call(attempt: Attempt, answer: Awaitable[Any]) -> Result:

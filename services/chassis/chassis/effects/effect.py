@@ -31,7 +31,8 @@ class Attempt:
 
     `number` is a *fencing token*: the result is only committed if no later attempt has begun. `untried` is the number
     of attempts that ended without a call. `expired` means that the deadline has passed, and the effect is to be given
-    up. `leased_at` is this process' monotonic time just before the lease began.
+    up. `leased_at` is this process' monotonic time just before the lease began, and `age_seconds` the effect's age
+    then. `tenant` and `background` are the arguments of `request`.
     """
 
     id: UUID  # of the effect
@@ -47,6 +48,9 @@ class Attempt:
     untried: int = 0
     expired: bool = False
     leased_at: float = field(default_factory=time.monotonic, compare=False)
+    age_seconds: float = field(default=0.0, compare=False)
+    tenant: str | None = None
+    background: bool = False
 
     @property
     def token(self) -> Token:

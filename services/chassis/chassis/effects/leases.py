@@ -7,33 +7,82 @@ counted in `untried`.
 All instances of a service are *competing consumers* of the effects: each takes what is due and free.
 
 Effects of one subject are performed in sequence of `seq`, which the database assigns. Their ids would not do, because
-they come from the clocks of different hosts.
+they come from the clocks of different hosts. A parked effect keeps its place until it is replayed, dropped or
+superseded.
 """
 
 import time
 from collections.abc import Sequence
+from dataclasses import dataclass, fields
+from enum import Enum, auto
+from functools import cache
 
 from sqlalchemy import TextClause, text
 
 from chassis.data import Database, Query, Transaction
 from chassis.effects.effect import Attempt, Token
+from chassis.effects.failing import Group
 
+
+class Lane(Enum):
+    """The classes of due effects that are leased separately."""
+
+    NEW = auto()  # first attempts
+    FAILING_KIND = auto()  # first attempts of a kind that keeps failing
+    BACKGROUND = auto()  # first attempts that yield to all others
+    RETRY = auto()  # later attempts, and all of a tenant that keeps failing
+    EXPIRED = auto()  # past their deadline: they are given up without a call
+
+
+@dataclass(frozen=True)
+class Waiting:
+    """The kinds that have effects which are due and not leased."""
+
+    new: frozenset[str] = frozenset()
+    background: frozenset[str] = frozenset()
+    retries: frozenset[str] = frozenset()
+    expired: frozenset[str] = frozenset()
+
+
+DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
+OF_FAILING_TENANT = """(tenant IS NOT NULL AND (kind, tenant) IN (
+    SELECT * FROM unnest(CAST(:tenant_kinds AS text[]), CAST(:tenants AS text[]))))"""
+FIRST_ATTEMPT = f"attempt = untried AND NOT {OF_FAILING_TENANT}"
+IN_LANE = {
+    Lane.NEW: f"{FIRST_ATTEMPT} AND NOT background",
+    Lane.FAILING_KIND: f"{FIRST_ATTEMPT} AND NOT background",
+    Lane.BACKGROUND: f"{FIRST_ATTEMPT} AND background",
+    Lane.RETRY: f"NOT ({FIRST_ATTEMPT})",
+    Lane.EXPIRED: "give_up_at <= now()",
+    None: "true",
+}
+# A retry that is likely to succeed goes first. The others count as due some minutes later, so that none starves.
+RETRY_RANK = f"""due_at + interval '1 minute' * CASE
+    WHEN background OR kind = ANY(CAST(:failing_kinds AS text[])) OR {OF_FAILING_TENANT} THEN 5
+    ELSE least(attempt - untried, 5) END"""
 # Statements about given effects also say `id = ANY(..)`. The planner expects few open effects, and would else read all
 # of them to join them.
-LEASE = text("""
+LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease)
     WHERE id = ANY(ARRAY(
-        SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
-            SELECT id, seq FROM effects AS due
-            WHERE open AND kind = wanted.kind AND due_at <= now() AND (leased_until IS NULL OR leased_until < now())
-              AND (:callable OR give_up_at <= now())
-              AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND done_at IS NULL)
-            ORDER BY seq LIMIT :room FOR UPDATE SKIP LOCKED) AS first
-        ORDER BY seq LIMIT :room))
+        SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (name), LATERAL (
+            SELECT id, {rank} AS rank FROM effects AS due
+            WHERE open AND kind = wanted.name AND {condition}
+              AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
+                  done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
+            ORDER BY rank {direction} LIMIT :room FOR UPDATE SKIP LOCKED) AS first
+        ORDER BY rank {direction} LIMIT :room))
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
-              causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired
-""")
-ANY_OPEN = text("SELECT true FROM effects WHERE open LIMIT 1")
+              causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired,
+              date_part('epoch', now() - created_at) AS age_seconds, tenant, background
+"""
+# It returns no row if no effect is pending.
+WAITING = text(f"""
+    SELECT kind, bool_or(due AND attempt = untried AND NOT background) AS new,
+           bool_or(due AND attempt = untried AND background) AS background,
+           bool_or(due AND attempt > untried) AS retries, bool_or(due AND give_up_at <= now()) AS expired
+    FROM (SELECT *, {DUE} AS due FROM effects WHERE open) AS pending GROUP BY kind
+""")  # noqa: S608  a constant of this module
 FINISH = text("""
     UPDATE effects SET done_at = now(), leased_until = NULL, outcome = row.outcome
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[])) AS row (id, attempt, outcome)
@@ -72,22 +121,43 @@ MAKE_DUE = text("""
 """)
 
 
-async def any_open(database: Database) -> bool:
-    """Whether an effect has no outcome yet. This costs much less than a lease that finds none."""
-    return bool(await database.poll(ANY_OPEN))
+async def waiting(database: Database) -> Waiting:
+    """What there is to lease. This costs much less than leases that find nothing."""
+    rows = await database.poll(WAITING, ages=bool)
+    return Waiting(*(frozenset(row.kind for row in rows if getattr(row, each.name)) for each in fields(Waiting)))
 
 
 async def lease(
-    query: Query | Transaction, kinds: Sequence[str], room: int, seconds: float, *, callable_: bool = True
+    query: Query | Transaction,
+    kinds: Sequence[str],
+    room: int,
+    seconds: float,
+    *,
+    lane: Lane | None = None,
+    newest_first: bool = False,
+    failing: Sequence[Group] = (),
 ) -> Sequence[Attempt]:
-    """Lease up to `room` due effects of these kinds for so many seconds, the oldest first.
+    """Lease up to `room` due effects of these kinds for so many seconds, from one lane or from all.
 
-    They are sorted by age and not by due time. Otherwise some effects could always be overtaken while a dependency is
-    unstable, until they are given up. If no call can be made now (`callable_`), only expired effects are leased.
+    `failing` has the kinds and tenants that keep failing. Retries are taken by `RETRY_RANK`, and others by their age.
     """
-    parameters = {"kinds": kinds, "room": room, "lease": seconds, "callable": callable_}
+    parameters = {
+        "kinds": kinds,
+        "room": room,
+        "lease": seconds,
+        "failing_kinds": [kind for kind, tenant in failing if tenant is None],
+        "tenant_kinds": [kind for kind, tenant in failing if tenant is not None],
+        "tenants": [tenant for _, tenant in failing if tenant is not None],
+    }
     leased_at = time.monotonic()
-    return [Attempt(**row._asdict(), leased_at=leased_at) for row in await query.execute(LEASE, parameters)]
+    rows = await query.execute(_lease_statement(lane, newest_first=newest_first), parameters)
+    return [Attempt(**row._asdict(), leased_at=leased_at) for row in rows]
+
+
+@cache
+def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
+    rank, direction = RETRY_RANK if lane is Lane.RETRY else "seq", "DESC" if newest_first else "ASC"
+    return text(LEASE.format(condition=f"{DUE} AND {IN_LANE[lane]}", rank=rank, direction=direction))
 
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:

@@ -9,6 +9,9 @@ EFFECT_CALLS_TOTAL = Counter(
     "Calls to external systems, by result (done; retry; stale: a newer attempt had begun before the response).",
     ("kind", "result"),
 )
+EFFECT_RATE_LIMITED_TOTAL = Counter(
+    "effect_rate_limited_total", "Calls that an external system rejected because of its rate limit.", ("dependency",)
+)
 EFFECT_DURATION = Histogram(
     "effect_call_duration_seconds", "Duration of one call to an external system.", ("kind",), buckets=HTTP_BUCKETS
 )

@@ -1,8 +1,12 @@
 """Performers: a class for each kind of effect that makes the call and applies the outcome."""
 
+import time
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import UTC
+from email.utils import parsedate_to_datetime
 from typing import Any, Generic, Self, TypeAlias, TypeVar
 
 from pydantic import Field, model_validator
@@ -16,6 +20,7 @@ from chassis.runtime import SettingsGroup
 
 QUEUED_PER_CALL = 8  # calls that may wait, for each that may run; the leases of others are released
 SLOW_SHARE = 0.8  # of the timeout: from then on the circuit breaker counts a call as slow
+MAX_RETRY_AFTER_SECONDS = 24 * 3600.0
 EffectT = TypeVar("EffectT", bound=Effect)
 OutcomeT = TypeVar("OutcomeT")
 MethodT = TypeVar("MethodT", bound=Callable[..., Any])
@@ -27,6 +32,9 @@ class EffectSettings(SettingsGroup):
     concurrency: int = Field(default=32, ge=1, description="maximum of concurrent calls to a dependency (its bulkhead)")
     lease_seconds: float = Field(default=10, gt=0, description="duration of an instance's lease on an effect")
     timeout_seconds: float = Field(default=2, gt=0, description="timeout of one call")
+    rate_per_second: float = Field(
+        default=0, ge=0, description="calls per second that one instance makes to a dependency; 0: no limit"
+    )
 
     @model_validator(mode="after")
     def check_times(self) -> Self:
@@ -47,6 +55,30 @@ class RetryableError(Exception):
         super().__init__(reason)
         self.alive = alive
         self.pause_seconds = pause_seconds
+
+
+class RateLimitedError(RetryableError):
+    """`perform` raises it if the dependency rejects the call because it gets too many, as with HTTP status 429.
+
+    The effect is retried, not before `retry_after_seconds`, and all calls to the dependency slow down to the rate that
+    it accepts. The circuit breaker counts no failure.
+    """
+
+    def __init__(self, reason: str, retry_after_seconds: float | None = None) -> None:
+        seconds = retry_after_seconds or 0
+        super().__init__(
+            reason, alive=True, pause_seconds=min(seconds, MAX_RETRY_AFTER_SECONDS) if seconds > 0 else None
+        )
+
+    @classmethod
+    def from_header(cls, reason: str, retry_after: str | None) -> Self:
+        """Take the delay from the value of a `Retry-After` header: seconds, or a date. An invalid value is ignored."""
+        with suppress(ValueError):
+            return cls(reason, float(retry_after or 0))
+        with suppress(ValueError, OverflowError):
+            date = parsedate_to_datetime(retry_after or "")
+            return cls(reason, date.replace(tzinfo=date.tzinfo or UTC).timestamp() - time.time())
+        return cls(reason)
 
 
 @dataclass(frozen=True)
@@ -127,6 +159,7 @@ def effect_guard(name: str, settings: EffectSettings) -> Guard:
         timeout_seconds=settings.timeout_seconds,
         concurrency=settings.concurrency,
         queue=QUEUED_PER_CALL * settings.concurrency,
+        rate_per_second=settings.rate_per_second,
         breaker=BreakerPolicy(slow_seconds=SLOW_SHARE * settings.timeout_seconds),
     )
     return Guard(name, policy, blames=lambda error: not (isinstance(error, RetryableError) and error.alive))

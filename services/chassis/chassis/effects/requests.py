@@ -19,28 +19,31 @@ from chassis.effects.effect import Attempt, Effect
 from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.outbox import columns
 from chassis.telemetry import tracing
+from chassis.values import printable
 
 SUPERSEDE = text("""
     UPDATE effects SET done_at = now(), outcome = 'superseded'
-    WHERE done_at IS NULL AND subject = ANY(CAST(:subject AS uuid[])) AND (subject, kind) IN (
+    WHERE (done_at IS NULL OR outcome = 'parked') AND subject = ANY(CAST(:subject AS uuid[])) AND (subject, kind) IN (
         SELECT * FROM unnest(CAST(:subject AS uuid[]), CAST(:supersedes AS text[])))
 """)
 INSERT = """
     INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent,
-                         give_up_at, attempt, leased_until)
+                         tenant, background, give_up_at, attempt, leased_until)
     SELECT id, kind, subject, aggregate_id, CAST(payload AS jsonb), partition, correlation_id, causation_id,
-           traceparent, now() + make_interval(secs => give_up),
+           traceparent, tenant, background, now() + make_interval(secs => give_up),
            CASE WHEN leased THEN 1 ELSE 0 END,
            CASE WHEN leased THEN clock_timestamp() + make_interval(secs => :effects_lease) END
     FROM (SELECT row.*, hand_over AND row_number() OVER (PARTITION BY row.subject ORDER BY row.n) = 1 AND NOT EXISTS (
-              SELECT FROM effects AS earlier WHERE earlier.subject = row.subject AND done_at IS NULL) AS leased
+              SELECT FROM effects AS earlier
+              WHERE earlier.subject = row.subject AND (done_at IS NULL OR outcome = 'parked')) AS leased
           FROM unnest(CAST(:effects_id AS uuid[]), CAST(:effects_kind AS text[]), CAST(:effects_subject AS uuid[]),
                       CAST(:effects_aggregate_id AS uuid[]), CAST(:effects_payload AS text[]),
                       CAST(:effects_partition AS int[]), CAST(:effects_correlation_id AS uuid[]),
                       CAST(:effects_causation_id AS uuid[]), CAST(:effects_traceparent AS text[]),
+                      CAST(:effects_tenant AS text[]), CAST(:effects_background AS bool[]),
                       CAST(:effects_give_up AS float8[]), CAST(:effects_hand_over AS bool[]))
                WITH ORDINALITY AS row (id, kind, subject, aggregate_id, payload, partition, correlation_id,
-                                       causation_id, traceparent, give_up, hand_over, n)) AS row
+                                       causation_id, traceparent, tenant, background, give_up, hand_over, n)) AS row
     ORDER BY n
     RETURNING id, attempt
 """
@@ -50,10 +53,10 @@ INSERT = """
 class HandOver:
     """What a transaction must know to pass effects to this process' runner. The default passes nothing.
 
-    `room(kind)` is the number of further effects that the runner accepts. `give_up_seconds` has the deadlines by kind.
+    `room(attempt)` is the number of such effects that the runner accepts. `give_up_seconds` has the deadlines by kind.
     """
 
-    room: Callable[[str], int] = lambda _: 0
+    room: Callable[[Attempt], int] = lambda _: 0
     lease_seconds: float = 0
     give_up_seconds: Mapping[str, float | None] = field(default_factory=dict)
 
@@ -85,8 +88,21 @@ class Requests:
         return any(each.supersedes == attempt.kind and each.attempt.subject == attempt.subject for each in self.all)
 
 
-def request(session: Changes, aggregate: Aggregate, effect: Effect, *, supersedes: type[Effect] | None = None) -> None:
-    """Request an effect in this transaction. A pending effect of the kind `supersedes` ends with the commit."""
+def request(
+    session: Changes,
+    aggregate: Aggregate,
+    effect: Effect,
+    *,
+    supersedes: type[Effect] | None = None,
+    tenant: str | None = None,
+    background: bool = False,
+) -> None:
+    """Request an effect in this transaction. It is performed after the subject's earlier effects.
+
+    The subject's pending or parked effects of the kind `supersedes` end with the commit. `tenant` names whose work this
+    is, such as an account: if a tenant's calls keep failing, they do not delay those of others. A `background` effect,
+    such as a poll, uses only the part of a rate limit that other effects leave.
+    """
     attempt = Attempt(
         id=uuid7(),
         kind=effect.kind,
@@ -97,6 +113,8 @@ def request(session: Changes, aggregate: Aggregate, effect: Effect, *, supersede
         correlation_id=session.cause.correlation_id,
         causation_id=session.cause.event_id,
         traceparent=tracing.current(),
+        tenant=printable(str(tenant)) if tenant else None,
+        background=background,
     )
     requests = session.state(Requests).all
     session.enqueue(_write, undo=requests.pop)
@@ -113,7 +131,7 @@ async def _write(changes: Changes) -> Write | None:
         **columns(attempts),
         "give_up": [runner.give_up_seconds.get(attempt.kind) for attempt in attempts],
         # An earlier write can still be rolled back or superseded, so it is left to polling.
-        "hand_over": [changes.is_ending and runner.room(attempt.kind) > 0 for attempt in attempts],
+        "hand_over": [changes.is_ending and runner.room(attempt) > 0 for attempt in attempts],
         "lease": runner.lease_seconds,
     }
 

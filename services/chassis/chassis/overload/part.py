@@ -96,10 +96,10 @@ class LoadShedding(Looping):
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]
         preset(metrics.REFUSED_TOTAL, ("overload", "backlog", "pending"))
 
-    async def _check(self, _: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Admission.checks`
+    async def _check(self, caller: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Admission.checks`
         if begins_work and self._backlog_seconds() > self._settings.max_backlog_seconds:
             raise _refused("backlog", "events of accepted requests are not published yet; try again")
-        if begins_work and self._queue is not None and self._queue.stands:
+        if begins_work and self._queue is not None and self._queue.sheds(caller.principal):
             raise _refused("pending", "accepted requests take too long to complete; try again")
 
 

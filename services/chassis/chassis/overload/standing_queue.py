@@ -7,6 +7,9 @@ single items are slow or parked. If none has, new work would wait at least as lo
 
 New work is accepted again as soon as one of these items has an outcome. They are the last that were accepted, so that
 the queue is nearly empty by then.
+
+If these items belong to only a few callers, they may be slow for reasons of their own. Then only these callers are
+shed, and the work of the others shows whether the queue concerns everybody.
 """
 
 from sqlalchemy import TextClause
@@ -14,6 +17,7 @@ from sqlalchemy import TextClause
 from chassis.data import Database
 
 LAST = 20  # the number of items that are checked
+FEW_CALLERS = 3
 
 
 class StandingQueue:
@@ -21,15 +25,21 @@ class StandingQueue:
 
     `unfinished` is a query with the parameters `last` and `seconds`. Of the last `last` items that began at least
     `seconds` ago, it returns the number without an outcome. Items that were cancelled on request must not be
-    considered.
+    considered. An optional second column is an array of the items' callers, as in `CallerId`.
     """
 
     def __init__(self, unfinished: TextClause, target_seconds: float) -> None:
         self._unfinished = unfinished
         self._parameters = {"last": LAST, "seconds": target_seconds}
         self.stands = False
+        self._callers: set[str] = set()
+
+    def sheds(self, caller: str) -> bool:
+        """Whether new work of this caller is to be rejected."""
+        return self.stands and (caller in self._callers or not 0 < len(self._callers) <= FEW_CALLERS)
 
     async def sample(self, database: Database) -> None:
         """Update `stands`. To be called several times within the target."""
         rows = await database.fetch(self._unfinished, self._parameters)
         self.stands = bool(rows) and rows[0][0] == LAST
+        self._callers = set(rows[0][1]) if self.stands and len(rows[0]) > 1 else set()

@@ -117,16 +117,19 @@ class Breaker:
             self._probing += 1
         return Permit(self._epoch, self._clock())
 
-    def report(self, permit: Permit, *, failed: bool, lag_seconds: float = 0) -> None:
+    def report(self, permit: Permit, *, failed: bool, lag_seconds: float = 0, isolated: bool = False) -> None:
         """Record the result of an admitted call. It is ignored if the state has changed since the admission.
 
         `lag_seconds` is the part of its duration in which this process was late. It does not make a call slow.
+        An `isolated` call is known to fail while the dependency works. It counts only as a successful probe.
         """
         if permit.epoch != self._epoch:
             return
         now = self._clock()
         slow = now - permit.began - lag_seconds > self.policy.slow_seconds
-        if self._state is State.HALF_OPEN:
+        if isolated and (failed or slow or self._state is State.CLOSED):
+            self.withdraw(permit)
+        elif self._state is State.HALF_OPEN:
             self._probing -= 1
             self._proven += 1
             if failed or slow:

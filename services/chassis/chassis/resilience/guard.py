@@ -81,12 +81,18 @@ class Guard:
         self._budget.deposit()
         return await self._retrying()(self._bounded, action, until)
 
-    async def once(self, action: Callable[[], Awaitable[T]], until: float = math.inf) -> T:
+    async def once(
+        self,
+        action: Callable[[], Awaitable[T]],
+        until: float = math.inf,
+        *,
+        isolated: Callable[[], bool] = lambda: False,
+    ) -> T:
         """Make one attempt. The caller must have a slot of the bulkhead. Raises as `call` does.
 
         It ends at `until` (event loop time), or after the policy's timeout. Both count as a failure of the dependency,
         unless most of the time was lost before the attempt, in this process. Callers must not use a timeout of their
-        own, because that would count as a cancellation.
+        own, because that would count as a cancellation. `isolated()` is passed to `Breaker.report` after the call.
         """
         seconds = min(until - asyncio.get_running_loop().time(), self.policy.timeout_seconds)
         try:
@@ -104,7 +110,7 @@ class Guard:
             if late.expired() and seconds < JUDGED_SHARE * self.policy.timeout_seconds:
                 self.breaker.withdraw(permit)
             else:
-                self.breaker.report(permit, failed=failed, lag_seconds=timer.lag_seconds)
+                self.breaker.report(permit, failed=failed, lag_seconds=timer.lag_seconds, isolated=isolated())
             result = "ok" if not failed else "timeout" if isinstance(error, TimeoutError) else "failed"
             metrics.GUARDED_CALLS_TOTAL.labels(self.name, result).inc()
             raise
@@ -113,7 +119,7 @@ class Guard:
             raise
         finally:
             timer.cancel()
-        self.breaker.report(permit, failed=False, lag_seconds=timer.lag_seconds)
+        self.breaker.report(permit, failed=False, lag_seconds=timer.lag_seconds, isolated=isolated())
         metrics.GUARDED_CALLS_TOTAL.labels(self.name, "ok").inc()
         return outcome
 

@@ -38,7 +38,8 @@ class Policy:
     """The limits for calls to a dependency.
 
     `timeout_seconds` limits one attempt. `deadline_seconds` limits the whole call, including waiting for a slot and
-    retries. `attempts` is the maximum; all but the first need a token of the retry budget.
+    retries. `attempts` is the maximum; all but the first need a token of the retry budget. `rate_per_second` paces the
+    calls of effects, and no others; 0 means no limit.
     """
 
     timeout_seconds: float
@@ -48,10 +49,13 @@ class Policy:
     attempts: int = 1
     deadline_seconds: float = 0.0
     retry_base_seconds: float = 0.02
+    rate_per_second: float = 0.0
 
     def __post_init__(self) -> None:
         if self.timeout_seconds <= 0 or self.concurrency < 1 or self.queue < 0 or self.attempts < 1:
             raise ValueError("timeout_seconds is above 0, concurrency and attempts at least 1, queue at least 0")
+        if not self.rate_per_second >= 0:
+            raise ValueError("rate_per_second is at least 0")
         if not self.deadline_seconds:
             object.__setattr__(self, "deadline_seconds", self.timeout_seconds)
         if self.deadline_seconds < self.timeout_seconds:

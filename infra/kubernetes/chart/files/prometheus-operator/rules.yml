@@ -204,6 +204,12 @@ groups:
     annotations: {summary: '{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/resilience'}
+  - alert: DependencyRateLimited
+    expr: sum by (service, dependency) (rate(effect_rate_limited_total{namespace="${NAMESPACE}"}[40s])) > 0
+    for: 45s
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} keeps reaching the rate limit of {{ $labels.dependency }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#DependencyRateLimited', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
   - alert: BulkheadSaturated
     expr: max by (service, dependency) (bulkhead_in_use{namespace="${NAMESPACE}"} / bulkhead_limit{namespace="${NAMESPACE}"})
       >= 1

@@ -47,9 +47,13 @@ LIFT = text("""
     DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
       AND NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """)
+# An effect that was superseded while it was parked has ended. Performing it now would undo its successor.
 REVIVE = text("""
-    UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now() WHERE id = :id
-    RETURNING id
+    WITH revived AS (
+        UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now()
+        WHERE id = :id AND outcome IS DISTINCT FROM 'superseded'
+    )
+    SELECT id FROM effects WHERE id = :id
 """)
 
 

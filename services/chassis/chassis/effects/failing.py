@@ -1,0 +1,103 @@
+"""Tells failures of particular work from failures of the dependency.
+
+Three things can keep failing while a dependency works: one effect, one tenant's effects of a kind, and a whole kind.
+Their failures are *isolated* once another call has succeeded that began after they started to fail. In an outage no
+call succeeds, so every failure counts against the dependency.
+"""
+
+import math
+import time
+from dataclasses import dataclass
+
+from chassis.effects.effect import Attempt
+from chassis.resilience.breaker import Clock
+
+# First attempts that fail in a row. A tenant is found first, so that its failures are not taken for its kind's.
+TENANT_FAILURES, KIND_FAILURES = 5, 8
+FORGET_SECONDS = 60.0  # after the last of these failures
+RECOVERY_SECONDS = 3.0
+MAX_STREAKS = 1000
+
+Group = tuple[str, str | None]  # a kind, and one of its tenants or `None` for all
+
+
+@dataclass
+class Streak:
+    """Failures in a row, and the times of the first and the last."""
+
+    since: float
+    last: float
+    failures: int = 0
+
+
+class Failing:
+    """The work that keeps failing at one dependency, as this process has seen it."""
+
+    def __init__(self, clock: Clock = time.monotonic) -> None:
+        self._clock = clock
+        self._streaks: dict[Group, Streak] = {}  # the latest failure comes last
+        self._success_began = self._recovered_at = -math.inf
+
+    @property
+    def tenants(self) -> list[Group]:
+        """The failing tenants, each with the kind that fails."""
+        return [group for group in self._streaks if group[1] is not None and self.has(*group)]
+
+    @property
+    def recovering(self) -> bool:
+        """Whether a failing kind has just succeeded. Its older effects may still be bad ones."""
+        return self._clock() - self._recovered_at < RECOVERY_SECONDS
+
+    def has(self, kind: str, tenant: str | None = None) -> bool:
+        """Whether this kind keeps failing: for this tenant, or without one for all."""
+        return self._since((kind, tenant)) < math.inf
+
+    def includes(self, attempt: Attempt) -> bool:
+        """Whether the effect's kind or its tenant keeps failing."""
+        return bool(self._streaks) and (self.has(attempt.kind) or self.has(attempt.kind, attempt.tenant))
+
+    def is_representative(self, attempt: Attempt) -> bool:
+        """Whether the call says something about its kind: it is a first attempt, and not of a failing tenant."""
+        return attempt.tries == 1 and (attempt.tenant is None or not self.has(attempt.kind, attempt.tenant))
+
+    def is_isolated(self, attempt: Attempt) -> bool:
+        """Whether another call has succeeded since this effect, its tenant or its kind began to fail."""
+        own = attempt.leased_at - attempt.age_seconds if attempt.tries > 1 else math.inf
+        since = min(own, self._since((attempt.kind, None)), self._since((attempt.kind, attempt.tenant)))
+        return since < self._success_began
+
+    def succeeded(self, attempt: Attempt, began: float) -> None:
+        self._success_began = max(self._success_began, began)
+        if self._streaks:
+            if self.has(attempt.kind):
+                self._recovered_at = self._clock()
+            self._streaks.pop((attempt.kind, None), None)
+            self._streaks.pop((attempt.kind, attempt.tenant), None)
+
+    def failed(self, attempt: Attempt, began: float, *, blames_kind: bool = True) -> None:
+        """Record a failed call. Only first attempts count, so that one effect cannot discredit others."""
+        if blames_kind and self.is_representative(attempt):
+            self._extend((attempt.kind, None), began)
+        if attempt.tries == 1 and attempt.tenant is not None:
+            self._extend((attempt.kind, attempt.tenant), began)
+
+    def forget_successes(self) -> None:
+        """Count every failure until the next success."""
+        self._success_began = -math.inf
+
+    def _extend(self, group: Group, began: float) -> None:
+        now, streak = self._clock(), self._streaks.pop(group, None)
+        if streak is None or now - streak.last > FORGET_SECONDS:
+            # A call that hangs has failed long before its timeout. But one that began with it may just miss an outage.
+            streak = Streak(since=(began + now) / 2, last=now)
+        streak.last, streak.failures = now, streak.failures + 1
+        self._streaks[group] = streak
+        if len(self._streaks) > MAX_STREAKS:
+            del self._streaks[next(iter(self._streaks))]
+
+    def _since(self, group: Group) -> float:
+        """When the group began to fail; infinite if it does not."""
+        streak, enough = self._streaks.get(group), KIND_FAILURES if group[1] is None else TENANT_FAILURES
+        if streak is None or streak.failures < enough or self._clock() - streak.last > FORGET_SECONDS:
+            return math.inf
+        return streak.since

@@ -1,0 +1,169 @@
+"""Leases the effects that were not handed over in memory, and starts their calls.
+
+A dependency's effects wait in lanes (`leases.Lane`), each with slots of its own. Work that keeps failing gets only a
+share of the bulkhead, so it cannot keep healthy work waiting. Where the lanes compete, for the probes of a half-open
+circuit breaker or under a rate limit, `_turns` decides.
+"""
+
+import time
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from chassis.data import Database
+from chassis.effects.calls import Calls
+from chassis.effects.dependency import Dependency
+from chassis.effects.leases import Lane, Waiting, lease, make_due, waiting
+from chassis.effects.results import RETRY_CAP_SECONDS, Results
+from chassis.resilience import State
+from chassis.runtime import Loop
+
+POLL_SECONDS = 0.5
+PACED_POLL_SECONDS = 0.1  # while effects wait for a rate limit
+GIVEN_UP_PER_POLL = 50
+
+
+@dataclass(frozen=True)
+class Turn:
+    """What to lease from a lane: effects of these kinds, until it has `slots` calls in flight."""
+
+    lane: Lane
+    kinds: Sequence[str]
+    slots: int
+    newest_first: bool = False
+
+
+class Polling:
+    """Leases only as many effects as can be called now. Expired effects need no call, and are always leased."""
+
+    backoff_seconds = RETRY_CAP_SECONDS  # longer backoffs than this do not end when the dependency has recovered
+
+    def __init__(
+        self,
+        database: Database,
+        dependencies: Collection[Dependency],
+        calls: Calls,
+        results: Results,
+        lease_seconds: float,
+    ) -> None:
+        self._database = database
+        self._dependencies = dependencies
+        self._calls = calls
+        self._results = results
+        self._lease_seconds = lease_seconds
+        self._recovered: set[Dependency] = set()
+        self._more = False
+        # The lanes that had more effects than room, and how few calls must be in flight before the next are leased.
+        self._backlogs: dict[tuple[Dependency, Lane], int] = {}
+        self._waiting = Waiting()
+        self._read_at = 0.0
+        self._stopping = False
+        self.loop = Loop("effect poll", self.step, POLL_SECONDS)
+        for dependency in dependencies:
+            dependency.guard.breaker.listeners.append(partial(self._breaker_changed, dependency))
+        calls.listeners.append(self._refill)
+        results.listeners.append(self._look_again)
+
+    def expect_more(self) -> None:
+        """Report that effects wait for an earlier effect of their subject, or were not handed over."""
+        self._more = True
+
+    def has_backlog(self, dependency: Dependency) -> bool:
+        """Whether healthy effects wait in the table for their first attempt."""
+        return (dependency, Lane.NEW) in self._backlogs
+
+    async def stop(self) -> None:
+        """Stop leasing effects."""
+        self._stopping = True
+        await self.loop.end()
+
+    async def step(self) -> None:
+        await self._make_due()
+        # This reads all pending effects, so it is not repeated for each batch of a backlog.
+        if not self._backlogs or time.monotonic() - self._read_at >= self.loop.interval_seconds / 2:
+            self._waiting, self._read_at = await waiting(self._database), time.monotonic()
+        for dependency in self._dependencies:
+            kinds = [kind for kind in dependency.kinds if not self._results.blocks(kind)]
+            expired = [kind for kind in kinds if kind in self._waiting.expired]
+            await self._lease(dependency, Turn(Lane.EXPIRED, expired, GIVEN_UP_PER_POLL), GIVEN_UP_PER_POLL)
+            turns = self._turns(dependency, kinds)
+            room = dependency.room(sum(turn.slots for turn in turns))
+            for turn in turns:
+                room -= await self._lease(dependency, turn, room)
+        if any(dependency.throttle.active for dependency, _ in self._backlogs):
+            self.loop.wake_within(PACED_POLL_SECONDS)
+
+    def _turns(self, dependency: Dependency, kinds: Sequence[str]) -> list[Turn]:
+        """The lanes by priority."""
+        failing, found, slots = dependency.failing, self._waiting, dependency.failing_slots
+        healthy = [kind for kind in kinds if kind in found.new and not failing.has(kind)]
+        suspect = [kind for kind in kinds if kind in found.new and failing.has(kind)]
+        of_failing_tenants = {kind for kind, _ in failing.tenants} & (found.new | found.background)
+        retried = [kind for kind in kinds if kind in found.retries | of_failing_tenants]
+        # The oldest effects of a failing kind are the likeliest to be the bad ones.
+        new = Turn(Lane.NEW, healthy, dependency.guard.policy.concurrency, newest_first=failing.recovering)
+        failing_kinds = Turn(Lane.FAILING_KIND, suspect, slots, newest_first=True)
+        retries = Turn(Lane.RETRY, retried, max(0, min(slots, dependency.retry_budget())))
+        background = Turn(Lane.BACKGROUND, [kind for kind in kinds if kind in found.background], slots)
+        if dependency.is_closed:  # retries have waited longest, and their budget limits those that fail
+            return [retries, new, failing_kinds, background]
+        return [new, failing_kinds, background, retries]
+
+    async def _lease(self, dependency: Dependency, turn: Turn, room: int) -> int:
+        """Start up to `room` calls. Returns their number."""
+        key, failing = (dependency, turn.lane), dependency.failing
+        if self._stopping or not turn.kinds:
+            self._backlogs.pop(key, None)
+            return 0
+        wanted = min(room, turn.slots - self._calls.in_flight(*key))
+        if wanted <= 0:
+            self._backlogs[key] = min(turn.slots // 2, self._calls.in_flight(*key) - 1)
+            return 0
+        async with self._database.query("primary") as query:
+            await query.driver()  # it may have to wait for a connection, which is no part of the lease
+            found = await lease(
+                query,
+                turn.kinds,
+                wanted,
+                self._lease_seconds,
+                lane=turn.lane,
+                newest_first=turn.newest_first,
+                failing=[*failing.tenants, *((kind, None) for kind in turn.kinds if failing.has(kind))],
+            )
+        for attempt in found:
+            self._calls.start(attempt, turn.lane)
+        if len(found) == wanted:
+            self._backlogs[key] = self._calls.in_flight(*key) - (wanted + 1) // 2
+        else:
+            self._backlogs.pop(key, None)
+            if self._calls.running:
+                self.expect_more()  # of the same subjects
+        return len(found)
+
+    def _look_again(self) -> None:
+        """Results were written, so that waiting effects may be due now."""
+        if self._more:
+            self._more = False
+            self.loop.wake()
+        self._refill()
+
+    def _refill(self) -> None:
+        """Lease a lane's next effects when half of those that were leased together have ended.
+
+        Neither a call that takes long nor the writing of results holds them up, unless results pile up.
+        """
+        if not self._results.behind and any(self._calls.in_flight(*key) <= few for key, few in self._backlogs.items()):
+            self.loop.wake()
+
+    def _breaker_changed(self, dependency: Dependency, state: State) -> None:
+        if state is State.CLOSED:
+            self._recovered.add(dependency)
+            self.loop.wake()
+
+    async def _make_due(self) -> None:
+        """End the backoff of effects whose dependency has recovered."""
+        if recovered := set(self._recovered):
+            async with self._database.transaction("lease") as transaction:
+                kinds = [kind for dependency in recovered for kind in dependency.kinds]
+                await make_due(transaction, kinds, self.backoff_seconds)
+            self._recovered -= recovered

@@ -1,0 +1,79 @@
+"""Paces the calls to a dependency: to a configured rate, and to the rate that its rejections reveal.
+
+After a rejection the rate drops to a little below what the dependency has just accepted. From there it grows slowly at
+first and then quickly, as in TCP CUBIC. So calls stay near a real limit for most of the time, and a single
+spurious rejection is soon forgotten.
+"""
+
+import math
+import time
+from collections import deque
+from contextlib import suppress
+
+from chassis.resilience.breaker import Clock
+
+BURST_SECONDS = 0.5  # the token bucket holds the calls of this time
+MIN_BURST = 2.0  # with room for only one token, each delay in taking it would lower the rate
+WINDOWS_SECONDS = (1.0, 5.0)  # the higher rate counts: a burst shows in the first, uneven traffic in the second
+BACKOFF_SHARE = 0.9  # of the accepted rate
+MIN_RATE = 1.0  # calls/s, unless the configured rate is lower
+DOUBLING_SECONDS = 15.0
+FORGET_SECONDS = 30.0  # after the last rejection, only the configured rate applies
+MAX_PAUSE_SECONDS = 10.0  # for all calls; a longer `Retry-After` may concern only the call that received it
+
+
+class Throttle:
+    """A token bucket for one dependency, in one process. `limit` is in calls/s; 0 means none."""
+
+    def __init__(self, limit: float, clock: Clock = time.monotonic) -> None:
+        self._limit = limit or math.inf
+        self._clock = clock
+        self._accepted: deque[float] = deque()  # when the recent calls began that were not rejected
+        self._accepted_rate = math.inf
+        self._resume_at = -math.inf
+        self._tokens = 0.0
+        self._refilled_at = -math.inf
+
+    @property
+    def rate(self) -> float:
+        """The current limit in calls/s. It is infinite if there is none."""
+        calm_seconds = max(0.0, self._clock() - self._resume_at)
+        if calm_seconds > FORGET_SECONDS:
+            return self._limit
+        base = max(MIN_RATE, BACKOFF_SHARE * self._accepted_rate)
+        return min(self._limit, base * (1 + (calm_seconds / DOUBLING_SECONDS) ** 4))
+
+    @property
+    def active(self) -> bool:
+        return self.rate < math.inf
+
+    def room(self, wanted: int) -> int:
+        """How many of `wanted` calls may begin now."""
+        now, rate = self._clock(), self.rate
+        if now > self._refilled_at:
+            self._tokens = min(max(MIN_BURST, BURST_SECONDS * rate), self._tokens + rate * (now - self._refilled_at))
+            self._refilled_at = now
+        return int(min(wanted, self._tokens))
+
+    def take(self) -> float:
+        """Take the token of a call for which there is `room`. Returns the time of its start."""
+        now = self._clock()
+        self._tokens -= 1
+        self._accepted.append(now)
+        while self._accepted[0] < now - 2 * max(WINDOWS_SECONDS):
+            self._accepted.popleft()
+        return now
+
+    def discount(self, began: float) -> None:
+        """Record that the call which began then was rejected."""
+        with suppress(ValueError):  # its response took longer than the calls are remembered
+            self._accepted.remove(began)
+
+    def slow_down(self, began: float, retry_after_seconds: float | None) -> None:
+        """Pause, then continue below the rate that was accepted before the rejected call began."""
+        self._accepted_rate = max(
+            sum(began - seconds < each <= began for each in self._accepted) / seconds for seconds in WINDOWS_SECONDS
+        )
+        pause_seconds = min(retry_after_seconds or 0, MAX_PAUSE_SECONDS)
+        self._resume_at = self._refilled_at = max(self._resume_at, self._clock() + pause_seconds)
+        self._tokens = 0

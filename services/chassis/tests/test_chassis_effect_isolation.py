@@ -1,0 +1,211 @@
+"""Effects that keep failing, are parked or meet a rate limit, beside healthy ones."""
+
+import asyncio
+from collections import Counter
+from contextlib import asynccontextmanager, suppress
+from dataclasses import replace
+
+import pytest
+from chassis_kit import Thing, eventually, make
+
+from chassis.data.ids import uuid7
+from chassis.effects import (
+    Attempt,
+    Effect,
+    EffectSettings,
+    Performer,
+    RateLimitedError,
+    RetryableError,
+    effect_guard,
+    request,
+)
+from chassis.effects.dependency import Dependency
+from chassis.effects.leases import Lane, lease
+from chassis.effects.runner import Runner
+from chassis.messaging.parked.replaying import drop, replay
+from chassis.resilience import Guard, State
+
+
+class Book(Effect, kind="book"):
+    word: str = "ok"
+
+
+class Unbook(Book, kind="unbook"):
+    pass
+
+
+class Carrier(Performer):
+    """An effect's word says how its call goes."""
+
+    def __init__(self, effect, guard, calls):
+        super().__init__(guard)
+        self.effect, self.calls = effect, calls
+
+    async def perform(self, effect, attempt):
+        self.calls.append(effect.word)
+        await asyncio.sleep(3600 if effect.word == "hangs" else 0)
+        if effect.word == "fails" or (effect.word == "fails once" and attempt.tries == 1):
+            raise RetryableError("500")
+        if effect.word == "limited":
+            raise RateLimitedError("429", 3600)
+        return effect.word
+
+    async def apply_outcome(self, attempt, outcome, changes):
+        if outcome == "parks" and attempt.number == 1:
+            raise LookupError("a bug")
+
+
+@asynccontextmanager
+async def running(database, **options):
+    """Gives the words of the calls that were made, and the runner."""
+    settings, calls = EffectSettings(timeout_seconds=0.2, **options), []
+    guard = effect_guard("carrier", settings)
+    guard.breaker.policy = replace(guard.breaker.policy, open_seconds=0.05)
+    runner = Runner(database, [Carrier(each, guard, calls) for each in (Book, Unbook)], Thing, settings)
+    runner.polling.loop.interval_seconds = 0.02
+    loops = asyncio.gather(*(loop.run() for loop in runner.loops))
+    try:
+        yield calls, runner
+    finally:
+        await runner.stop(0)
+        await loops
+
+
+async def ask(database, effect, count=1, thing=None, **options):
+    async with database.transaction("consumer") as transaction:
+        for _ in range(count):
+            request(transaction, target := thing or make(transaction), effect, **options)
+    return target
+
+
+async def ended(sql, count, outcome="done"):
+    await eventually(lambda: sql.fetchval("SELECT count(*) = $1 FROM effects WHERE outcome = $2", count, outcome))
+
+
+@pytest.mark.parametrize("word", ["fails", "hangs"])
+@pytest.mark.parametrize("bad", ["kind", "tenant", "retries"])
+async def test_healthy_effects_and_their_retries_pass_between_bad_ones(lone, lone_sql, bad, word):
+    async def bad_ones():
+        await ask(lone, (Unbook if bad == "kind" else Book)(word=word), 500, tenant="bob" if bad == "tenant" else None)
+
+    await bad_ones()
+    await ask(lone, Book(), 40, tenant="ann")
+    await ask(lone, Book(word="fails once"), 2, tenant="ann")
+    await bad_ones()
+    if bad == "retries":
+        await lone_sql.execute("UPDATE effects SET attempt = 9 WHERE payload ->> 'word' = $1", word)
+    async with running(lone) as (calls, runner):
+        runner.results.retry_base_seconds = 0.001
+        await ended(lone_sql, 42)
+        assert Counter(calls)[word] < 500
+
+
+def attempt(kind="book", **fields):
+    return Attempt(uuid7(), kind, uuid7(), uuid7(), "{}", 0, uuid7(), None, **fields)
+
+
+async def call(dependency, attempt, error=None):
+    async def action():
+        if error:
+            raise error
+
+    with suppress(RetryableError):
+        await dependency.call(attempt, action)
+
+
+@pytest.fixture
+def dependency():
+    return Dependency(effect_guard("carrier", EffectSettings()), ["book", "unbook"])
+
+
+@pytest.mark.parametrize("bad", [{"kind": "unbook"}, {"tenant": "bob"}, {"number": 2, "age_seconds": 3600}], ids=str)
+async def test_the_breaker_stays_closed_while_healthy_work_succeeds_and_opens_when_it_fails(dependency, bad):
+    for failures in (7, 100, 100):
+        for _ in range(failures):
+            await call(dependency, attempt(**bad), RetryableError("500"))
+        await call(dependency, attempt(tenant="ann"))
+    assert dependency.is_closed
+    for _ in range(dependency.guard.policy.breaker.consecutive_failures):
+        await call(dependency, attempt(tenant="ann"), RetryableError("500"))
+    assert not dependency.is_closed
+
+
+async def test_in_an_outage_retries_count_so_that_little_traffic_opens_the_breaker(dependency):
+    await call(dependency, attempt())
+    only = attempt()
+    for number in range(dependency.guard.policy.breaker.consecutive_failures):
+        await call(dependency, replace(only, number=number + 1), RetryableError("500"))
+    assert not dependency.is_closed
+
+
+async def test_bad_probes_reopen_the_breaker_only_until_a_healthy_one_succeeds(dependency):
+    now = [0]
+    dependency = Dependency(Guard("carrier", dependency.guard.policy, clock=lambda: now[0]), ["book"])
+    bad, breaker = attempt(number=9, age_seconds=3600), dependency.guard.breaker
+    await call(dependency, attempt())
+    while dependency.is_closed:
+        await call(dependency, attempt(), RetryableError("500"))
+    now[0] += 2
+    await call(dependency, bad, RetryableError("500"))
+    assert breaker.state is State.OPEN
+    now[0] += 2
+    for _ in range(breaker.policy.probes):
+        await call(dependency, attempt())
+        await call(dependency, bad, RetryableError("500"))
+    assert breaker.state is State.CLOSED
+
+
+async def test_one_effect_that_is_always_rate_limited_does_not_slow_the_others(dependency):
+    await call(dependency, attempt(number=2), RateLimitedError("429", 60))
+    assert dependency.room(99) == 99
+    await call(dependency, attempt(), RateLimitedError("429", 60))
+    assert (dependency.room(99), dependency.is_closed) == (0, True)
+
+
+async def test_a_retry_that_failed_often_is_not_overtaken_for_ever(lone, lone_sql):
+    old = await ask(lone, Book())
+    await lone_sql.execute("UPDATE effects SET attempt = 999, due_at = now() - interval '5 minutes'")
+    await ask(lone, Book())
+    await lone_sql.execute("UPDATE effects SET attempt = attempt + 1")
+    async with lone.query("primary") as query:
+        assert [each.subject for each in await lease(query, ["book"], 1, 10, lane=Lane.RETRY)] == [old.id]
+
+
+async def test_an_effect_waits_for_its_retry_after(lone, lone_sql):
+    async with running(lone):
+        await ask(lone, Book(word="limited"))
+        await eventually(lambda: lone_sql.fetchval("SELECT due_at > now() + interval '50 minutes' FROM effects"))
+
+
+async def test_under_a_rate_limit_nothing_overtakes_and_background_effects_yield(lone, lone_sql):
+    await ask(lone, Unbook(word="poll"), 5, background=True)
+    await ask(lone, Book(word="early"), 30)
+    async with running(lone, rate_per_second=20) as (calls, _):
+        await eventually(lambda: lone_sql.fetchval("SELECT count(done_at) FROM effects"))
+        await ask(lone, Book(word="late"), 5)
+        await ended(lone_sql, 40)
+    assert calls[:30] == ["early"] * 30
+
+
+@pytest.mark.parametrize(("end", "expected"), [("replay", ["parks", "parks", "ok"]), ("drop", ["parks", "ok"])])
+async def test_later_effects_wait_behind_a_parked_one(lone, lone_sql, end, expected):
+    async with running(lone) as (calls, runner):
+        thing = await ask(lone, Book(word="parks"))
+        await ended(lone_sql, 1, "parked")
+        await ask(lone, Unbook(), thing=thing)
+        await runner.polling.step()
+        assert await lone_sql.fetchval("SELECT attempt FROM effects WHERE kind = 'unbook'") == 0
+        await (replay(lone, None) if end == "replay" else drop(lone, thing.id))
+        await ended(lone_sql, len(expected) - 1)
+    assert calls == expected
+
+
+async def test_a_parked_effect_that_was_superseded_is_not_performed_by_a_replay(lone, lone_sql):
+    async with running(lone):
+        thing = await ask(lone, Book(word="parks"))
+        await ended(lone_sql, 1, "parked")
+        await ask(lone, Unbook(), thing=thing, supersedes=Book)
+        await ended(lone_sql, 1)
+    assert len(await replay(lone, None)) == 1
+    assert await lone_sql.fetchval("SELECT array_agg(outcome ORDER BY seq) FROM effects") == ["superseded", "done"]
+    assert await lone_sql.fetchval("SELECT count(*) FROM quarantine") == 0
