@@ -25,7 +25,7 @@ from quicksand.drill import expectations, files, pictures
 from quicksand.drill.__main__ import main
 from quicksand.drill.chaos import OTHERS, kinds, schedule
 from quicksand.drill.declared import Drill, chosen, drills
-from quicksand.drill.expectations import Course
+from quicksand.drill.expectations import Course, check_completion, check_minimum
 from quicksand.drill.faults import named
 from quicksand.drill.recovery import longest_pause
 from quicksand.drill.running import gates
@@ -332,3 +332,14 @@ def read(url: str) -> str:
     with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url) as answer:
         text: str = answer.read().decode()
     return text
+
+
+@pytest.mark.parametrize(("good", "bad", "ok"), [(99, 1, True), (98, 2, False), (0, 0, False)])
+def test_the_share_of_completed_sagas_is_judged(good, bad, ok):
+    assert check_completion("x", 0.99, [True] * good + [False] * bad).ok is ok
+
+
+@pytest.mark.parametrize(("values", "ok"), [([0.8], True), ([0.9, 0.7], False), ([], False), ([float("nan")], False)])
+def test_a_minimum_is_judged(values, ok):
+    check = check_minimum("x", drills()["provider-limited"].minimum, values)
+    assert all(each.ok for each in Course(drills()["provider-limited"], 1, 1, [], 1, 1, [check]).checks) is ok

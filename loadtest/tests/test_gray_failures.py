@@ -13,10 +13,11 @@ from quicksand.drill.recovery import requests_since
 from quicksand.ops.doctor.examination import Report
 from quicksand.ops.doctor.findings import warning
 from quicksand.stack import StackError
+from shop.faults.outcomes import End, latencies
 from shop.generated import drills
 from shop.history.lines import Placed, StockSeen
 from shop.isolation import table as isolation
-from shop.isolation.measuring import End, first_line, latencies
+from shop.isolation.measuring import first_line
 from shop.isolation.table import Result
 
 GOOD = Result(

@@ -98,13 +98,19 @@ def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
     for drill in wanted:
         drill.check(target.stack)
     codes = []
-    for load, same in groupby(sorted(wanted, key=lambda drill: drill.load), lambda drill: drill.load):
+
+    def load_of(drill: Drill) -> tuple[float, float]:
+        return drill.load, arguments.rate or drill.rate or 0
+
+    for (load, rate), same in groupby(sorted(wanted, key=load_of), load_of):
         session = Session(target, list(same))
         names = [drill.name for drill in session.drills]
         name = names[0] if len(names) == 1 else "drills"
-        verdict = loaded(arguments, target, name, session.act, load=load, panels=session.panels)
+        verdict = loaded(arguments, target, name, session.act, load=load, rate=rate or None, panels=session.panels)
         for row in [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED"), *(course.row for course in session.courses)]:
             print(f"{row[0]:<22}" + "".join(f"{cell:>15}" for cell in row[1:]))
+        for check in (check for course in session.courses for check in course.service_levels):
+            print(f"{check.name}: {check.found}")
         codes.append(EXIT[verdict.outcome])
     return max(codes)
 

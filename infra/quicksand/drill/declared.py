@@ -73,6 +73,14 @@ class Symptom(Declared):
         return boards.find(self.panel)
 
 
+class Minimum(Declared):
+    """At the end of the fault, the PromQL `query` must give at least `value`. `shows` names the quantity."""
+
+    shows: str
+    query: str
+    value: float
+
+
 class Switch(Declared):
     """The pattern is off where the service has this setting.
 
@@ -102,6 +110,9 @@ class Drill(Declared):
     work meanwhile. `measured`: what it was in a run, for the page. `short`: in the short set. `holds`: why nothing
     is lost; `without`: what would be, else; `switch`: how to see that. `button`: what the control room's button for it
     says, and `seen` what it shows then. `one_standby`: a further standby would hide its symptom.
+
+    `completes`: the share of the healthy sagas that must complete in time during the fault. `minimum`: a metric that
+    must hold up. `rate`: the load in sagas/s, instead of `load`.
     """
 
     name: str
@@ -120,6 +131,9 @@ class Drill(Declared):
     button: str | None = None
     seen: str | None = None
     load: float = Field(default=0.33, gt=0)
+    rate: float | None = Field(default=None, gt=0)
+    completes: float | None = Field(default=None, gt=0, le=1)
+    minimum: Minimum | None = None
     short: bool = False
     one_standby: bool = False
 

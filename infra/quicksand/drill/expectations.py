@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import inf
 
-from quicksand.drill.declared import Drill
+from quicksand.base.project import PROJECT
+from quicksand.drill.declared import Drill, Minimum
 from quicksand.load.verdict import Check
 
 SYMPTOM_SECONDS = 180.0  # a saga is overdue after two minutes
@@ -17,7 +18,7 @@ class Course:
     """What was seen of a drill, in seconds: symptom and alerts after the fault's begin, the rest after its end.
 
     With a stand-in, `recovered` is the longer of the times after both. Infinite: never. `silent`: alerts that did not
-    fire.
+    fire. `service_levels`: the checks of `completes` and `minimum`.
     """
 
     drill: Drill
@@ -26,6 +27,7 @@ class Course:
     silent: Sequence[str]
     ended: float
     recovered: float
+    service_levels: Sequence[Check] = ()
 
     @property
     def seconds(self) -> dict[str, float]:
@@ -46,9 +48,23 @@ class Course:
             )
             yield self._check("its alerts end", END_SECONDS, self.ended)
         yield self._check("the system recovers", self.drill.recovery, self.recovered)
+        yield from self.service_levels
 
     def _check(self, what: str, most: float, seconds: float) -> Check:
         return Check(f"{self.drill.name}: {what}", f"within {most:g} s", shown(seconds), seconds <= most)
+
+
+def check_completion(drill: str, share: float, completed: Sequence[bool]) -> Check:
+    """It fails if there was no saga to judge."""
+    name, found = f"{drill}: healthy {PROJECT.subjects} complete", f"{sum(completed)} of {len(completed)}"
+    return Check(name, f"at least {100 * share:g} %", found, sum(completed) >= share * len(completed) > 0)
+
+
+def check_minimum(drill: str, minimum: Minimum, values: Sequence[float]) -> Check:
+    """It fails if the query gave no value."""
+    found = ", ".join(f"{value:.3g}" for value in values) or "no data"
+    holds = bool(values) and all(value >= minimum.value for value in values)
+    return Check(f"{drill}: {minimum.shows}", f"at least {minimum.value:g}", found, holds)
 
 
 def shown(seconds: float) -> str:

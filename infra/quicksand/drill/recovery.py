@@ -35,7 +35,7 @@ class Sample(NamedTuple):
 class Recovery:
     """Samples sagas beside a load whose client history is in `told`. `plan` is that load's, if it has one.
 
-    Its samples are the load script's probes. A project's subclass may override `starts` and `sample`.
+    Its samples are the load script's probes. A project's subclass may override `starts`, `sample` and `completed`.
     """
 
     pause_seconds = 1.0  # between two samples; each probe adds to the load
@@ -60,6 +60,10 @@ class Recovery:
         """Follow one saga. `newest` are the requests that have started one since the last call, at least one."""
         began = time.time()
         return Sample(began, await self._probe.once(USUAL_SECONDS))
+
+    async def completed(self, begun: float, over: float) -> Sequence[bool]:
+        """For each healthy saga that began between these UNIX times: whether it completed in time."""
+        return [sample.good for sample in self._samples if begun <= sample.began < over]
 
     @asynccontextmanager
     async def watching(self) -> AsyncIterator[None]:

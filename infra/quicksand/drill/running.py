@@ -51,18 +51,20 @@ def loaded(
     act: Act,
     *,
     load: float = LOAD,
+    rate: float | None = None,
     panels: Sequence[Panel] = (),
     options: dict[str, Any] | None = None,
 ) -> Verdict:
     """Act beside a load of this share of the capacity, print what failed, and write the report.
 
-    `options` are for the load script. Raises `StackError` if the run cannot be made.
+    `rate` gives the load in sagas/s instead. `options` are for the load script.
+    Raises `StackError` if the run cannot be made.
     """
     confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
     directory = new_directory(arguments.id, name)
     with alone(target.stack.name):
-        wish = Wish(profile, directory, arguments.rate, seconds=None, seed=arguments.seed)
+        wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed)
         verdict = run_to_undo(run(target, wish, act, panels))
     failed = [f"{check.name}: {check.found}, wanted: {check.wanted}" for check in verdict.checks if not check.ok]
     print("\n".join([*failed, *verdict.broken, *verdict.doubts] or ["every invariant holds"]))

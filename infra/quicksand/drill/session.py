@@ -17,7 +17,7 @@ from quicksand.clients.history import record_fault
 from quicksand.clients.prometheus import Prometheus
 from quicksand.drill import expectations
 from quicksand.drill.declared import Drill
-from quicksand.drill.expectations import Course, shown
+from quicksand.drill.expectations import Course, check_completion, check_minimum, shown
 from quicksand.drill.extension import extension
 from quicksand.drill.facts import Fact, Tell, What, as_words
 from quicksand.drill.faults import Fault, gateway, whole
@@ -115,6 +115,7 @@ class Session:
         words = f"recovered {shown(recovered)}; the longest gap in accepted {PROJECT.subjects} was {paused:.1f} s"
         self._say(drill.name, "recovered", words, recovered)
         silent = drill.silent({name(labels) for labels in fired})
+        levels = [] if self._brief else await self._service_levels(drill, recovery, begun, over)
 
         await self._show(drill, "alerts ending")
 
@@ -122,11 +123,21 @@ class Session:
             ended = await self._until(lambda: not fired & self._firing(), over, expectations.END_SECONDS)
             if fired:
                 self._say(drill.name, "alerts ended", f"alerts ended {shown(ended)}", ended)
-            course = Course(drill, symptom, alerts, silent, ended, recovered)
+            course = Course(drill, symptom, alerts, silent, ended, recovered, levels)
             await self._show(drill, "over", None if self.repaired.is_set() else course)
             return course
 
         return end()
+
+    async def _service_levels(self, drill: Drill, recovery: Recovery, begun: float, over: float) -> list[Check]:
+        """Check what the drill promises for the time of its fault."""
+        checks = []
+        if drill.completes:
+            checks.append(check_completion(drill.name, drill.completes, await recovery.completed(begun, over)))
+        if drill.minimum:
+            found = await asyncio.to_thread(self._prometheus.at, drill.minimum.query, over)
+            checks.append(check_minimum(drill.name, drill.minimum, [series.values[0] for series in found]))
+        return checks
 
     async def _quiet(self, drill: Drill) -> None:
         """Wait until it would prove something. Raises `StackError` where that does not come."""

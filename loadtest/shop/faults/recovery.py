@@ -8,10 +8,12 @@ from contextlib import suppress
 import aiohttp
 
 from quicksand.clients.history import Request
-from quicksand.drill.recovery import POLL_SECONDS, USUAL_SECONDS, Recovery, Sample
+from quicksand.drill.recovery import POLL_SECONDS, USUAL_SECONDS, Recovery, Sample, requests_since
+from shop.faults.outcomes import Orders, latencies
 from shop.history.lines import Placed
 
 GOOD_CARD = "tok_ok"
+COMPLETION_SECONDS = 2 * USUAL_SECONDS  # some of the load's cards are slow on purpose
 
 
 class OrderRecovery(Recovery):
@@ -25,6 +27,15 @@ class OrderRecovery(Recovery):
     async def sample(self, newest: Sequence[Request]) -> Sample | None:
         plain = [one for one in newest if isinstance(one, Placed) and one.payment_token == GOOD_CARD]
         return Sample(plain[-1].at, await self._is_completed(plain[-1])) if plain else None
+
+    async def completed(self, begun: float, over: float) -> Sequence[bool]:
+        """For each order of the load: whether it was accepted, and ended in time as its card or customer decided."""
+        await asyncio.sleep(over + COMPLETION_SECONDS - time.time())
+        requests = await asyncio.to_thread(requests_since, self._told, begun)
+        placed = [one for one in requests if isinstance(one, Placed) and one.sent < over]
+        async with Orders(self.target.stack) as orders:
+            ends = await orders.ends({one.order_id for one in placed if one.order_id})
+        return [any(seconds <= COMPLETION_SECONDS for seconds in latencies([one], ends)) for one in placed]
 
     async def _is_completed(self, placed: Placed) -> bool:
         """Whether it is confirmed in the usual time, or its customer has cancelled it."""
