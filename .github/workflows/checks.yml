@@ -14,7 +14,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint types compatibility test-grafana test-conda, test, test-slow, test-first-use, test-compose, test-kubernetes]
+        part:
+          # generated: suites, by `make generate`
+          - lint types compatibility test-grafana test-conda
+          - test
+          - test-slow
+          - test-first-use
+          - test-compose
+          - test-kubernetes
+          # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -15,12 +15,12 @@ jobs:
       fail-fast: false
       matrix:
         part:
-          - test-conda-all
-          - test-long
-          - test-scale
+          # generated: suites, by `make generate`
           - coverage
+          - test-conda-all
+          - test-scale
           - test-scaffold
-          - test-faults
+          - test-faults-all
           - test-upgrade
           - test-surge
           - test-front
@@ -41,6 +41,7 @@ jobs:
           - test-bare-all
           - test-room-soak
           - test-docs
+          # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 180  # test-dashboards injects the fault of every drill
     steps:

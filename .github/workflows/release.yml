@@ -19,7 +19,11 @@ jobs:
   packages:  # the wheel and the bundle, which the checks of every change leave out
     strategy:
       matrix:
-        part: [test-installed, test-compose-all]
+        part:
+          # generated: suites, by `make generate`
+          - test-compose-all
+          - test-installed
+          # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

@@ -1,13 +1,11 @@
 """`.ci/run` in a small repository whose parts only record that they ran."""
 
 import os
-import re
 import shutil
 import signal
 import subprocess
 
 import pytest
-import yaml
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
@@ -24,15 +22,18 @@ PARTS = ("first", "middle", "last")
 
 @pytest.fixture
 def repository(tmp_path):
-    (tmp_path / ".ci").mkdir()
-    shutil.copy(CHECKOUT / ".ci" / "run", tmp_path / ".ci")
+    shutil.copytree(CHECKOUT / ".ci", tmp_path / ".ci")
     (tmp_path / "Makefile").write_text(MAKEFILE)
     (tmp_path / ".gitignore").write_text(".reports\nran\nbroken\nhanging\n")
     (tmp_path / "ran").touch()
-    git = ["git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example", "-c", "commit.gpgsign=false"]
-    for words in (["init", "--quiet"], ["add", "."], ["commit", "--quiet", "--message=parts"]):
-        subprocess.run([*git, *words], cwd=tmp_path, check=True)
+    commit(tmp_path)
     return tmp_path
+
+
+def commit(repository):
+    git = ["git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example", "-c", "commit.gpgsign=false"]
+    for words in (["init", "--quiet"], ["add", "."], ["commit", "--quiet", "--allow-empty", "--message=parts"]):
+        subprocess.run([*git, *words], cwd=repository, check=True)
 
 
 def start(repository, *options):
@@ -45,7 +46,7 @@ def start(repository, *options):
 def outcome(repository, process):
     """The exit status, the parts that ran, and each part's result in the final table."""
     rows = process.communicate()[0].rpartition("result\n")[2].splitlines()[:-1]
-    results = [row.split(maxsplit=2)[2].partition(":")[0] for row in rows]
+    results = [row.split(maxsplit=4)[4].partition(":")[0] for row in rows]
     return process.returncode, (repository / "ran").read_text().split(), results
 
 
@@ -63,7 +64,7 @@ def test_all_continues_after_a_failure_and_then_runs_only_what_failed(repository
     assert run(repository, "--all") == (1, [*PARTS], ["passed", "failed", "passed"])
     (repository / "broken").unlink()
     assert run(repository, "--all") == (0, ["middle"], ["passed earlier", "passed", "passed earlier"])
-    assert run(repository, "--all") == (0, [*PARTS], ["passed"] * 3)
+    assert run(repository, "--all") == (0, [], ["passed earlier"] * 3)
 
 
 @pytest.mark.parametrize("file", ["Makefile", "new.py"])
@@ -89,23 +90,37 @@ def test_all_resumes_after_an_interruption(repository, number):
     assert run(repository, "--all") == (0, ["middle", "last"], ["passed earlier", "passed", "passed"])
 
 
-def listed(name):
-    return re.search(rf"^{name}=\((.*?)\)", (CHECKOUT / ".ci" / "run").read_text(), re.MULTILINE | re.DOTALL)[1].split()
+def test_a_change_always_runs_its_suites_and_a_failure_replaces_a_pass(repository):
+    assert run(repository, "--results") == (1, [], ["not run"] * 3)
+    run(repository)
+    assert run(repository, "--results")[:2] == (0, [])
+    (repository / "broken").touch()
+    assert run(repository)[:2] == (1, ["first", "middle"])
+    assert run(repository, "--results") == (1, [], ["passed earlier", "failed", "passed earlier"])
 
 
-def of_workflow(name):
-    [job] = yaml.safe_load((CHECKOUT / ".github" / "workflows" / name).read_text())["jobs"].values()
-    return " ".join(job["strategy"]["matrix"]["part"]).split()
+def test_a_pass_on_an_earlier_commit_counts_only_on_request(repository):
+    run(repository)
+    commit(repository)
+    assert run(repository, "--results", "--since=HEAD") == (1, [], ["passed on other files"] * 3)
+    assert run(repository, "--release", "--since=HEAD~1")[:2] == (0, [])
+    assert run(repository, "--release")[:2] == (0, [*PARTS])
 
 
-def test_the_workflows_run_the_same_parts():
-    assert of_workflow("checks.yml") == listed("every_change")
-    assert of_workflow("nightly.yml") == [part for part in listed("everything") if part not in listed("every_change")]
+def test_a_pass_does_not_count_if_the_files_changed_meanwhile(repository):
+    (repository / "Makefile").write_text("first middle:\nlast:\n\t@touch new.py\n")
+    commit(repository)
+    assert run(repository)[0] == 0
+    (repository / "new.py").unlink()
+    assert run(repository, "--results", "--since=HEAD")[2] == [*["passed earlier"] * 2, "passed on other files"]
 
 
-def test_test_all_leaves_out_no_suite():
-    everything = listed("everything")
-    targets = set(re.findall(r"^(test-[a-z-]+):", (CHECKOUT / "Makefile").read_text(), re.MULTILINE))
-    others = {target for target in targets if target not in everything and f"{target}-all" not in everything}
-    # Parts of other suites, and test-faults with longer runs of the same tests.
-    assert others == {"test-all", "test-first-use", "test-room", "test-oncall-short", "test-faults-all"}
+def test_a_suite_over_its_budget_passes(repository):
+    script = repository / ".ci" / "run"
+    script.write_text(script.read_text().replace("budget=(", "budget=([middle]=-1 "))
+    assert run(repository) == (0, [*PARTS], ["passed", "passed (over budget)", "passed"])
+
+
+@pytest.mark.parametrize("word", ["--relase", "--since=nothing", "--since=HEAD", "../tests", ""])
+def test_a_wrong_argument_runs_nothing(repository, word):
+    assert run(repository, word) == (2, [], [])

@@ -96,6 +96,7 @@ async def test_writers_read_what_they_wrote_while_the_replica_stands_still(
     assert stale["without"] > 0
 
 
+@pytest.mark.timed
 async def test_a_new_price_is_seen_at_once_by_its_writer_and_soon_by_all(
     shop: Shop, forgetful: Shop, behind_edge: Shop
 ) -> None:
@@ -203,6 +204,7 @@ async def test_with_redis_killed_no_read_fails(stack: Stack, shop: Shop, behind_
     assert await reading
 
 
+@pytest.mark.timed
 async def test_with_redis_hanging_few_reads_wait_for_it_and_the_others_take_hardly_longer(
     stack: Stack, shop: Shop, behind_edge: Shop, meters: Meters, redis: None
 ) -> None:

@@ -81,6 +81,7 @@ async def short_rate(system: System, count: list[int]) -> Rate:
 
 
 @pytest.mark.long
+@pytest.mark.timed
 async def test_orders_are_placed_and_paid_as_fast_while_notification_is_away(system: System) -> None:
     async with customers(system) as count:
         await rate(system, count)  # to warm up

@@ -69,6 +69,7 @@ async def frozen_one_after_the_other(system: System, points: dict[str, str], sec
 
 
 @pytest.mark.long
+@pytest.mark.timed
 @pytest.mark.parametrize("moment", MOMENTS)
 async def test_replicas_that_freeze_are_replaced_and_do_no_harm_when_they_wake(moment: str, system: System) -> None:
     await frozen_one_after_the_other(system, MOMENTS[moment], FREEZE_SECONDS)

@@ -16,7 +16,7 @@ from faults.system import MANY, System
 from outside.meters import Meters
 from outside.waiting import eventually
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.timed]
 
 DEATHS, APART_SECONDS = 4, 4.5
 RECOVERED_SECONDS = 30.0

@@ -22,6 +22,7 @@ async def rolled(system: System, service: str) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.timed
 async def test_stopping_every_replica_in_turn_fails_no_request_and_repeats_no_event(system: System) -> None:
     load = system.load()
     async with asyncio.TaskGroup() as group:

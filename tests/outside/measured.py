@@ -7,6 +7,6 @@ from quicksand.stack.stack import Settings
 
 
 def measured(settings: Settings) -> Settings:
-    """These settings, plus the variables of `tests/coverage` if it runs the tests."""
+    """These settings, plus the variables of coverage.py if the tests are measured."""
     variables = {name: value for name, value in os.environ.items() if name.startswith("COVERAGE_")}
     return {**settings, **{name: {**variables, **settings.get(name, {})} for name in SERVICES}}

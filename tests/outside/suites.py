@@ -1,11 +1,14 @@
 """A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (see CONTRIBUTING.md)."""
 
+import gc
 import os
+from collections.abc import Generator
 from pathlib import Path
 
 import pytest
 
-CORE = "not slow and not long and not upgrade"
+from outside.runner import manifest, progress
+
 MARKERS = (("stack", "stack"), ("stack", "servers"), ("database_address", "servers"), ("faults_stack", "faults"))
 # Against a hang, not a measure of speed: several times what the slowest test takes on a slow machine. Fixtures count.
 LONG_TIMEOUT_SECONDS = 3600
@@ -17,10 +20,24 @@ DURATIONS_SHOWN = 15
 def pytest_configure(config: pytest.Config) -> None:
     """Plain `pytest` runs what `make test` runs. With TEST_REPORTS, a directory, the durations are reported."""
     if config.args_source != pytest.Config.ArgsSource.ARGS and not (config.option.markexpr or config.option.keyword):
-        config.option.markexpr = CORE
+        config.option.markexpr = manifest.load().suites["test"].markers
     if reports := os.environ.pop("TEST_REPORTS", None):  # removed, because some tests run pytest themselves
         config.option.xmlpath = str(Path(reports, f"{os.getpid()}.xml"))
         config.option.durations = DURATIONS_SHOWN
+    if file := os.environ.pop(progress.VARIABLE, None):
+        config.pluginmanager.register(progress.Writer(Path(file)))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Hide the modules and the tests from the garbage collector. They stay, and scanning them stalls the event loop."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.collect()
+        gc.freeze()
+        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects

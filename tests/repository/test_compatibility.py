@@ -45,7 +45,7 @@ CHANGES = (
         '"why"',
         ("GET /payments: 200.payments[].reason is gone",),
     ),
-    ("Makefile", "\ndoctor:", "\nphysician:", ("make doctor: is gone",)),
+    ("infra/make/aliases.mk", "\ndoctor:", "\nphysician:", ("make doctor: is gone",)),
     ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
     (
         "infra/quicksand/cli/commands.toml",
@@ -59,7 +59,7 @@ CHANGES = (
         'runs.add_argument("--on"',
         ("quicksand load: --stack is gone",),
     ),
-    ("Makefile", "PROFILE", "KIND", ("make .. PROFILE=: is gone",)),
+    ("infra/make/aliases.mk", "PROFILE", "KIND", ("make .. PROFILE=: is gone",)),
     (
         "infra/quicksand/verify/__main__.py",
         '"--told"',

@@ -14,6 +14,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import Ports
 from quicksand.base.project import PROJECT
 from quicksand.cli import commands
+from quicksand.dev.compatibility.make import makefile
 from quicksand.dev.generate.reference.settings import of_processes, of_stack
 from quicksand.observe.boards import grafana
 from quicksand.runtimes.swarm import nodes
@@ -160,7 +161,7 @@ def test_files_exist(page: Path) -> None:
 
 
 def test_make_has_the_targets(page: Path) -> None:
-    targets = set(re.findall(r"^\.PHONY: (.+)$", (CHECKOUT / "Makefile").read_text(), re.MULTILINE))
+    targets = set(re.findall(r"^\.PHONY: (.+)$", makefile(CHECKOUT), re.MULTILINE))
     known = {target for line in targets for target in line.split()} | {"-s"}
     lines = [line.partition("#")[0] for piece in code(page) for line in piece.splitlines()]
     used = {word for line in lines for words in COMMAND.findall(line) for word in words.split()}
@@ -188,7 +189,7 @@ def test_options_and_variables_of_commands_exist(page: Path) -> None:
     options = {(module, word) for line in lines for module, rest in OPTIONS.findall(line) for word in rest.split()}
     ours = {(module, word, text) for module, word in options if word.startswith("--") and (text := sources(module))}
     assert [(module, word) for module, word, text in ours if word != "--help" and f'"{word}"' not in text] == []
-    known = "".join([(CHECKOUT / "Makefile").read_text(), *compose_files.texts().values()])
+    known = "".join([makefile(CHECKOUT), *compose_files.texts().values()])
     known += sources("quicksand.runtimes")
     assert {name for line in lines for name in VARIABLE.findall(line) if name not in known} == set()
 

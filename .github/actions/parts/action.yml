@@ -12,7 +12,9 @@ runs:
     - uses: mamba-org/setup-micromamba@v2  # for Compose, Kubernetes, Mailpit and actionlint (infra/offline/conda)
       with: {init-shell: none}
     - name: Debian's keys, and the mirror that its own image uses
-      if: contains(inputs.parts, 'bare') || contains(inputs.parts, 'oldest') || contains(inputs.parts, 'lab') || contains(inputs.parts, 'kubernetes')
+      # generated: suites, by `make generate`
+      if: contains(inputs.parts, 'test-first-use') || contains(inputs.parts, 'test-kubernetes') || contains(inputs.parts, 'test-compose-oldest') || contains(inputs.parts, 'test-lab') || contains(inputs.parts, 'test-bare') || contains(inputs.parts, 'test-bare-all')
+      # end of generated
       shell: bash
       run: |
         docker run --rm debian:trixie cat /usr/share/keyrings/debian-archive-keyring.gpg > "$RUNNER_TEMP/keyring"

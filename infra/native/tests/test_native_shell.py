@@ -13,9 +13,10 @@ from pathlib import Path
 import pytest
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.dev.compatibility.make import makefile
 
 TYPED = """O'Brien's "big"  $HOME $(id) `id` * \\ #1"""
-RECIPES = re.findall(r"^([a-z][a-z -]*):.*  #.*\n((?:\t.*\n)+)", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
+RECIPES = re.findall(r"^([a-z][a-z -]*):.*  #.*\n((?:\t.*\n)+)", makefile(CHECKOUT), re.MULTILINE)
 VARIABLE = re.compile(r"\b[A-Z][A-Z_]*\b(?!=)")  # not what a recipe sets
 OURS = {"PY", "Q", "DELETE"}
 SWITCHES = {"WITHOUT", "DRY_RUN", "UPGRADE", "GRAFANA"}  # on or off: what they hold goes nowhere

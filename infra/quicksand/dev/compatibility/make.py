@@ -7,6 +7,13 @@ from pathlib import Path
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
 VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
 SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # by the Makefile itself
+INCLUDE = re.compile(r"^include (.+)$", re.MULTILINE)
+
+
+def makefile(tree: Path) -> str:
+    """The text of a checkout's Makefile, followed by the files that it includes."""
+    text = (tree / "Makefile").read_text()
+    return "\n".join([text, *((tree / name).read_text() for line in INCLUDE.findall(text) for name in line.split())])
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
@@ -17,5 +24,5 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _names(tree: Path, pattern: re.Pattern[str]) -> set[str]:
-    text = (tree / "Makefile").read_text()
+    text = makefile(tree)
     return {name for found in pattern.findall(text) for name in found.split()} - {*SET.findall(text)}

@@ -31,6 +31,7 @@ EXEMPT = re.compile(
     r"quicksand/former\.py|quicksand/dev/(compatibility/corrections\.yml|structure/.*)"
     r"|(?!templates/)(.*/)?tests/.*|(.*/)?(__pycache__|node_modules)/.*"
     r"|kubernetes/chart/files/.*|compose/secrets/.*|edge/pages/openapi\.json|rabbitmq/definitions\.json|redis/(functions\.rdb|rights)"
+    r"|make/.*"  # parts of this repository's Makefile
     r"|offline/(images\.env|README\.md)"  # they list this repository's images, and no project gets them
 )
 NOTICE = re.compile(r"(?:.*\n){0,2}\W*Generated (?:from|by) ")

@@ -1,0 +1,158 @@
+# Generated from tests/suites.toml by `make generate`: do not edit.
+
+.PHONY: test-grafana
+test-grafana:  # the dashboards are valid for Grafana's own packages
+	@infra/native/bootstrap node && grafana/install checks && node --test --test-reporter spec grafana/checks/dashboards.test.js
+
+.PHONY: test-conda
+test-conda: dev  # the real Mailpit, and actionlint on the workflows
+	@$(PY) -m pytest -m "not long" tests/conda
+
+.PHONY: test-conda-all
+test-conda-all: dev  # test-conda, and k6 on a stack, with verify on its client history
+	@$(PY) -m pytest tests/conda
+
+.PHONY: test
+test: dev  ## test the core, on real servers: chassis, services, API, saga, tools, docs
+	@tests/run core
+
+.PHONY: test-slow
+test-slow: dev  # crashes, outages, migrations, released data, alert rules
+	@tests/run slow
+
+.PHONY: test-first-use
+test-first-use:  # test-project and test-bare side by side
+	@infra/native/bootstrap browser && tests/run first-use
+
+.PHONY: test-compose
+test-compose: axe  # one Compose stack, with today's servers and Compose: the README, a drill, the control room, an incident
+	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest -m "not long" tests/containers
+
+.PHONY: test-kubernetes
+test-kubernetes: dev  # the rendered chart, and a release in the lab: helm test, an upgrade, a killed node
+	@infra/offline/engine start && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes
+
+.PHONY: test-long
+test-long: dev  # the tests that are too slow for CI, and in no other suite
+	@tests/run long
+
+.PHONY: test-scale
+test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
+	@$(PY) -m pytest -s -m long loadtest/tests/test_verify_scale.py
+
+.PHONY: test-scaffold
+test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout
+	@$(PY) -m pytest tests/scaffold
+
+.PHONY: test-faults
+test-faults: dev  # the long part of the fault suite: crash points, kills, freezes, random faults (FAULTS_SEED=)
+	@tests/run faults
+
+.PHONY: test-faults-all
+test-faults-all: dev  # test-faults at full length
+	@FAULTS_LENGTH=full tests/run faults
+
+.PHONY: test-upgrade
+test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
+	@$(PY) -m pytest tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
+
+.PHONY: test-surge
+test-surge: dev  # ten times what the stack can do, for half a minute, on a stack of its own
+	@$(PY) -m pytest tests/surge -s
+
+.PHONY: test-front
+test-front: axe  # the pages in a headless browser, and 10,000 requests made from openapi.json (SEED=)
+	@$(PY) -m pytest -m "not long" tests/front -s
+
+.PHONY: test-room
+test-room:  # the control room in a browser: payment, the broker and the Postgres primary are broken (PICTURES=docs/control-room)
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
+
+.PHONY: test-room-drills
+test-room-drills:  # every drill that the control room offers, once
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_drill
+
+.PHONY: test-room-parts
+test-room-parts:  # every action of the control room on a single component
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_part
+
+.PHONY: test-dashboards
+test-dashboards: dev  # on a stack of its own: no panel is empty after the short drills, and in each drill the overview shows what clients saw
+	@$(PY) -m pytest tests/panels
+
+.PHONY: test-oncall
+test-oncall: dev  # incidents on a stack of its own: an alert and doctor name each, and its runbook repairs it
+	@$(PY) -m pytest tests/oncall -s
+
+.PHONY: test-oncall-short
+test-oncall-short: dev  # two incidents of test-oncall
+	@$(PY) -m pytest tests/oncall/test_incidents.py -s -k "right-revoked or index-dropped"
+
+.PHONY: test-restore
+test-restore: dev  # backups, and DELETE FROM orders under load, on a stack of its own; also with gigabytes (RESTORE_GB=1)
+	@$(PY) -m pytest tests/restore -s
+
+.PHONY: test-managed
+test-managed: dev  # the shop on servers that behave as managed ones: TLS, a pooler, other names
+	@$(PY) -m pytest tests/managed
+
+.PHONY: test-login
+test-login: axe  # a browser logs in at a certified OpenID Connect provider, which this installs; key rotation and an outage under load
+	@grafana/install ../tests/login/provider && $(PY) -m pytest tests/login -s
+
+.PHONY: test-gateways
+test-gateways: export GATEWAYS ?= simulator,localstripe,seahaven
+test-gateways: dev  # the payment gateways' contract with every stand-in, or with GATEWAYS=stripe and your STRIPE_TEST_KEY
+	@$(PY) -m pytest -m "not long" tests/gateways
+
+.PHONY: test-project
+test-project: dev  # quicksand init from the wheel, and the tools on a project without the shop
+	@$(PY) -m pytest -m "not long" tests/project
+
+.PHONY: test-project-all
+test-project-all: dev  # test-project, also under Compose, with Docker alone, and with an added library
+	@infra/native/bootstrap browser && infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/project
+
+.PHONY: test-compose-all
+test-compose-all: axe  # test-compose, and faults, scaling, changes of code, new secrets and a restore under load
+	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/containers
+
+.PHONY: test-compose-oldest
+test-compose-oldest: axe  # test-compose-all on the oldest supported servers, those of Debian 13
+	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
+
+.PHONY: test-installed
+test-installed: dev  # the command as pip and uvx install it, from an empty directory: in containers, and natively
+	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/installed
+
+.PHONY: test-installed-all
+test-installed-all: dev  # test-installed, a drill on both runtimes, and pipx
+	@infra/offline/engine start && $(PY) -m pytest tests/installed
+
+.PHONY: test-swarm
+test-swarm: dev  # a three-node Swarm cluster, which loses a node under load
+	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
+
+.PHONY: test-swarm-all
+test-swarm-all: dev  # every Swarm node is killed, partitioned, drained, updated and replaced
+	@infra/offline/engine start && $(PY) -m pytest tests/swarm
+
+.PHONY: test-lab
+test-lab: dev  # the Kubernetes lab, and every node fault, rollback, rotation and restore under load (RATE=)
+	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
+
+.PHONY: test-bare
+test-bare:  # as a new user on a bare Debian: the README's commands, the control room, one drill
+	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/bare
+
+.PHONY: test-bare-all
+test-bare-all:  # test-bare, and both of the README's commands on Debian 12 and 13
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/bare
+
+.PHONY: test-room-soak
+test-room-soak:  # the control room stays open while orders flow: it does not grow, and no alert fires (SOAK_MINUTES=60, SOAK_RATE=20)
+	@infra/native/bootstrap browser && ROOM_REPLICAS=1 $(PY) -m pytest tests/front/test_control_room_soak.py -s
+
+.PHONY: test-docs
+test-docs:  # the site's search, in a headless browser
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/manual

@@ -1,0 +1,1 @@
+"""Runs the suites of tests/suites.toml, and generates the files that list them."""

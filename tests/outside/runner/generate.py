@@ -1,0 +1,93 @@
+"""Writes what follows from tests/suites.toml. The results are committed, because make and CI start without Python."""
+
+import re
+import textwrap
+from collections.abc import Iterable, Iterator
+
+from outside.runner.manifest import ROOT, TIERS, Manifest, load, short_name
+
+REGION = re.compile(
+    r"^(?P<begin>(?P<indent> *)(?:#|<!--) generated: (?P<name>\w+).*\n)(?s:.*?)(?=^ *(?:#|<!--) end of generated)",
+    re.MULTILINE,
+)
+COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}
+SHORT_MINUTES = 1  # suites up to this budget share a job, because a runner takes longer to set up
+
+
+def files(manifest: Manifest) -> dict[str, str]:
+    """The content of each file, by its path in the repository."""
+    suites = manifest.suites
+    on_debian = [f"contains(inputs.parts, '{name}')" for name in suites if "debian" in suites[name].needs]
+    regions: dict[str, dict[str, Iterable[str]]] = {
+        ".ci/run": {"suites": _arrays(manifest)},
+        ".github/actions/parts/action.yml": {"suites": [f"if: {' || '.join(on_debian)}"]},
+        ".github/workflows/checks.yml": {"suites": _jobs(manifest, manifest.tier("ci"))},
+        ".github/workflows/nightly.yml": {"suites": _nightly_jobs(manifest)},
+        ".github/workflows/release.yml": {"suites": [f"- {name}" for name in suites if suites[name].on_tag]},
+        "CONTRIBUTING.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
+    }
+    filled = {path: _filled(path, lines) for path, lines in regions.items()}
+    return filled | {"infra/make/suites.mk": "\n".join([*_targets(manifest), ""])}
+
+
+def _filled(path: str, regions: dict[str, Iterable[str]]) -> str:
+    def fill(region: re.Match[str]) -> str:
+        return region["begin"] + "".join(f"{region['indent']}{line}\n" for line in regions[region["name"]])
+
+    text, count = REGION.subn(fill, (ROOT / path).read_text())
+    if count != len(regions):
+        raise SystemExit(f"{path} has lost the marks of a generated region: restore them from git")
+    return text
+
+
+def _targets(manifest: Manifest) -> Iterator[str]:
+    yield "# Generated from tests/suites.toml by `make generate`: do not edit."
+    for name, suite in manifest.suites.items():
+        if not (suite.command or suite.lanes):
+            continue
+        needs = [manifest.needs[need] for need in suite.needs]
+        rule = " ".join([f"{name}:", *(need.target for need in needs if need.target)])
+        command = re.sub(r"(?<!\S)pytest ", "$(PY) -m pytest ", suite.command) or f"tests/run {short_name(name)}"
+        yield f"\n.PHONY: {name}"
+        yield from (f"{name}: export {variable} ?= {value}" for variable, value in suite.defaults.items())
+        yield f"{rule}  {'## test' if suite.tier == 'core' else '#'} {suite.about}"
+        yield "\t@" + " && ".join([*(need.command for need in needs if need.command), command])
+
+
+def _arrays(manifest: Manifest) -> Iterator[str]:
+    budgets = [f"[{name}]={suite.budget_minutes * 60:.0f}" for name, suite in manifest.suites.items() if suite.tier]
+    for name, words in (*((tier, manifest.tier(tier)) for tier in TIERS[1:]), ("declare -A budget", budgets)):
+        yield from textwrap.wrap(f"{name}=({' '.join(words)})", 120, subsequent_indent="    ", break_on_hyphens=False)
+
+
+def _jobs(manifest: Manifest, names: list[str]) -> list[str]:
+    short = [name for name in names if manifest.suites[name].budget_minutes <= SHORT_MINUTES]
+    return [f"- {job}" for job in (" ".join(short), *(name for name in names if name not in short)) if job]
+
+
+def _nightly_jobs(manifest: Manifest) -> list[str]:
+    """The measured suites run as the one job `coverage`, because jobs share no files."""
+    rest = [name for name in manifest.tier("all") if name not in manifest.tier("ci")]
+    return ["- coverage", *(f"- {name}" for name in rest if not manifest.suites[name].coverage)]
+
+
+def _tier_table(manifest: Manifest) -> Iterator[str]:
+    yield "\n| tier | command | suites | budget, minutes |\n|---|---|---:|---:|"
+    for tier in TIERS:
+        budgets = [manifest.suites[name].budget_minutes for name in manifest.tier(tier)]
+        yield f"| `{tier}` | `{COMMANDS[tier]}` | {len(budgets)} | {sum(budgets):.0f} |"
+    yield ""
+
+
+def _suite_table(manifest: Manifest) -> Iterator[str]:
+    yield "\n| suite | tier | budget, minutes | needs | tests |\n|---|---|---:|---|---|"
+    for name, suite in sorted(manifest.suites.items(), key=lambda each: (*TIERS, None).index(each[1].tier)):
+        tier = f"{suite.tier} | {suite.budget_minutes:g}" if suite.tier else "|"
+        yield f"| `{name}` | {tier} | {', '.join(need for need in suite.needs if need != 'dev')} | {suite.about} |"
+    yield ""
+
+
+if __name__ == "__main__":
+    for path, text in files(load()).items():
+        if not (ROOT / path).is_file() or (ROOT / path).read_text() != text:
+            (ROOT / path).write_text(text)

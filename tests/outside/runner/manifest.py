@@ -1,0 +1,74 @@
+"""tests/suites.toml, read and validated."""
+
+import tomllib
+from pathlib import Path
+from typing import Literal, Self, get_args
+
+from pydantic import BaseModel, ValidationError, model_validator
+
+ROOT = Path(__file__).parents[3]
+Tier = Literal["core", "ci", "release", "all"]  # each includes those before it
+TIERS: tuple[Tier, ...] = get_args(Tier)
+
+
+class Need(BaseModel, extra="forbid", frozen=True):
+    target: str = ""
+    command: str = ""
+
+
+class Suite(BaseModel, extra="forbid", frozen=True):
+    """A make target. It has a `command` or `lanes`; with neither, the Makefile defines it."""
+
+    about: str
+    tier: Tier | None = None  # none for a part of another suite
+    budget_minutes: float = 0  # an aim for two idle cores: reported, never asserted
+    replaces: str = ""  # a suite of a lower tier whose tests this one runs, too
+    on_tag: bool = False  # whether the workflow `release` runs it, besides the tier `ci`
+    needs: tuple[str, ...] = ()
+    defaults: dict[str, str] = {}  # environment variables that the caller may override
+    command: str = ""  # for the shell; `pytest` stands for that of .venv
+
+    # Lanes run side by side, and at most two may run a stack. Each is a sequence of pytest processes, which are written
+    # as `[NAME=value ..] [-m MARKERS] [argument ..]`.
+    lanes: tuple[tuple[str, ...], ...] = ()
+    markers: str = ""  # narrows the selection of every process
+    timed: str = ""  # a process for the tests marked `timed`, which runs alone after the lanes
+    coverage: bool = False  # whether the lanes are measured when TEST_COVERAGE=1
+
+
+class Manifest(BaseModel, extra="forbid", frozen=True):
+    needs: dict[str, Need]
+    suites: dict[str, Suite]
+
+    @model_validator(mode="after")
+    def _consistent(self) -> Self:
+        for name, suite in self.suites.items():
+            if unknown := {*suite.needs} - {*self.needs} or {suite.replaces} - {"", *self.suites}:
+                raise ValueError(f"{name} names '{min(unknown)}': declare it, or correct the name")
+            if suite.command and suite.lanes:
+                raise ValueError(f"{name} has a command and lanes: remove one")
+            if suite.tier and not suite.budget_minutes:
+                raise ValueError(f"{name} has a tier: give it budget_minutes")
+        return self
+
+    def tier(self, tier: Tier) -> list[str]:
+        """The suites of this tier and the lower ones, except those that another of them replaces."""
+        included = {name: suite for name, suite in self.suites.items() if suite.tier in TIERS[: TIERS.index(tier) + 1]}
+        replaced = {suite.replaces for suite in included.values()}
+        return [name for name in included if name not in replaced]
+
+
+def load(file: Path = ROOT / "tests" / "suites.toml") -> Manifest:
+    """Raises `SystemExit` with the first mistake."""
+    try:
+        return Manifest.model_validate(tomllib.loads(file.read_text()))
+    except tomllib.TOMLDecodeError as error:
+        raise SystemExit(f"{file}: {error}") from None
+    except ValidationError as error:
+        first = error.errors()[0]
+        raise SystemExit(": ".join(map(str, [file, *first["loc"], first["msg"]]))) from None
+
+
+def short_name(target: str) -> str:
+    """The argument of tests/run for this make target."""
+    return "core" if target == "test" else target.removeprefix("test-")

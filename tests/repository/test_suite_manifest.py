@@ -1,0 +1,42 @@
+"""tests/suites.toml leaves no test out, and what follows from it is up to date."""
+
+from pathlib import Path
+
+import pytest
+
+from outside.runner import generate, lanes, manifest
+from quicksand.base.checkout import CHECKOUT
+
+MANIFEST = manifest.load()
+
+
+def test_what_follows_from_the_manifest_is_up_to_date() -> None:
+    stale = [path for path, text in generate.files(MANIFEST).items() if (CHECKOUT / path).read_text() != text]
+    assert stale == [], "run make generate"
+
+
+def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfig: pytest.Config) -> None:
+    named = {word for name in MANIFEST.tier("all") for word in MANIFEST.suites[name].command.split()}
+    assert {folder for folder in pytestconfig.getini("norecursedirs") if "/" in folder} - named == set()
+
+
+def test_the_lanes_of_the_core_share_all_test_paths(pytestconfig: pytest.Config) -> None:
+    paths = [path for [step] in lanes.plan(MANIFEST.suites["test"])[0] for path in step.arguments[2:]]
+    assert sorted(paths) == sorted({Path(path).parts[0] for path in pytestconfig.getini("testpaths")})
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        ('teir = "ci"', "test-a: teir: Extra inputs"),
+        ('tier = "nightly"', "test-a: tier: Input should be 'core'"),
+        ('tier = "ci"', "give it budget_minutes"),
+        ('needs = ["podman"]', "test-a names 'podman'"),
+        ('replaces = "test-b"', "test-a names 'test-b'"),
+        ("tier =\n", "line 4"),
+    ],
+)
+def test_a_mistake_in_the_manifest_is_named(tmp_path: Path, line: str, message: str) -> None:
+    (file := tmp_path / "suites.toml").write_text(f'[needs]\n[suites.test-a]\nabout = "a"\n{line}')
+    with pytest.raises(SystemExit, match=message):
+        manifest.load(file)
