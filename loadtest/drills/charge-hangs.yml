@@ -9,6 +9,6 @@ symptom:
 recovery: 30
 completes: 0.99
 holds: >-
-  Each call has a timeout. A customer whose charges keep failing gets a third of the bulkhead's slots, and the circuit
+  Each call has a timeout. A customer whose charges keep failing gets a quarter of the bulkhead's slots, and the circuit
   breaker ignores these failures. After 30 s the charge is given up and voided, and the order is cancelled.
 without: Calls that hang would take one slot after the other, until no card could be charged.

@@ -13,6 +13,7 @@ LEFTOVERS = """
     SELECT 'never published', type || ' ' || id || ' of ' || $1 || ' ' || subject FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT 'never performed', kind || ' of ' || $1 || ' ' || subject || coalesce(': ' || outcome, '')
         FROM effects WHERE open AND (kind <> ALL($2::text[]) OR created_at < now() - interval '5 seconds')
+            AND subject NOT IN (SELECT parked.subject FROM parked JOIN effects USING (id) WHERE outcome = 'parked')
     UNION ALL SELECT 'rejected by the broker', $1 || ' ' || subject || ': ' || reason FROM outbox_blocked
     UNION ALL SELECT 'quarantined without a parked event', $1 || ' ' || subject FROM quarantine
         WHERE NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)

@@ -23,11 +23,13 @@ from quicksand.verify.report import Result
 INTERVAL_SECONDS = 1.0
 ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # what is quiet is looked at again, however short the wait
 
-# $1 has the project's polls.
+# $1 has the project's polls. An effect behind a parked one waits for a person.
 OPEN = """
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox,
            (SELECT count(*) FROM effects
-            WHERE open AND (kind <> ALL($1::text[]) OR created_at < now() - interval '5 seconds')) AS effects
+            WHERE open AND (kind <> ALL($1::text[]) OR created_at < now() - interval '5 seconds')
+              AND subject NOT IN (SELECT parked.subject FROM parked JOIN effects USING (id) WHERE outcome = 'parked')
+           ) AS effects
 """
 DUE = """
     SELECT count(*) FROM timers

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 from chassis_kit import Thing, eventually, make
+from sqlalchemy import text
 
 from chassis.data.ids import uuid7
 from chassis.effects import (
@@ -20,7 +21,7 @@ from chassis.effects import (
     request,
 )
 from chassis.effects.dependency import Dependency
-from chassis.effects.leases import Lane, lease
+from chassis.effects.leases import Lane, Selection, lease
 from chassis.effects.runner import Runner
 from chassis.messaging.parked.replaying import drop, replay
 from chassis.resilience import Guard, State
@@ -93,7 +94,9 @@ async def test_healthy_effects_and_their_retries_pass_between_bad_ones(lone, lon
     await ask(lone, Book(word="fails once"), 2, tenant="ann")
     await bad_ones()
     if bad == "retries":
-        await lone_sql.execute("UPDATE effects SET attempt = 9 WHERE payload ->> 'word' = $1", word)
+        await lone_sql.execute(
+            "UPDATE effects SET attempt = 9, due_at = '2020-01-01' WHERE payload ->> 'word' = $1", word
+        )
     async with running(lone) as (calls, runner):
         runner.results.retry_base_seconds = 0.001
         await ended(lone_sql, 42)
@@ -104,8 +107,10 @@ def attempt(kind="book", **fields):
     return Attempt(uuid7(), kind, uuid7(), uuid7(), "{}", 0, uuid7(), None, **fields)
 
 
-async def call(dependency, attempt, error=None):
+async def call(dependency, attempt, error=None, *, waits=True):
     async def action():
+        if waits:
+            await asyncio.sleep(0)
         if error:
             raise error
 
@@ -162,13 +167,25 @@ async def test_one_effect_that_is_always_rate_limited_does_not_slow_the_others(d
     assert (dependency.room(99), dependency.is_closed) == (0, True)
 
 
-async def test_a_retry_that_failed_often_is_not_overtaken_for_ever(lone, lone_sql):
-    old = await ask(lone, Book())
-    await lone_sql.execute("UPDATE effects SET attempt = 999, due_at = now() - interval '5 minutes'")
-    await ask(lone, Book())
-    await lone_sql.execute("UPDATE effects SET attempt = attempt + 1")
-    async with lone.query("primary") as query:
-        assert [each.subject for each in await lease(query, ["book"], 1, 10, lane=Lane.RETRY)] == [old.id]
+async def test_an_outcome_without_a_call_does_not_hide_an_outage(dependency):
+    while dependency.is_closed:
+        await call(dependency, attempt(), RetryableError("500"))
+    dependency.guard.breaker._change(State.CLOSED)
+    await call(dependency, attempt("unbook"), waits=False)
+    assert not dependency.failing.is_isolated(attempt())
+    await call(dependency, attempt("unbook"))
+    assert dependency.failing.is_isolated(attempt())
+    dependency.failing._success_began -= 61
+    assert not dependency.failing.is_isolated(attempt(number=9, age_seconds=3600))
+
+
+async def test_a_repaired_effect_has_its_turn_between_others_that_are_always_due(lone, lone_sql):
+    for word, count in (("fails", 12), ("ok", 1), ("fails", 12)):
+        await ask(lone, Book(word=word), count)
+    await lone_sql.execute("UPDATE effects SET attempt = 99")
+    async with running(lone) as (_, runner):
+        runner.results.retry_base_seconds = 0
+        await ended(lone_sql, 1)
 
 
 async def test_an_effect_waits_for_its_retry_after(lone, lone_sql):
@@ -209,3 +226,24 @@ async def test_a_parked_effect_that_was_superseded_is_not_performed_by_a_replay(
     assert len(await replay(lone, None)) == 1
     assert await lone_sql.fetchval("SELECT array_agg(outcome ORDER BY seq) FROM effects") == ["superseded", "done"]
     assert await lone_sql.fetchval("SELECT count(*) FROM quarantine") == 0
+
+
+@pytest.mark.parametrize("analyzed", ["before", "after"])
+async def test_a_lease_reads_few_rows_of_a_backlog(lone, lone_sql, analyzed):
+    fill = """
+        INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, attempt, background)
+        SELECT id, 'book', id, id, '{}', 0, id, n % 2, n % 3 = 0
+        FROM (SELECT gen_random_uuid() AS id, n FROM generate_series(1, $1) AS n) AS row
+    """
+    await lone_sql.execute(fill, 2000)
+    await lone_sql.execute("UPDATE effects SET done_at = now(); ANALYZE effects")
+    await lone_sql.execute(fill, 10_000)
+    if analyzed == "after":
+        await lone_sql.execute("ANALYZE effects")
+    read = text("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'effects'")
+    for lane in set(Lane) - {Lane.EXPIRED}:
+        for newest_first in (True, False):
+            async with lone.transaction("lease") as transaction:
+                before = await transaction.scalar(read)
+                assert len(await lease(transaction, ["book"], 8, 10, Selection(lane, newest_first))) == 8
+                assert 0 < await transaction.scalar(read) - before < 1000, lane

@@ -1,6 +1,7 @@
 """Pacing to a rate limit, in simulated time."""
 
 import math
+import random
 import time
 from collections import Counter
 from email.utils import formatdate
@@ -43,18 +44,20 @@ def fixed_window(limit, clock):
     return accepts
 
 
-def saturate(throttles, clock, accepts, retry_after=None):
+def saturate(throttles, clock, accepts, retry_after=None, seconds=SECONDS):
     """Call as often as the throttles permit. Returns the accepted and the rejected calls per second."""
-    results, end = Counter(), clock.now + SECONDS
+    results, end = Counter(), clock.now + seconds
     while clock.now < end:
         for throttle in throttles:
             clock.now += 0.103 / len(throttles)
             for began in [throttle.take() for _ in range(throttle.room(32))]:
                 results[accepted := accepts()] += 1
-                if not accepted:
+                if accepted:
+                    throttle.succeeded(began)
+                else:
                     throttle.discount(began)
                     throttle.slow_down(began, retry_after)
-    return results[True] / SECONDS, results[False] / SECONDS
+    return results[True] / seconds, results[False] / seconds
 
 
 @pytest.mark.parametrize("limit", [0.5, 3, 100])
@@ -73,7 +76,20 @@ def test_an_unknown_limit_is_found(limit, limiter, instances, retry_after):
     throttles = [Throttle(0, clock) for _ in range(instances)]
     accepted, rejected = saturate(throttles, clock, limiter(limit, clock), retry_after)
     assert accepted >= 0.8 * limit
-    assert rejected <= 0.2 * limit
+    assert rejected <= 0.1 * limit + instances  # each needs a few to notice the limit
+
+
+@pytest.mark.parametrize("retry_after", [None, 3])
+def test_the_rate_is_back_after_a_time_in_which_all_calls_were_rejected(retry_after):
+    throttles = [Throttle(100, clock := Clock())]
+    saturate(throttles, clock, lambda: True, seconds=10)
+    assert saturate(throttles, clock, lambda: False, retry_after, seconds=12)[1] < 15
+    assert saturate(throttles, clock, lambda: True, seconds=10)[0] > 75
+
+
+def test_sporadic_rejections_do_not_lower_the_rate():
+    clock, chance = Clock(), random.Random(1)  # noqa: S311  not a secret
+    assert saturate([Throttle(100, clock)], clock, lambda: chance.random() > 0.01)[0] > 95
 
 
 @pytest.mark.parametrize(("asked", "paused"), [(3, 3), (3600, MAX_PAUSE_SECONDS)])

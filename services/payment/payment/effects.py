@@ -112,7 +112,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             case "pending", ChargeCreated(provider_id=id_, payment_token=token):
                 cents, currency = payment.amount_cents, payment.currency
                 charge = ChargeCard(amount_cents=cents, currency=currency, payment_token=token, provider_id=id_)
-                request(changes, payment, charge, tenant=payment.customer)
+                # Creating a charge succeeds with any card, and must not hide that this step keeps failing.
+                request(changes, payment, charge, tenant=f"{payment.customer}/confirmation")
             case "voiding", _:
                 request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
             case "refunding", _:

@@ -85,7 +85,7 @@ class Calls:
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
                 with _span(attempt, guard.name):
-                    result = await _call(attempt, _perform(attempt, performer, dependency))
+                    result = await _call(attempt, _perform(attempt, performer, dependency, lane))
         except RefusedError:
             self._results.release(attempt)
             return
@@ -109,9 +109,9 @@ class Calls:
             self._unanswered[lane] -= 1
 
 
-async def _perform(attempt: Attempt, performer: Performer[Any, Any], dependency: Dependency) -> Any:
+async def _perform(attempt: Attempt, performer: Performer[Any, Any], dependency: Dependency, lane: Lane) -> Any:
     effect = performer.read(attempt)
-    return await dependency.call(attempt, partial(performer.perform, effect, attempt))
+    return await dependency.call(attempt, partial(performer.perform, effect, attempt), lane)
 
 
 async def _call(attempt: Attempt, answer: Awaitable[Any]) -> Result:

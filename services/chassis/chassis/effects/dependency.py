@@ -1,5 +1,6 @@
 """An external system as the effect runner sees it: how many calls it takes now, and what their results say of it."""
 
+import asyncio
 import math
 import time
 from collections.abc import Awaitable, Callable, Sequence
@@ -9,18 +10,35 @@ from typing import TypeVar
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt
 from chassis.effects.failing import Failing
+from chassis.effects.leases import Lane
 from chassis.effects.performer import Performers, RateLimitedError, RetryableError
 from chassis.effects.throttle import Throttle
 from chassis.resilience import Guard, RefusedError, State
 
 T = TypeVar("T")
 
-FAILING_SHARE = 1 / 3  # of the bulkhead: for retries, and again for the first attempts of a failing kind
-# The retry budget is a token bucket. A retry that fails takes a token, and one that succeeds adds some.
-FAILED_RETRIES_PER_SECOND = 10.0
-FAILED_RETRIES_SHARE = 0.1  # of a rate limit, if that is less
+LANE_SHARE = 1 / 4  # of the bulkhead, for each lane but `Lane.NEW`
+FAILURES_PER_SECOND = 5.0
+FAILURES_SHARE = 0.05  # of a rate limit, if that is less
 RESERVE_SECONDS = 5.0
 TOKENS_PER_SUCCESS = 3.0
+
+
+class FailureBudget:
+    """A token bucket that limits a lane's failing calls. Those that succeed add tokens, so a backlog drains quickly."""
+
+    def __init__(self, throttle: Throttle) -> None:
+        self._throttle = throttle
+        self._tokens, self._refilled_at = 0.0, -math.inf
+
+    def room(self, wanted: int) -> int:
+        now, rate = time.monotonic(), min(FAILURES_PER_SECOND, FAILURES_SHARE * self._throttle.rate)
+        capacity = max(wanted, RESERVE_SECONDS * rate)
+        self._tokens, self._refilled_at = min(capacity, self._tokens + rate * (now - self._refilled_at)), now
+        return min(wanted, int(self._tokens))
+
+    def record(self, *, failed: bool) -> None:
+        self._tokens = max(0, self._tokens + (-1 if failed else TOKENS_PER_SUCCESS))
 
 
 class Dependency:
@@ -31,8 +49,8 @@ class Dependency:
         self.kinds = kinds
         self.failing = Failing()
         self.throttle = Throttle(guard.policy.rate_per_second)
-        self.failing_slots = max(1, int(FAILING_SHARE * guard.policy.concurrency))
-        self._retry_tokens, self._refilled_at = 0.0, -math.inf
+        self.lane_slots = max(1, int(LANE_SHARE * guard.policy.concurrency))
+        self.budgets = {lane: FailureBudget(self.throttle) for lane in (Lane.RETRY, Lane.SWEEP)}
         self._rate_limited = metrics.EFFECT_RATE_LIMITED_TOTAL.labels(guard.name)
         guard.breaker.listeners.append(self._breaker_changed)
 
@@ -45,45 +63,44 @@ class Dependency:
         """How many of `wanted` calls the circuit breaker and the rate limit would admit now."""
         return self.throttle.room(self.guard.breaker.room(wanted))
 
-    def retry_budget(self) -> int:
-        """How many retries may fail now."""
-        now, rate = time.monotonic(), min(FAILED_RETRIES_PER_SECOND, FAILED_RETRIES_SHARE * self.throttle.rate)
-        self._retry_tokens = min(1 + RESERVE_SECONDS * rate, self._retry_tokens + rate * (now - self._refilled_at))
-        self._refilled_at = now
-        return int(self._retry_tokens)
-
-    async def call(self, attempt: Attempt, action: Callable[[], Awaitable[T]]) -> T:
+    async def call(self, attempt: Attempt, action: Callable[[], Awaitable[T]], lane: Lane = Lane.NEW) -> T:
         """Make the attempt's call. The caller must have a slot of the bulkhead. Raises as `Guard.once` does."""
         if not self.throttle.room(1):
             raise RefusedError(f"{self.guard.name} is at its rate limit")
-        began = self.throttle.take()
+        began, budget = self.throttle.take(), self.budgets.get(lane)
+        # A performer that returns without waiting has made no call, and shows nothing about the dependency.
+        waited = asyncio.Event()
+        asyncio.get_running_loop().call_soon(waited.set)
         try:
             outcome = await self.guard.once(action, isolated=partial(self.failing.is_isolated, attempt))
         except RefusedError:
             self.throttle.discount(began)
             raise
         except Exception as error:
-            self._failed(attempt, began, error)
+            if self._note_error(attempt, began, error) and budget:
+                budget.record(failed=True)
             raise
-        if not self.failing.is_representative(attempt):
-            self._retry_tokens += TOKENS_PER_SUCCESS
-        self.failing.succeeded(attempt, began)
+        if waited.is_set():
+            self.throttle.succeeded(began)
+            self.failing.responded(began)
+        self.failing.succeeded(attempt)
+        if budget:
+            budget.record(failed=False)
         return outcome
 
-    def _failed(self, attempt: Attempt, began: float, error: Exception) -> None:
-        representative = self.failing.is_representative(attempt)
+    def _note_error(self, attempt: Attempt, began: float, error: Exception) -> bool:
+        """Returns whether the call counts against its lane's budget."""
         if isinstance(error, RateLimitedError):
             self._rate_limited.inc()
             self.throttle.discount(began)
-            if representative:  # providers also limit the calls for one object or one account
+            if self.failing.is_representative(attempt):  # providers also limit the calls for one object or account
                 self.throttle.slow_down(began, error.pause_seconds)
             self.failing.failed(attempt, began, blames_kind=False)
-        elif not (isinstance(error, RetryableError) and error.alive):
+        elif isinstance(error, RetryableError) and error.alive:
+            return self.throttle.active  # asking again is normal, but takes from a limited rate
+        else:
             self.failing.failed(attempt, began)
-        elif not self.throttle.active:
-            return  # asking again is part of this call's protocol, and takes nothing from others
-        if not representative:
-            self._retry_tokens = max(0, self._retry_tokens - 1)
+        return True
 
     def _breaker_changed(self, state: State) -> None:
         if state is State.OPEN:

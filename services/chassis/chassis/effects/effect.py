@@ -49,6 +49,7 @@ class Attempt:
     expired: bool = False
     leased_at: float = field(default_factory=time.monotonic, compare=False)
     age_seconds: float = field(default=0.0, compare=False)
+    seq: int = field(default=0, compare=False)  # its position among all effects; 0 if it was handed over
     tenant: str | None = None
     background: bool = False
 

@@ -1,7 +1,7 @@
 """Tells failures of particular work from failures of the dependency.
 
 Three things can keep failing while a dependency works: one effect, one tenant's effects of a kind, and a whole kind.
-Their failures are *isolated* once another call has succeeded that began after they started to fail. In an outage no
+Their failures are *isolated* while other calls succeed that began after they started to fail. In an outage no
 call succeeds, so every failure counts against the dependency.
 """
 
@@ -15,6 +15,8 @@ from chassis.resilience.breaker import Clock
 # First attempts that fail in a row. A tenant is found first, so that its failures are not taken for its kind's.
 TENANT_FAILURES, KIND_FAILURES = 5, 8
 FORGET_SECONDS = 60.0  # after the last of these failures
+# How long a success shows that the dependency works. A whole kind's failures are stronger evidence that it does not.
+PROOF_SECONDS, KIND_PROOF_SECONDS = 60.0, 10.0
 RECOVERY_SECONDS = 3.0
 MAX_STREAKS = 1000
 
@@ -61,13 +63,19 @@ class Failing:
         return attempt.tries == 1 and (attempt.tenant is None or not self.has(attempt.kind, attempt.tenant))
 
     def is_isolated(self, attempt: Attempt) -> bool:
-        """Whether another call has succeeded since this effect, its tenant or its kind began to fail."""
+        """Whether another call has succeeded recently, and since this effect, its tenant or its kind began to fail."""
         own = attempt.leased_at - attempt.age_seconds if attempt.tries > 1 else math.inf
-        since = min(own, self._since((attempt.kind, None)), self._since((attempt.kind, attempt.tenant)))
-        return since < self._success_began
+        tenant = math.inf if attempt.tenant is None else self._since((attempt.kind, attempt.tenant))
+        age_seconds = self._clock() - self._success_began
+        kind = self._since((attempt.kind, None)) if age_seconds < KIND_PROOF_SECONDS else math.inf
+        return age_seconds < PROOF_SECONDS and min(own, tenant, kind) < self._success_began
 
-    def succeeded(self, attempt: Attempt, began: float) -> None:
+    def responded(self, began: float) -> None:
+        """Record that the dependency has served the call which began then."""
         self._success_began = max(self._success_began, began)
+
+    def succeeded(self, attempt: Attempt) -> None:
+        """End the streaks of the effect's kind and tenant."""
         if self._streaks:
             if self.has(attempt.kind):
                 self._recovered_at = self._clock()

@@ -13,7 +13,7 @@ superseded.
 
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache
 
@@ -30,20 +30,35 @@ class Lane(Enum):
     NEW = auto()  # first attempts
     FAILING_KIND = auto()  # first attempts of a kind that keeps failing
     BACKGROUND = auto()  # first attempts that yield to all others
-    RETRY = auto()  # later attempts, and all of a tenant that keeps failing
+    RETRY = auto()  # early retries, which are likely to succeed
+    SWEEP = auto()  # all retries, and all effects of a tenant that keeps failing
     EXPIRED = auto()  # past their deadline: they are given up without a call
 
 
 @dataclass(frozen=True)
 class Waiting:
-    """The kinds that have effects which are due and not leased."""
+    """The number of pending effects, and the kinds that have some which are due and not leased."""
 
+    pending: int = 0
     new: frozenset[str] = frozenset()
     background: frozenset[str] = frozenset()
     retries: frozenset[str] = frozenset()
     expired: frozenset[str] = frozenset()
 
 
+@dataclass(frozen=True)
+class Selection:
+    """Which due effects to lease: those of a lane or of all, with a `seq` below `before`, by age."""
+
+    lane: Lane | None = None
+    newest_first: bool = False
+    before: int = 2**63 - 1
+    with_background: bool = True
+    failing_tenants: Sequence[Group] = ()
+
+
+OLDEST_FIRST = Selection()
+EARLY_RETRIES = 3
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
 OF_FAILING_TENANT = """(tenant IS NOT NULL AND (kind, tenant) IN (
     SELECT * FROM unnest(CAST(:tenant_kinds AS text[]), CAST(:tenants AS text[]))))"""
@@ -52,33 +67,31 @@ IN_LANE = {
     Lane.NEW: f"{FIRST_ATTEMPT} AND NOT background",
     Lane.FAILING_KIND: f"{FIRST_ATTEMPT} AND NOT background",
     Lane.BACKGROUND: f"{FIRST_ATTEMPT} AND background",
-    Lane.RETRY: f"NOT ({FIRST_ATTEMPT})",
+    Lane.RETRY: f"attempt - untried BETWEEN 1 AND {EARLY_RETRIES} AND NOT {OF_FAILING_TENANT}",
+    Lane.SWEEP: f"NOT ({FIRST_ATTEMPT})",
     Lane.EXPIRED: "give_up_at <= now()",
     None: "true",
 }
-# A retry that is likely to succeed goes first. The others count as due some minutes later, so that none starves.
-RETRY_RANK = f"""due_at + interval '1 minute' * CASE
-    WHEN background OR kind = ANY(CAST(:failing_kinds AS text[])) OR {OF_FAILING_TENANT} THEN 5
-    ELSE least(attempt - untried, 5) END"""
 # Statements about given effects also say `id = ANY(..)`. The planner expects few open effects, and would else read all
 # of them to join them.
 LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease)
     WHERE id = ANY(ARRAY(
         SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (name), LATERAL (
-            SELECT id, {rank} AS rank FROM effects AS due
-            WHERE open AND kind = wanted.name AND {condition}
+            SELECT id, seq FROM effects AS due
+            WHERE open AND kind = wanted.name AND seq < :before AND (:with_background OR NOT background)
+              AND {condition}
               AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
                   done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
-            ORDER BY rank {direction} LIMIT :room FOR UPDATE SKIP LOCKED) AS first
-        ORDER BY rank {direction} LIMIT :room))
+            ORDER BY seq {direction} LIMIT :room FOR UPDATE SKIP LOCKED) AS first
+        ORDER BY seq {direction} LIMIT :room))
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
               causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired,
-              date_part('epoch', now() - created_at) AS age_seconds, tenant, background
+              date_part('epoch', now() - created_at) AS age_seconds, seq, tenant, background
 """
 # It returns no row if no effect is pending.
 WAITING = text(f"""
-    SELECT kind, bool_or(due AND attempt = untried AND NOT background) AS new,
+    SELECT kind, count(*) AS pending, bool_or(due AND attempt = untried AND NOT background) AS new,
            bool_or(due AND attempt = untried AND background) AS background,
            bool_or(due AND attempt > untried) AS retries, bool_or(due AND give_up_at <= now()) AS expired
     FROM (SELECT *, {DUE} AS due FROM effects WHERE open) AS pending GROUP BY kind
@@ -124,40 +137,39 @@ MAKE_DUE = text("""
 async def waiting(database: Database) -> Waiting:
     """What there is to lease. This costs much less than leases that find nothing."""
     rows = await database.poll(WAITING, ages=bool)
-    return Waiting(*(frozenset(row.kind for row in rows if getattr(row, each.name)) for each in fields(Waiting)))
+    return Waiting(
+        pending=sum(row.pending for row in rows),
+        new=frozenset(row.kind for row in rows if row.new),
+        background=frozenset(row.kind for row in rows if row.background),
+        retries=frozenset(row.kind for row in rows if row.retries),
+        expired=frozenset(row.kind for row in rows if row.expired),
+    )
 
 
 async def lease(
-    query: Query | Transaction,
-    kinds: Sequence[str],
-    room: int,
-    seconds: float,
-    *,
-    lane: Lane | None = None,
-    newest_first: bool = False,
-    failing: Sequence[Group] = (),
+    query: Query | Transaction, kinds: Sequence[str], room: int, seconds: float, selection: Selection = OLDEST_FIRST
 ) -> Sequence[Attempt]:
-    """Lease up to `room` due effects of these kinds for so many seconds, from one lane or from all.
+    """Lease up to `room` due effects of these kinds for so many seconds.
 
-    `failing` has the kinds and tenants that keep failing. Retries are taken by `RETRY_RANK`, and others by their age.
+    Every selection follows the index on `seq`. Another order would read a whole backlog for each batch.
     """
     parameters = {
         "kinds": kinds,
         "room": room,
         "lease": seconds,
-        "failing_kinds": [kind for kind, tenant in failing if tenant is None],
-        "tenant_kinds": [kind for kind, tenant in failing if tenant is not None],
-        "tenants": [tenant for _, tenant in failing if tenant is not None],
+        "before": selection.before,
+        "with_background": selection.with_background,
+        "tenant_kinds": [kind for kind, _ in selection.failing_tenants],
+        "tenants": [tenant for _, tenant in selection.failing_tenants],
     }
     leased_at = time.monotonic()
-    rows = await query.execute(_lease_statement(lane, newest_first=newest_first), parameters)
+    rows = await query.execute(_lease_statement(selection.lane, newest_first=selection.newest_first), parameters)
     return [Attempt(**row._asdict(), leased_at=leased_at) for row in rows]
 
 
 @cache
 def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
-    rank, direction = RETRY_RANK if lane is Lane.RETRY else "seq", "DESC" if newest_first else "ASC"
-    return text(LEASE.format(condition=f"{DUE} AND {IN_LANE[lane]}", rank=rank, direction=direction))
+    return text(LEASE.format(condition=f"{DUE} AND {IN_LANE[lane]}", direction="DESC" if newest_first else "ASC"))
 
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:

@@ -17,9 +17,12 @@ from chassis.telemetry.metrics import preset
 
 SAMPLE_SECONDS = 2.0
 
+# An effect behind a parked one waits for a person, who has another alert.
 WAITING = text("""
     SELECT kind, count(*) AS pending, extract(epoch FROM now() - min(created_at)) AS age
-    FROM effects WHERE open GROUP BY kind
+    FROM effects
+    WHERE open AND (SELECT 1 FROM parked WHERE subject = effects.subject AND source = 'effect' LIMIT 1) IS NULL
+    GROUP BY kind
 """)
 
 CALL_SECONDS = 5.0  # for running calls, when the service stops

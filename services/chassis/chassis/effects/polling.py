@@ -13,7 +13,7 @@ from functools import partial
 from chassis.data import Database
 from chassis.effects.calls import Calls
 from chassis.effects.dependency import Dependency
-from chassis.effects.leases import Lane, Waiting, lease, make_due, waiting
+from chassis.effects.leases import Lane, Selection, Waiting, lease, make_due, waiting
 from chassis.effects.results import RETRY_CAP_SECONDS, Results
 from chassis.resilience import State
 from chassis.runtime import Loop
@@ -21,6 +21,7 @@ from chassis.runtime import Loop
 POLL_SECONDS = 0.5
 PACED_POLL_SECONDS = 0.1  # while effects wait for a rate limit
 GIVEN_UP_PER_POLL = 50
+ROWS_READ_PER_SECOND = 50_000  # to find out what waits; with more pending effects, that is done less often
 
 
 @dataclass(frozen=True)
@@ -34,7 +35,7 @@ class Turn:
 
 
 class Polling:
-    """Leases only as many effects as can be called now. Expired effects need no call, and are always leased."""
+    """Leases only as many effects as can be called now. Expired ones need no call, and wait for no slot."""
 
     backoff_seconds = RETRY_CAP_SECONDS  # longer backoffs than this do not end when the dependency has recovered
 
@@ -57,6 +58,8 @@ class Polling:
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
         self._waiting = Waiting()
         self._read_at = 0.0
+        self._exhausted: set[tuple[Dependency, Lane]] = set()  # since `_read_at`
+        self._swept_to: dict[Dependency, int] = {}
         self._stopping = False
         self.loop = Loop("effect poll", self.step, POLL_SECONDS)
         for dependency in dependencies:
@@ -79,9 +82,7 @@ class Polling:
 
     async def step(self) -> None:
         await self._make_due()
-        # This reads all pending effects, so it is not repeated for each batch of a backlog.
-        if not self._backlogs or time.monotonic() - self._read_at >= self.loop.interval_seconds / 2:
-            self._waiting, self._read_at = await waiting(self._database), time.monotonic()
+        await self._read_waiting()
         for dependency in self._dependencies:
             kinds = [kind for kind in dependency.kinds if not self._results.blocks(kind)]
             expired = [kind for kind in kinds if kind in self._waiting.expired]
@@ -93,52 +94,69 @@ class Polling:
         if any(dependency.throttle.active for dependency, _ in self._backlogs):
             self.loop.wake_within(PACED_POLL_SECONDS)
 
+    async def _read_waiting(self) -> None:
+        """This reads all pending effects, so it is not repeated for each batch of a backlog."""
+        interval_seconds = self.loop.interval_seconds / 2 if self._backlogs else 0
+        due_at = self._read_at + max(interval_seconds, self._waiting.pending / ROWS_READ_PER_SECOND)
+        if time.monotonic() >= due_at:
+            self._read_at = time.monotonic()
+            self._waiting = await waiting(self._database)
+            self._exhausted.clear()
+        else:
+            self.loop.wake_within(due_at - time.monotonic())
+
     def _turns(self, dependency: Dependency, kinds: Sequence[str]) -> list[Turn]:
         """The lanes by priority."""
-        failing, found, slots = dependency.failing, self._waiting, dependency.failing_slots
-        healthy = [kind for kind in kinds if kind in found.new and not failing.has(kind)]
-        suspect = [kind for kind in kinds if kind in found.new and failing.has(kind)]
+        failing, found, slots = dependency.failing, self._waiting, dependency.lane_slots
+        healthy = {kind for kind in kinds if not failing.has(kind)}
         of_failing_tenants = {kind for kind, _ in failing.tenants} & (found.new | found.background)
-        retried = [kind for kind in kinds if kind in found.retries | of_failing_tenants]
-        # The oldest effects of a failing kind are the likeliest to be the bad ones.
-        new = Turn(Lane.NEW, healthy, dependency.guard.policy.concurrency, newest_first=failing.recovering)
-        failing_kinds = Turn(Lane.FAILING_KIND, suspect, slots, newest_first=True)
-        retries = Turn(Lane.RETRY, retried, max(0, min(slots, dependency.retry_budget())))
-        background = Turn(Lane.BACKGROUND, [kind for kind in kinds if kind in found.background], slots)
-        if dependency.is_closed:  # retries have waited longest, and their budget limits those that fail
-            return [retries, new, failing_kinds, background]
-        return [new, failing_kinds, background, retries]
+
+        def turn(lane: Lane, wanted: Collection[str], slots: int, *, newest_first: bool = True) -> Turn:
+            room = budget.room(slots) if (budget := dependency.budgets.get(lane)) else slots
+            return Turn(lane, [kind for kind in kinds if kind in wanted], room, newest_first)
+
+        # Among failing work, the oldest effects are the likeliest to be the bad ones.
+        new = turn(Lane.NEW, found.new & healthy, dependency.guard.policy.concurrency, newest_first=failing.recovering)
+        failing_kinds = turn(Lane.FAILING_KIND, found.new - healthy, slots)
+        retries = turn(Lane.RETRY, found.retries & healthy, slots)
+        sweep = turn(Lane.SWEEP, found.retries | of_failing_tenants, slots)
+        background = turn(Lane.BACKGROUND, found.background, slots, newest_first=False)
+        if dependency.is_closed:  # retries have waited longest, and their budgets limit those that fail
+            return [retries, sweep, new, failing_kinds, background]
+        return [new, failing_kinds, retries, background, sweep]
 
     async def _lease(self, dependency: Dependency, turn: Turn, room: int) -> int:
         """Start up to `room` calls. Returns their number."""
-        key, failing = (dependency, turn.lane), dependency.failing
-        if self._stopping or not turn.kinds:
+        key = dependency, turn.lane
+        if self._stopping or not turn.kinds or key in self._exhausted:
             self._backlogs.pop(key, None)
             return 0
         wanted = min(room, turn.slots - self._calls.in_flight(*key))
         if wanted <= 0:
             self._backlogs[key] = min(turn.slots // 2, self._calls.in_flight(*key) - 1)
             return 0
+        selection = self._selection(dependency, turn)
         async with self._database.query("primary") as query:
             await query.driver()  # it may have to wait for a connection, which is no part of the lease
-            found = await lease(
-                query,
-                turn.kinds,
-                wanted,
-                self._lease_seconds,
-                lane=turn.lane,
-                newest_first=turn.newest_first,
-                failing=[*failing.tenants, *((kind, None) for kind in turn.kinds if failing.has(kind))],
-            )
+            found = await lease(query, turn.kinds, wanted, self._lease_seconds, selection)
         for attempt in found:
             self._calls.start(attempt, turn.lane)
         if len(found) == wanted:
             self._backlogs[key] = self._calls.in_flight(*key) - (wanted + 1) // 2
+            if turn.lane is Lane.SWEEP:
+                self._swept_to[dependency] = min(attempt.seq for attempt in found)
         else:
             self._backlogs.pop(key, None)
+            self._exhausted.add(key)
             if self._calls.running:
                 self.expect_more()  # of the same subjects
         return len(found)
+
+    def _selection(self, dependency: Dependency, turn: Turn) -> Selection:
+        """A sweep continues where it has stopped. It moves from new to old, so that arrivals cannot prolong it."""
+        before = self._swept_to.pop(dependency, Selection.before) if turn.lane is Lane.SWEEP else Selection.before
+        rate_is_needed = dependency.throttle.active and self.has_backlog(dependency) and turn.lane is not Lane.EXPIRED
+        return Selection(turn.lane, turn.newest_first, before, not rate_is_needed, dependency.failing.tenants)
 
     def _look_again(self) -> None:
         """Results were written, so that waiting effects may be due now."""

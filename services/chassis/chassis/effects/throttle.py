@@ -1,8 +1,8 @@
 """Paces the calls to a dependency: to a configured rate, and to the rate that its rejections reveal.
 
-After a rejection the rate drops to a little below what the dependency has just accepted. From there it grows slowly at
-first and then quickly, as in TCP CUBIC. So calls stay near a real limit for most of the time, and a single
-spurious rejection is soon forgotten.
+After rejections the rate drops to a little below what the dependency has just accepted. From there it grows slowly at
+first and then quickly, as in TCP CUBIC. So calls stay near a real limit for most of the time, and a limit
+that has gone is soon forgotten.
 """
 
 import math
@@ -20,6 +20,9 @@ MIN_RATE = 1.0  # calls/s, unless the configured rate is lower
 DOUBLING_SECONDS = 15.0
 FORGET_SECONDS = 30.0  # after the last rejection, only the configured rate applies
 MAX_PAUSE_SECONDS = 10.0  # for all calls; a longer `Retry-After` may concern only the call that received it
+# Without `Retry-After`, fewer rejections than this number and share of the recent calls do not lower the rate.
+MIN_REJECTIONS, MIN_REJECTED_SHARE, RECENT_SECONDS = 3, 0.05, 2.0
+BLOCKED_PAUSE_SECONDS = 1.0  # while the dependency rejects all calls
 
 
 class Throttle:
@@ -30,7 +33,9 @@ class Throttle:
         self._clock = clock
         self._accepted: deque[float] = deque()  # when the recent calls began that were not rejected
         self._accepted_rate = math.inf
-        self._resume_at = -math.inf
+        self._rejected: deque[float] = deque()
+        self._floor = 0.0  # of the accepted rate, for the rejections of the calls that are in flight
+        self._resume_at = self._slowed_at = self._success_began = -math.inf
         self._tokens = 0.0
         self._refilled_at = -math.inf
 
@@ -69,11 +74,30 @@ class Throttle:
         with suppress(ValueError):  # its response took longer than the calls are remembered
             self._accepted.remove(began)
 
+    def succeeded(self, began: float) -> None:
+        self._success_began = max(self._success_began, began)
+
     def slow_down(self, began: float, retry_after_seconds: float | None) -> None:
         """Pause, then continue below the rate that was accepted before the rejected call began."""
-        self._accepted_rate = max(
-            sum(began - seconds < each <= began for each in self._accepted) / seconds for seconds in WINDOWS_SECONDS
-        )
-        pause_seconds = min(retry_after_seconds or 0, MAX_PAUSE_SECONDS)
-        self._resume_at = self._refilled_at = max(self._resume_at, self._clock() + pause_seconds)
+        now, pause_seconds = self._clock(), min(retry_after_seconds or 0, MAX_PAUSE_SECONDS)
+        self._rejected.append(now)
+        while self._rejected[0] < now - RECENT_SECONDS:
+            self._rejected.popleft()
+        enough = max(MIN_REJECTIONS, MIN_REJECTED_SHARE * self._count(now, RECENT_SECONDS))
+        if not pause_seconds and len(self._rejected) < enough:
+            return
+        if began > self._slowed_at:
+            # Our own pauses lower the measured rate, too. If nothing is accepted, the rate is not the cause.
+            if now - self._resume_at > FORGET_SECONDS:
+                self._floor = 0
+            elif self._success_began > self._slowed_at:
+                self._floor = self._accepted_rate / 2
+            else:
+                self._floor, pause_seconds = self._accepted_rate, max(pause_seconds, BLOCKED_PAUSE_SECONDS)
+            self._slowed_at = now
+        self._accepted_rate = max(self._floor, *(self._count(began, seconds) / seconds for seconds in WINDOWS_SECONDS))
+        self._resume_at = self._refilled_at = max(self._resume_at, now + pause_seconds)
         self._tokens = 0
+
+    def _count(self, until: float, seconds: float) -> int:
+        return sum(until - seconds < began <= until for began in self._accepted)

@@ -121,13 +121,13 @@ class Breaker:
         """Record the result of an admitted call. It is ignored if the state has changed since the admission.
 
         `lag_seconds` is the part of its duration in which this process was late. It does not make a call slow.
-        An `isolated` call is known to fail while the dependency works. It counts only as a successful probe.
+        An `isolated` call is known to fail while the dependency works. It counts only if it succeeds.
         """
         if permit.epoch != self._epoch:
             return
         now = self._clock()
         slow = now - permit.began - lag_seconds > self.policy.slow_seconds
-        if isolated and (failed or slow or self._state is State.CLOSED):
+        if isolated and (failed or slow):
             self.withdraw(permit)
         elif self._state is State.HALF_OPEN:
             self._probing -= 1
