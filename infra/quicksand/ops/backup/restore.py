@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+from chassis.messaging.publishing import recovery_state
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.ops.backup.catalog import survey
@@ -47,10 +48,7 @@ FORGET_MARKER = r"""
 SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
 \if :found
     \connect {ours}
-    SELECT to_regclass('idempotency') IS NOT NULL AS migrated \gset
-    \if :migrated
-        DELETE FROM idempotency WHERE route = 'relay';
-    \endif
+    {forget};
     \connect postgres
 \endif
 """
@@ -204,7 +202,9 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
 
 
 def _unpublishing() -> Iterator[str]:
-    yield from (FORGET_MARKER.format(ours=service.database) for service in SERVICES.values())
+    yield from (
+        FORGET_MARKER.format(forget=recovery_state.FORGET, ours=service.database) for service in SERVICES.values()
+    )
     for publisher, listeners in declared().items():
         for subscriber, service in SERVICES.items():
             if types := sorted(type_ for type_, names in listeners.items() if subscriber in names):

@@ -9,9 +9,6 @@ and every event that was published before then is *stale*. The relay publishes s
 
 Stale events never count as backlog, so they cause no load shedding. A subject's events are always sent from its first
 stale one on. So they stay in order even if two instances send them at the same time.
-
-The state is one row of `idempotency`, the chassis' only key-value table, so that a service needs no migration. No
-request has its route, and it never expires. Without the row, no marker was ever written, and none can be lost.
 """
 
 import asyncio
@@ -27,31 +24,16 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from chassis.data import Database
 from chassis.messaging.broker import MissingError
 from chassis.messaging.events import Contract
+from chassis.messaging.publishing import recovery_state
 from chassis.messaging.publishing.locks import AWAIT_PASSES, BATCH_LOCK, LOCK_CLASS
 from chassis.messaging.publishing.marker import Marker
 from chassis.schema.tables import INBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
-ROW = "(caller, route, key) = ('', 'relay', 'marker')"
+HIGHEST_ID = UUID(int=2**128 - 1)
 
-# `cursor` is the highest id that may be stale; NULL when none is left.
-STATE = text(f"""
-    SELECT CAST(headers ->> 'lost_at' AS timestamptz) AS lost_at, CAST(headers ->> 'cursor' AS uuid) AS cursor
-    FROM idempotency WHERE {ROW}
-""")  # noqa: S608  a constant of this module
-REMEMBER = text("""
-    INSERT INTO idempotency (caller, route, key, command_id, request_hash, headers, created_at)
-    VALUES ('', 'relay', 'marker', gen_random_uuid(), '', '{}', 'infinity') ON CONFLICT DO NOTHING
-""")
-BEGIN = text(f"""
-    UPDATE idempotency SET headers = jsonb_build_object('lost_at', clock_timestamp(), 'cursor', repeat('f', 32))
-    WHERE {ROW}
-""")  # noqa: S608  a constant of this module
-ADVANCE = text(f"""
-    UPDATE idempotency SET headers = headers || jsonb_build_object('cursor', CAST(:cursor AS uuid)) WHERE {ROW}
-""")  # noqa: S608  a constant of this module
 LOCK_BATCH = text(f"SELECT pg_try_advisory_xact_lock({LOCK_CLASS}, {BATCH_LOCK})")
-# Types that the contract no longer has are left out: the broker would close the channel.
+# Types that the contract no longer has are left out: the broker would reject them.
 # So are events that an inbox may have forgotten: an outbox keeps a whole day while one of its events is unpublished.
 STALE = f"""published_at < :lost_at AND type = ANY(CAST(:types AS text[]))
     AND created_at > now() - interval '{INBOX_RETENTION_DAYS - 2} days'"""
@@ -138,7 +120,7 @@ class Recovery:
 
     async def _state(self) -> Row[Any] | None:
         async with self._engine.begin() as connection:
-            state: Row[Any] | None = (await connection.execute(STATE)).one_or_none()
+            state: Row[Any] | None = (await connection.execute(recovery_state.LOAD)).one_or_none()
         return state
 
     async def _keep_marker(self, *, known: bool) -> None:
@@ -151,18 +133,18 @@ class Recovery:
                 async with self._engine.begin() as connection:
                     # The cursor would miss the events of an uncommitted pass that has confirms from the old broker.
                     await connection.execute(AWAIT_PASSES)
-                    await connection.execute(BEGIN)
+                    await connection.execute(recovery_state.SAVE, {"lost_at": None, "cursor": HIGHEST_ID})
             await self._marker.write()
         if not known:
             async with self._engine.begin() as connection:
-                await connection.execute(REMEMBER)
+                await connection.execute(recovery_state.CREATE)
 
     async def _next_subjects(self, connection: AsyncConnection) -> list[UUID]:
         """The subjects of the next batch, if one is due and no other instance is sending one."""
         if time.monotonic() < self._due or not await connection.scalar(LOCK_BATCH):
             return []
         self._due = time.monotonic() + self.interval_seconds
-        state = (await connection.execute(STATE)).one_or_none()
+        state = (await connection.execute(recovery_state.LOAD)).one_or_none()
         if state is None or state.cursor is None:  # only now, because the pass that clears the cursor may roll back
             get_logger().info("the outbox is republished")
             self._lost_at = None
@@ -170,5 +152,6 @@ class Recovery:
         self._lost_at = state.lost_at
         newest = (await connection.execute(NEWEST, {"cursor": state.cursor, "batch": self.batch, **self._stale})).all()
         # The cursor stays at the start of this batch, so that the next one repeats what is not confirmed now.
-        await connection.execute(ADVANCE, {"cursor": newest[0].id if newest else None})
+        cursor = newest[0].id if newest else None
+        await connection.execute(recovery_state.SAVE, {"lost_at": state.lost_at, "cursor": cursor})
         return [row.subject for row in newest]

@@ -1,0 +1,42 @@
+"""What all relays of a service know about a loss of the broker's data: the one row of `chassis_recovery`.
+
+Without the row, no marker was ever written, and none can be lost. `lost_at` is when the last loss was noticed. `cursor`
+is the highest id that may be stale, or NULL when none is left.
+
+Instances without the migration `0001_relay_recovery` keep this state in a row of `idempotency`, and may run beside
+these. So each statement has a part `former`: both rows are written, and the former one counts while it exists. A
+contract migration copies that row once more and deletes it. Then those parts can go.
+"""
+# ruff: noqa: S608  constants of this module
+
+from sqlalchemy import text
+
+_FORMER = "(caller, route, key) = ('', 'relay', 'marker')"
+
+LOAD = text(f"""
+    WITH former AS (
+        SELECT CAST(headers ->> 'lost_at' AS timestamptz), CAST(headers ->> 'cursor' AS uuid)
+        FROM idempotency WHERE {_FORMER})
+    SELECT lost_at, cursor FROM chassis_recovery WHERE NOT EXISTS (TABLE former) UNION ALL TABLE former
+""")
+CREATE = text("""
+    WITH former AS (
+        INSERT INTO idempotency (caller, route, key, command_id, request_hash, headers, created_at)
+        VALUES ('', 'relay', 'marker', gen_random_uuid(), '', '{}', 'infinity') ON CONFLICT DO NOTHING)
+    INSERT INTO chassis_recovery DEFAULT VALUES ON CONFLICT DO NOTHING
+""")
+# Without `lost_at`, the loss is noticed now.
+SAVE = text(f"""
+    WITH state (lost_at, cursor) AS (
+        SELECT coalesce(CAST(:lost_at AS timestamptz), statement_timestamp()), CAST(:cursor AS uuid)
+    ), former AS (UPDATE idempotency SET headers = to_jsonb(state) FROM state WHERE {_FORMER})
+    INSERT INTO chassis_recovery (lost_at, cursor) TABLE state
+    ON CONFLICT (id) DO UPDATE SET lost_at = excluded.lost_at, cursor = excluded.cursor
+""")
+# For a restored database, which may lack either table.
+FORGET = f"""
+    DO $$ BEGIN
+        IF to_regclass('idempotency') IS NOT NULL THEN DELETE FROM idempotency AS former WHERE {_FORMER}; END IF;
+        IF to_regclass('chassis_recovery') IS NOT NULL THEN DELETE FROM chassis_recovery; END IF;
+    END $$
+"""
