@@ -167,8 +167,14 @@ EventLoopLagHigh:
     'event_loop_lag_seconds_bucket{instance="order",le="0.01"}': "0+10"
     'event_loop_lag_seconds_bucket{instance="order",le="+Inf"}': "0+10"
 OutboxStalled:
-  fires: {'outbox_oldest_age_seconds{service="order"}': "60+5"}
-  silent: {'outbox_oldest_age_seconds{service="order"}': "0 1 0 2 0+0"}
+  fires: {'outbox_backlog_age_seconds{service="order"}': "60+5"}
+  silent: {'outbox_backlog_age_seconds{service="order"}': "0 1 0 2 0+0"}
+  silent while only blocked subjects wait:
+    'outbox_backlog_age_seconds{service="order"}': 0
+    'outbox_oldest_age_seconds{service="order"}': "60+5"
+OutboxBlocked:
+  fires: {'outbox_blocked_subjects{service="order"}': 1}
+  silent: {'outbox_blocked_subjects{service="order"}': "0 3 3 0+0"}
 BrokerConnectionDown:
   fires: {'broker_connected{service="order",instance="order",vhost="orders",purpose="publish"}': 0}
   silent:

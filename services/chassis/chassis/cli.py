@@ -1,4 +1,4 @@
-"""Commands for operators: list, replay and drop parked events, list unpublished events, republish events."""
+"""Commands for operators: list, replay and drop parked events, list, drop and republish events of the outbox."""
 
 import argparse
 import asyncio
@@ -16,13 +16,15 @@ from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_AWAY
 from chassis.messaging.parked import replaying
-from chassis.messaging.publishing import backfill
+from chassis.messaging.publishing import backfill, dropping
 from chassis.messaging.publishing.barrier import StandbyTimeoutError
+from chassis.messaging.publishing.outbox import Declared
 from chassis.service import ServiceSettings
 from chassis.telemetry import tracing
 
 PENDING = text("""
-    SELECT outbox.subject, min(outbox.created_at) AS since, count(*) AS events, min(type) AS first,
+    SELECT outbox.subject, min(outbox.created_at) AS since, count(*) AS events,
+           (array_agg(type || ' ' || id ORDER BY seq))[1] AS first,
            max(attempts) AS attempts, max(reason) AS reason, max(next_attempt_at) AS next_attempt_at
     FROM outbox LEFT JOIN outbox_blocked USING (subject) WHERE published_at IS NULL
     GROUP BY outbox.subject ORDER BY since
@@ -30,7 +32,7 @@ PENDING = text("""
 
 
 def add_commands(commands: Any) -> None:
-    """`parked list|show|replay|drop` and `outbox list|republish`."""
+    """`parked list|show|replay|drop` and `outbox list|drop|republish`."""
     parking = commands.add_parser("parked", help="events and effects that are parked for manual handling")
     parking.add_argument("action", choices=("list", "show", "replay", "drop"))
     parking.add_argument("service")
@@ -38,8 +40,12 @@ def add_commands(commands: Any) -> None:
         "id", nargs="?", type=UUID, help="id of a parked event or effect, or of its subject; default: all"
     )
     outbox = commands.add_parser("outbox", help="events that are not published, or are to be published again")
-    outbox.add_argument("action", choices=("list", "republish"))
+    outbox.add_argument("action", choices=("list", "drop", "republish"))
     outbox.add_argument("service")
+    outbox.add_argument(
+        "id", nargs="?", type=UUID, help="drop: id of an event that the broker has rejected, or of its subject"
+    )
+    outbox.add_argument("--type", help="drop: all rejected events of this type")
     outbox.add_argument("--to", help="the subscriber that receives them again")
     outbox.add_argument("--since", type=_time, help="the first event's time, as 2026-01-31T12:00:00Z")
     for parser in (parking, outbox):
@@ -55,7 +61,13 @@ def _time(value: str) -> datetime:
 
 def run(arguments: argparse.Namespace) -> None:
     """Run the command. Raises `SystemExit` with a one-line message."""
-    if arguments.action in ("show", "drop") and arguments.id is None:
+    if arguments.command == "outbox":
+        named = (arguments.id is not None) + (arguments.type is not None)
+        if arguments.action == "drop" and named != 1:
+            raise SystemExit("outbox drop: name either the id of a rejected event or of its subject, or a --type")
+        if arguments.action != "drop" and named:
+            raise SystemExit(f"outbox {arguments.action}: leave out the id and --type, which only drop takes")
+    elif arguments.action in ("show", "drop") and arguments.id is None:
         raise SystemExit(f"parked {arguments.action}: name the id of a parked event or of its subject")
     if arguments.action == "republish" and (arguments.to is None or arguments.since is None):
         raise SystemExit("outbox republish: --to and --since are required")
@@ -76,6 +88,8 @@ async def _run(arguments: argparse.Namespace, settings: ServiceSettings) -> None
             await _parked(arguments, database)
         elif arguments.action == "list":
             await _pending(database)
+        elif arguments.action == "drop":
+            await _drop(arguments, database)
         else:
             await _republish(arguments, settings, database)
     finally:
@@ -98,6 +112,7 @@ async def _parked(arguments: argparse.Namespace, database: Database) -> None:
         print(f"{len(await replaying.drop(database, arguments.id))} dropped")
     else:
         consumer = importlib.import_module(f"{arguments.service}.handlers").consumer
+        database.shared[Declared] = Declared(consumer.contract)
         try:
             print(f"{len(await replaying.replay(database, consumer, arguments.id))} replayed")
         except replaying.ReplayError as error:
@@ -115,6 +130,18 @@ async def _pending(database: Database) -> None:
         )
         print(f"subject {row.subject}: {row.events} since {row.since}, first {row.first}{refused}")
     print(f"{len(rows)} subjects have unpublished events")
+
+
+async def _drop(arguments: argparse.Namespace, database: Database) -> None:
+    rows = await dropping.drop(database, id_=arguments.id, type_=arguments.type, dry_run=arguments.dry_run)
+    if not rows:
+        raise SystemExit(
+            f"outbox drop: no event that the broker has rejected matches {arguments.id or arguments.type}:"
+            f" see quicksand outbox list {arguments.service}"
+        )
+    for row in rows:
+        print(f"{row.type} {row.id} of {row.subject}")
+    print(f"{len(rows)} {'would be dropped' if arguments.dry_run else 'dropped'}")
 
 
 async def _republish(arguments: argparse.Namespace, settings: ServiceSettings, database: Database) -> None:

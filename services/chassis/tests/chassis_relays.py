@@ -67,7 +67,7 @@ async def emitting(database: Database, count: int, *, partition: int = 0) -> lis
 async def fetched(database: Database, partition: int, count: int = 100) -> Sequence[Row[Any]]:
     """The next outbox rows of a partition, as a relay fetches them."""
     async with database.query("primary") as query:
-        return (await query.execute(FETCH, {"partitions": [partition], "batch": count})).all()
+        return (await query.execute(FETCH, {"partitions": [partition], "batch": count, "retries": True})).all()
 
 
 async def pending(sql: Sql) -> int:

@@ -212,7 +212,7 @@ async def test_an_event_from_before_the_databases_clock_went_back_is_overdue(oth
 async def test_a_confirm_lifts_the_block_of_another_relay_whose_copy_was_rejected(database, relay, queue, sql: Sql):
     (id_,) = await emitting(database, 1)
     await relay._step()
-    await database.fetch(BLOCK, relay._backoff(id_, "nacked"))
+    await database.fetch(BLOCK, relay._backoff({id_: "nacked"}))
     assert await sql.fetchval("SELECT subject FROM outbox_blocked") == id_
     await relay._flag()
     assert await sql.fetchval("SELECT count(*) FROM outbox_blocked") == 0

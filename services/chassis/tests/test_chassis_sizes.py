@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 from chassis_broker import Broker
-from chassis_kit import Noted, Sql, contract_of, make
-from chassis_relays import pending
+from chassis_kit import Noted, Sql, contract_of, eventually, make
+from chassis_relays import pending, relaying
 
 from chassis.data import Changes, Database
 from chassis.messaging.broker import Publisher
@@ -66,6 +66,22 @@ async def test_only_the_subject_of_an_event_over_the_brokers_limit_waits(
     await publish_all(relay)
     assert [(each.subject, each.sequence) for each in await broker.take(queue)] == [(oversized, 2), (oversized, 3)]
     assert await pending(sql) == 0
+
+
+@pytest.mark.parametrize("count", [20, pytest.param(1000, marks=pytest.mark.long)])
+async def test_a_limit_below_the_size_of_a_shared_message_blocks_only_oversized_events(
+    stack: Stack, *, database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql, count: int
+) -> None:
+    async with database.command() as transaction:
+        for _ in range(count):
+            make(transaction, "x" * 5000)
+        healthy = {make(transaction, "small").id for _ in range(30)}
+    settled = "SELECT count(published_at) = 30 AND (SELECT count(*) FROM outbox_blocked) = $1 FROM outbox"
+    relay = Relay(contract_of(broker.name), database, publisher)
+    relay.block_seconds = 0.01  # retries are always due
+    async with max_message_size(stack, publisher, 4096), relaying(relay):
+        await eventually(lambda: sql.fetchval(settled, count), 120)
+    assert {each.subject for each in await broker.take(queue)} == healthy
 
 
 class Recording:

@@ -8,6 +8,7 @@ panels:
     unit: s
     queries:
       "{{service}}": max by (service) (outbox_oldest_age_seconds{service=~"$service"})
+      "{{service}} not blocked": max by (service) (outbox_backlog_age_seconds{service=~"$service"})
       p95 when published: >-
         histogram_quantile(0.95, sum by (le) (rate(outbox_publish_age_seconds_bucket{service=~"$service"}[$__rate_interval])))
     steps: {~: good, 15: bad}

@@ -7,21 +7,22 @@ not stop deliveries.
 
 import asyncio
 import time
-from collections.abc import Coroutine, Iterator
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Coroutine, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from typing import Any
 
 import aiormq
-from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity, ProbableAuthenticationError
-from aiormq.exceptions import ChannelAccessRefused, InvalidFrameError
+from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity, DeliveryError, ProbableAuthenticationError
+from aiormq.exceptions import ChannelAccessRefused, ChannelPreconditionFailed, InvalidFrameError
 
 from chassis.messaging import metrics
 from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded, naming_closure
-from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.message import MESSAGE_BYTES, Message
 from chassis.runtime import NotYetError, TlsError, crash_points
 from chassis.runtime.loop import cancellation_is_ours
 
 EXCHANGE = "events"
+ISOLATED_CHANNELS = 8
 BLOCKED = "the broker blocks publishers: it is short of memory or disk"
 APPLY = "apply the topology with python -m quicksand.topology apply"
 
@@ -45,6 +46,14 @@ class MissingError(RuntimeError):
 
 class BlockedError(OSError):
     """The broker blocks publishers, because it is short of memory or disk."""
+
+
+class DeniedError(RuntimeError):
+    """The service has no permission to publish this message."""
+
+
+class OversizedError(RuntimeError):
+    """This message exceeds the broker's `max_message_size`."""
 
 
 async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
@@ -87,16 +96,23 @@ class Publisher:
 
     It has one connection at a time. `ready` replaces a connection that was closed, that was blocked for too long, or on
     which a publish failed.
+
+    RabbitMQ rejects a message for its permission or size by closing the channel, which fails all messages in flight. So
+    a large message is *isolated*: it is alone on its channel. For a while after such a rejection, every message is.
     """
 
     unblock_seconds = 5.0  # how long a pass of the relay waits while the broker blocks publishers
     blocked_seconds = 15.0  # then the connection is replaced, because it may have missed the end of the block
+    isolate_seconds = 120.0  # longer than the backoff of a rejected event
 
     def __init__(self, settings: BrokerSettings, vhost: str) -> None:
         self._settings = settings
         self._vhost = vhost
         self._link: Link | None = None
         self._channel: aiormq.Channel | None = None
+        self._spare_channels: list[aiormq.Channel] = []
+        self._isolated = asyncio.Semaphore(ISOLATED_CHANNELS)
+        self._isolate_until = 0.0
         self._failed = False
         self._blocked_since: float | None = None
         metrics.BROKER_CONNECTED.labels(vhost, "publish").set_function(lambda: float(self.connected))
@@ -135,28 +151,48 @@ class Publisher:
         """Publish to all subscribers, or to the given routing key, and wait for the confirm without a time limit.
 
         Raises `DeliveryError` if the broker nacks or returns the event, and `ConnectionError` if the connection is
-        lost.
+        lost. `DeniedError` and `OversizedError` are about this message, and leave the connection usable.
         """
         assert self._link is not None, "open() comes first"
         assert self._channel is not None, "open() comes first"
         await self._link.ready()  # the broker may have blocked it in the middle of a batch
-        # The library's exchange object is not used. With it, every message waits until the previous one is written,
-        # which takes several turns of the event loop, and seconds for a batch on a busy loop.
-        publishing = self._channel.basic_publish(
-            message.body,
-            exchange=EXCHANGE,
-            routing_key=routing_key or message.routing_key,
-            properties=message.properties,
-            mandatory=mandatory,
-            wait=False,
-        )
+        key = routing_key or message.routing_key
+        isolated = len(message.body) > MESSAGE_BYTES or time.monotonic() < self._isolate_until
         try:
-            with naming_closure():
-                await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)
-        except asyncio.CancelledError:
-            if cancellation_is_ours():
+            if isolated:
+                async with self._own_channel(self._link) as channel:
+                    await _publish(channel, message, key, mandatory=mandatory)
+            else:
+                await _publish(self._channel, message, key, mandatory=mandatory)
+        except (ChannelAccessRefused, ChannelPreconditionFailed) as error:
+            self._isolate_until = time.monotonic() + self.isolate_seconds
+            if isolated and isinstance(error, ChannelAccessRefused):
+                raise DeniedError(str(error)) from error
+            if isolated and "message size" in str(error):
+                raise OversizedError(str(error)) from error
+            raise
+
+    async def permits(self, routing_key: str) -> bool:
+        """Whether the broker accepts an empty message with this routing key, to which no queue may be bound."""
+        assert self._link is not None, "open() comes first"
+        try:
+            async with self._own_channel(self._link) as channel:
+                await bounded(ANSWER_SECONDS, channel.basic_publish(b"", exchange=EXCHANGE, routing_key=routing_key))
+        except ChannelAccessRefused:
+            return False
+        return True
+
+    @asynccontextmanager
+    async def _own_channel(self, link: Link) -> AsyncIterator[aiormq.Channel]:
+        async with self._isolated:
+            spare = self._spare_channels
+            channel = spare.pop() if spare else await link.channel(confirms=True, expendable=True)
+            try:
+                yield channel
+            except DeliveryError:  # the only error after which the channel is usable
+                spare.append(channel)
                 raise
-            raise ConnectionError("the connection was stuck") from None
+            spare.append(channel)
 
     def fail(self) -> None:
         """Report that a publish has failed or timed out. The next call of `ready` opens a new connection."""
@@ -178,6 +214,7 @@ class Publisher:
 
     async def _use(self, link: Link) -> None:
         self._link, self._failed, self._blocked_since = link, False, None
+        self._spare_channels = []
         try:
             self._channel = await link.channel(confirms=True)
             await bounded(ANSWER_SECONDS, self._channel.exchange_declare(EXCHANGE, passive=True))
@@ -198,6 +235,26 @@ class Publisher:
         if now - self._blocked_since < self.blocked_seconds:
             raise BlockedError(BLOCKED)
         link.end("blocked")
+
+
+async def _publish(channel: aiormq.Channel, message: Message, routing_key: str, *, mandatory: bool) -> None:
+    # The library's exchange object is not used. With it, every message waits until the previous one is written,
+    # which takes several turns of the event loop, and seconds for a batch on a busy loop.
+    publishing = channel.basic_publish(
+        message.body,
+        exchange=EXCHANGE,
+        routing_key=routing_key,
+        properties=message.properties,
+        mandatory=mandatory,
+        wait=False,
+    )
+    try:
+        with naming_closure():
+            await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)
+    except asyncio.CancelledError:
+        if cancellation_is_ours():
+            raise
+        raise ConnectionError("the connection was stuck") from None
 
 
 async def _until_sent(publishing: Coroutine[Any, Any, object]) -> None:

@@ -144,12 +144,16 @@ class Link:
         link._connection.closing.add_done_callback(lambda _: link.end("closed"))
         return link
 
-    async def channel(self, *, confirms: bool) -> aiormq.Channel:
-        """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_AWAY`."""
+    async def channel(self, *, confirms: bool, expendable: bool = False) -> aiormq.Channel:
+        """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_AWAY`.
+
+        The connection goes on if the broker closes an `expendable` one.
+        """
         opening = self._connection.channel(publisher_confirms=confirms, on_return_raises=confirms)
         channel = await bounded(ANSWER_SECONDS, opening)
         assert isinstance(channel, aiormq.Channel), "the library declares a base class"
-        channel.closing.add_done_callback(lambda _: None if channel in self._left else self.end("channel"))
+        if not expendable:
+            channel.closing.add_done_callback(lambda _: None if channel in self._left else self.end("channel"))
         channel.on_consumer_cancel_callbacks.add(lambda _: self.end("cancelled"))
         return channel
 

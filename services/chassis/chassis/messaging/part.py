@@ -15,6 +15,7 @@ from chassis.messaging.partitions import ownership
 from chassis.messaging.partitions.sharing import Queues, Sharing
 from chassis.messaging.publishing import rights
 from chassis.messaging.publishing.marker import Marker
+from chassis.messaging.publishing.outbox import Declared
 from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.relay import HUNG_SECONDS, Relay
 from chassis.runtime import BaseProcessSettings, Part, Shared, Stage
@@ -37,6 +38,7 @@ class Publishing(Part):
         self._publisher = Publisher(self._settings, self._contract.vhost)
         recovery = Recovery(self._contract, shared.get(Database), Marker(self._settings, self._contract))
         self._relay = Relay(self._contract, shared.get(Database), self._publisher, recovery)
+        shared.get(Database).shared[Declared] = Declared(self._contract)
         shared.get(Database).listeners.append(saga.count_steps)
         health = shared.get(Health)
         health.needs("relay", lambda: self._relay.pass_age_seconds <= HUNG_SECONDS)

@@ -85,6 +85,7 @@ class Maintenance(Looping):
         [sample] = await self._database.poll(SAMPLE, ages=lambda rows: rows[0].outbox_pending > 0)
         metrics.OUTBOX_PENDING.set(sample.outbox_pending)
         metrics.OUTBOX_AGE.set(sample.outbox_age)
+        metrics.OUTBOX_BACKLOG_AGE.set(sample.backlog_age)
         metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)
         metrics.PARKED.set(sample.parked)
         metrics.RETRYING.set(sample.retrying)

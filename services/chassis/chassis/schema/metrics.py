@@ -6,6 +6,10 @@ from prometheus_client import Gauge
 
 OUTBOX_PENDING = Gauge("outbox_pending_events", "Committed events that are not yet published.")
 OUTBOX_AGE = Gauge("outbox_oldest_age_seconds", "Age of the oldest unpublished event; 0 if there is none.")
+OUTBOX_BACKLOG_AGE = Gauge(
+    "outbox_backlog_age_seconds",
+    "Age of the oldest unpublished event of a subject that is not blocked; 0 if there is none.",
+)
 OUTBOX_BLOCKED = Gauge("outbox_blocked_subjects", "Subjects whose next event the broker rejected at the last attempt.")
 PARKED = Gauge("parked_messages", "Events and effects that are parked (dead letters).")
 RETRYING = Gauge("retrying_subjects", "Subjects with an event that has failed and is retried.")

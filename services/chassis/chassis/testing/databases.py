@@ -1,6 +1,7 @@
 """Creates databases for tests, on any PostgreSQL."""
 
 import asyncio
+import importlib.util
 from urllib.parse import unquote
 
 import pytest
@@ -12,6 +13,7 @@ from chassis.data import Database, DatabaseSettings
 from chassis.data.cluster import Cluster
 from chassis.data.connect import Connector
 from chassis.data.errors import DRIVER_ERRORS
+from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.migrations import upgrade
 
 
@@ -20,6 +22,8 @@ async def create(address: str, service: str) -> Database:
 
     `address` is postgresql://user:password@host:port. The host may be a socket's directory, with %2F for each slash.
     If the server cannot be used, the test fails with one sentence.
+
+    As in the running service, `emit` accepts only what `CONTRACT` in its `events.py` publishes.
     """
     settings = settings_at(address, f"test_{service}")
     try:
@@ -31,7 +35,10 @@ async def create(address: str, service: str) -> Database:
             pytrace=False,
         )
     await asyncio.to_thread(upgrade, service, Database(settings))
-    return Database(settings)
+    database = Database(settings)
+    if importlib.util.find_spec(events := f"{service}.events"):
+        database.shared[Declared] = Declared(getattr(importlib.import_module(events), "CONTRACT", None))
+    return database
 
 
 def settings_at(address: str, name: str) -> DatabaseSettings:

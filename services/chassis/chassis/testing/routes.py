@@ -35,6 +35,7 @@ from chassis.effects.requests import Request, Requests
 from chassis.http import Http
 from chassis.http.keys import ALGORITHM, TokenSettings
 from chassis.messaging import Emission, Partitions, emitted
+from chassis.messaging.publishing.outbox import Declared
 from chassis.runtime import BaseProcessSettings, Shared
 from chassis.schema.tables import PARTITIONS
 
@@ -82,6 +83,7 @@ async def call(
     await transaction.prepare()
     connection = await transaction.session.connection()
     database, committed = _Inside(connection), list[Changes]()
+    database.shared[Declared] = transaction.state(Declared)
     database.listeners.append(committed.append)
     with _bearer(caller, scope) as (tokens, authorization):
         sent = {"content-type": "application/json", "idempotency-key": str(uuid7()), **authorization}

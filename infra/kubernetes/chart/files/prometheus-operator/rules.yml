@@ -63,11 +63,19 @@ groups:
     annotations: {summary: 'the p90 event loop lag of {{ $labels.instance }} is {{ $value | humanizeDuration }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#EventLoopLagHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: OutboxStalled
-    expr: max by (service) (outbox_oldest_age_seconds{namespace="${NAMESPACE}"}) > 15
+    expr: max by (service) (outbox_backlog_age_seconds{namespace="${NAMESPACE}"} or outbox_oldest_age_seconds{namespace="${NAMESPACE}"})
+      > 15
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the oldest unpublished event in the outbox of {{ $labels.service }} is {{ $value | humanizeDuration
         }} old', runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxStalled', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
+  - alert: OutboxBlocked
+    expr: max by (service) (outbox_blocked_subjects{namespace="${NAMESPACE}"}) > 0
+    for: 30s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the broker rejects events of {{ $labels.service }}, and {{ $value }} subjects are blocked in its
+        outbox', runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxBlocked', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: BrokerConnectionDown
     expr: min by (service, instance, vhost, purpose) (broker_connected{namespace="${NAMESPACE}"}) == 0

@@ -19,7 +19,7 @@ from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
 from chassis.data.ids import uuid7
 from chassis.data.writes import Rows
-from chassis.messaging.events import Event
+from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, UNKNOWN, Stored, size_bytes
 from chassis.telemetry import tracing
@@ -69,6 +69,21 @@ class Emission:
         return self.shard
 
 
+class Declared:
+    """The event types that a service may emit. `Changes` that belong to no service may emit all."""
+
+    def __init__(self, contract: Contract | None = None) -> None:
+        self._contract = contract
+        self._types = {event.type for event in contract.publishes} if contract else set()
+
+    def require(self, event: Event) -> None:
+        if self._contract and event.type not in self._types:
+            raise ValueError(
+                f"{self._contract.service} emits {event.type}, which the broker would reject: add"
+                f" {type(event).__name__} to CONTRACT.publishes, and run quicksand generate"
+            )
+
+
 class Emissions:
     def __init__(self) -> None:
         self.stored: list[Stored] = []
@@ -88,7 +103,8 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
     The row is locked or new. If it was only read, and another transaction is faster, this one is repeated. A row that
     the transaction does not write raises `LookupError` before the commit.
 
-    Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB.
+    Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB, or if its type is not in the
+    service's `Contract.publishes`.
     """
     data = dump(event)
     spaces = data.count(",") + data.count(":")  # at most so many are added by Postgres' `jsonb`
@@ -97,6 +113,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             f"{event.type} of {event.subject} needs {size} bytes, and a message may have at most {MAX_EVENT_BYTES}:"
             " store the content elsewhere, and emit a reference to it"
         )
+    session.state(Declared).require(event)
     emissions = session.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1

@@ -21,7 +21,7 @@ import asyncio
 import math
 import random
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -56,15 +56,18 @@ LOCK = text(f"""
            set_config('enable_sort', 'off', true)
     FROM unnest(coalesce(CAST(:partitions AS int[]), ARRAY(SELECT CAST(number AS int) FROM partitions))) AS partition
 """)  # noqa: S608  a constant of this module
+# A partition's batch ends with the event at which it has 1 MiB as stored. `pg_column_size` does not read the data.
 FETCH = text("""
-    SELECT row.* FROM unnest(CAST(:partitions AS smallint[])) AS wanted (partition), LATERAL (
-        SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id,
-               causation_id, traceparent, created_at, extract(epoch FROM now() - created_at) AS age_seconds
+    SELECT id, partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
+           traceparent, created_at, extract(epoch FROM now() - created_at) AS age_seconds, bytes >= 2 ^ 20 AS fills
+    FROM unnest(CAST(:partitions AS smallint[])) AS wanted (partition), LATERAL (
+        SELECT *, sum(pg_column_size(data)) OVER (ORDER BY seq ROWS UNBOUNDED PRECEDING) AS bytes
         FROM outbox WHERE outbox.shard = wanted.partition AND published_at IS NULL AND NOT EXISTS (
             SELECT FROM outbox_blocked AS blocked
-            WHERE blocked.subject = outbox.subject AND blocked.next_attempt_at > now())
+            WHERE blocked.subject = outbox.subject AND (blocked.next_attempt_at > now() OR NOT :retries))
         ORDER BY seq LIMIT :batch) AS row
-""")
+    WHERE bytes - pg_column_size(data) < 2 ^ 20
+""").execution_options(report=False)
 FLAG = text("""
     WITH flagged AS (UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[])))
     DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
@@ -89,9 +92,10 @@ OVERDUE = text("""
 # The exponent is bounded, because 2 ^ 1024 overflows: a subject that stays blocked gets there within a day.
 BLOCK = text("""
     INSERT INTO outbox_blocked (subject, attempts, next_attempt_at, reason)
-    SELECT :subject, 1, now() + make_interval(secs => :seconds), :reason
-    FROM set_config('synchronous_commit', 'off', true)
-    WHERE (SELECT bool_or(published_at IS NULL) FROM outbox WHERE subject = :subject)
+    SELECT subject, 1, now() + make_interval(secs => :seconds), reason
+    FROM unnest(CAST(:subjects AS uuid[]), CAST(:reasons AS text[])) AS refused (subject, reason),
+         set_config('synchronous_commit', 'off', true)
+    WHERE (SELECT bool_or(published_at IS NULL) FROM outbox WHERE outbox.subject = refused.subject)
     ON CONFLICT (subject) DO UPDATE SET attempts = outbox_blocked.attempts + 1, reason = excluded.reason,
         next_attempt_at = now() + make_interval(secs => least(:cap, :seconds * 2 ^ least(outbox_blocked.attempts, 30)))
 """)
@@ -119,6 +123,7 @@ class Relay:
         self._sender = Sender(contract, publisher)
         self._ended = math.inf  # until the first step: the service may wait for minutes before it starts
         self._poll_at = 0.0
+        self._poll_retries = True
         self._unflagged: list[OutboxRow] = []
         self._flag_at = math.inf
         self._waiting_at = self._waiting_seconds = 0.0
@@ -185,7 +190,7 @@ class Relay:
             self._waiting_seconds = 0.0
         if not partitions or time.monotonic() < self._waiting_at:
             return 0
-        _, filled = await self.publish(partitions, claimable_only=True)
+        _, filled = await self.publish(partitions, claimable_only=True, retries=False)
         self._waiting_seconds = 0 if filled else min(self.flag_seconds, 2 * self._waiting_seconds or WAITING_SECONDS)
         self._waiting_at = time.monotonic() + self._waiting_seconds
         return filled
@@ -199,9 +204,13 @@ class Relay:
 
     async def _poll(self) -> float:
         found = await self._database.poll(OVERDUE, {"age": self.handover.seconds}, ages=bool)
-        filled = (await self.publish(claimable_only=True))[1] if any(overdue for [overdue] in found) else 0
+        retries, filled = self._poll_retries, 0.0
+        if any(overdue for [overdue] in found):
+            _, filled = await self.publish(claimable_only=True, retries=retries)
         self._fault.end()
-        if filled < 1:
+        # Rejected events are the oldest, and could fill every batch. So the pass after a full one skips them.
+        self._poll_retries = not retries or filled < 1
+        if retries and filled < 1:
             self._poll_at = ticks.due(self.loop.interval_seconds, time.monotonic())
         return filled
 
@@ -220,8 +229,8 @@ class Relay:
             held = self._database.shared.get(Held)
             own = isinstance(held, Held) and all(event.partition in held for event in done.confirmed)
             self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if own else 0))
-        for subject, reason in done.refused.items():
-            await self._database.fetch(BLOCK, self._backoff(subject, reason))
+        if done.refused:
+            await self._database.fetch(BLOCK, self._backoff(done.refused))
         return self._filled(done, len(events))
 
     async def _flag(self) -> None:
@@ -233,20 +242,22 @@ class Relay:
             crash_points.reach("relay.after_flag")
 
     async def publish(
-        self, partitions: Collection[int] = (), *, claimable_only: bool = False
+        self, partitions: Collection[int] = (), *, claimable_only: bool = False, retries: bool = True
     ) -> tuple[set[int], float]:
         """Run one pass over these partitions, or over all. `claimable_only` skips events left to other processes.
 
+        Without `retries` it skips all blocked subjects, also those that are due.
         Returns the partitions that it could lock, and how full the batch was. Raises connection errors.
 
         While the broker is unavailable, it locks nothing and takes no database connection.
         """
         await self._flag()
         recovery = await self._recovering()
+        limits = {"batch": self.batch_per_partition, "retries": retries}
         async with self._database.engines["primary"].begin() as connection:
             locks = await connection.execute(LOCK, {"partitions": list(partitions) or None})
             mine = {partition for partition, locked, *_ in locks if locked}
-            fetched = await connection.execute(FETCH, {"partitions": sorted(mine), "batch": self.batch_per_partition})
+            fetched = await connection.execute(FETCH, {"partitions": sorted(mine), **limits})
             rows = self.handover.claimable(fetched.all()) if claimable_only else fetched.all()
             sent = await recovery.extend(connection, rows) if recovery else rows
             if not self.handover.has_received(row.id for row in sent):
@@ -257,9 +268,9 @@ class Relay:
                 crash_points.reach("relay.after_flag")
             if recovery:
                 await recovery.defer(connection, done.refused)
-            for subject, reason in done.refused.items():
-                await connection.execute(BLOCK, self._backoff(subject, reason))
-        return mine, self._filled(done, len(rows))
+            if done.refused:
+                await connection.execute(BLOCK, self._backoff(done.refused))
+        return mine, max(self._filled(done, len(rows)), float(any(row.fills for row in rows)))
 
     async def _send(self, rows: Sequence[OutboxRow], stale: Collection[UUID] = ()) -> Pass:
         if rows:
@@ -271,9 +282,11 @@ class Relay:
         self.handover.remove((row.id for row in rows if row.subject in done.refused), confirmed=False)
         return done
 
-    def _backoff(self, subject: UUID, reason: str) -> dict[str, Any]:
+    def _backoff(self, refused: Mapping[UUID, str]) -> dict[str, Any]:
         seconds = self.block_seconds * random.uniform(0.5, 1)  # noqa: S311  jitter, not cryptography
-        return {"subject": subject, "reason": reason, "seconds": seconds, "cap": BLOCK_CAP_SECONDS}
+        subjects = sorted(refused)  # so that two relays cannot deadlock
+        reasons = [refused[subject] for subject in subjects]
+        return {"subjects": subjects, "reasons": reasons, "seconds": seconds, "cap": BLOCK_CAP_SECONDS}
 
     def _filled(self, done: Pass, events: int) -> float:
         """How full the batch was. Raises the error that has broken it off."""

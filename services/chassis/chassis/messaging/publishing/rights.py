@@ -1,7 +1,6 @@
 """Checks at the start that the broker permits the service to publish its event types.
 
-The broker closes the channel when it refuses a publish, and all other events on the channel fail, too. The relay would
-stop at the first event of such a type. So a missing permission delays the start.
+Every event of another type would block its subject. So a missing permission delays the start.
 """
 
 import asyncio

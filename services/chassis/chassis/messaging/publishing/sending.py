@@ -2,8 +2,8 @@
 
 Events that take the same way share a message. The events of one subject are published one after the other.
 
-RabbitMQ closes the channel when a message exceeds its `max_message_size`, which fails all messages in flight. So shared
-messages are small, and a large event is sent while nothing else is in flight.
+An event that the broker rejects holds up only its subject. A large event is sent while nothing else is in flight,
+because it may take all the time of a pass.
 """
 
 import asyncio
@@ -14,12 +14,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from uuid import UUID
 
-from aio_pika.exceptions import AMQPError, ChannelPreconditionFailed, DeliveryError, PublishError
+from aio_pika.exceptions import AMQPError, DeliveryError, PublishError
 
 from chassis.messaging import metrics, spans
-from chassis.messaging.broker import BlockedError, Publisher
+from chassis.messaging.broker import BlockedError, DeniedError, OversizedError, Publisher
 from chassis.messaging.events import Contract
 from chassis.messaging.publishing.message import Message, OutboxRow, is_large, split
+from chassis.messaging.publishing.rights import NO_PARTITION
 from chassis.telemetry import get_logger
 
 BLOCKED_CHECK_SECONDS = 0.1  # between checks whether the broker blocks publishers, while a pass waits for confirms
@@ -32,8 +33,7 @@ SKIP_SECONDS = 10.0  # .. for at most so long after a failure
 class Pass:
     """The result of a pass: confirmed rows, refused subjects with the reason, and the connection's error, if any.
 
-    It is `cut_short` if turns are left: the time was over, a large event had closed the channel, or a backlog of
-    healthy partitions goes first.
+    It is `cut_short` if turns are left: the time was over, or a backlog of healthy partitions goes first.
     `stale` are the ids of events that are sent again, because the broker has lost its data. `last_turn` has the
     partitions of the turn that began last.
     """
@@ -107,7 +107,7 @@ class Sender:
                 for events in turn:
                     if sound := [row for row in events if row.subject not in done.refused]:
                         group.create_task(self._send_together(sound, done))
-            if done.broken or done.cut_short:
+            if done.broken:
                 return
 
     def _turns(self, rows: Sequence[OutboxRow], done: Pass) -> Iterator[list[list[OutboxRow]]]:
@@ -120,6 +120,12 @@ class Sender:
 
     async def _send_together(self, events: Sequence[OutboxRow], done: Pass) -> None:
         """Publish events of one partition and type in one message."""
+        try:
+            await self._publish(events, done)
+        except (AMQPError, OSError, RuntimeError) as error:
+            done.broken = error
+
+    async def _publish(self, events: Sequence[OutboxRow], done: Pass) -> None:
         first = events[0]
         if large := is_large(first):  # blocked unless confirmed, because it may time out in every pass
             done.refused[first.subject] = f"{first.type} is a large event, and was not confirmed"
@@ -128,29 +134,48 @@ class Sender:
             with spans.publishing(events):
                 await self._publisher.publish(message, mandatory=first.type not in self._lenient)
         except DeliveryError as error:
-            for row in events:
-                self._refuse(row, "returned" if isinstance(error, PublishError) else "nacked", done)
-        except (AMQPError, OSError, RuntimeError) as error:
-            if large and isinstance(error, ChannelPreconditionFailed):
-                self._refuse(first, "nacked", done, f": {error}")
-                done.cut_short = True
+            self._refuse(events, "returned" if isinstance(error, PublishError) else "nacked", done)
+        except DeniedError as error:
+            if not done.confirmed and await self._is_locked_out(first.type):
+                raise
+            self._refuse(events, "nacked", done, f": {error}")
+        except OversizedError as error:
+            if half := len(events) // 2:
+                await self._publish(events[:half], done)
+                await self._publish(events[half:], done)
             else:
-                done.broken = error
+                self._refuse(events, "nacked", done, f": {error}")
         else:
             if large:
                 del done.refused[first.subject]
-            done.confirmed += events
-            for row in events:
-                if row.id in done.stale:
-                    metrics.REPUBLISHED_TOTAL.labels(self._contract.vhost).inc()
-                else:
-                    metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
+            self._confirm(events, done)
 
-    def _refuse(self, row: OutboxRow, how: str, done: Pass, detail: str = "") -> None:
-        done.refused[row.subject] = f"{row.type} was {how} by the broker{detail}"
-        metrics.published(self._contract.vhost, row.type, row.partition, how)
-        fields = {"subject": row.subject, "event_id": row.id, "correlation_id": row.correlation_id}
-        get_logger().warning("the broker refused an event", reason=done.refused[row.subject], **fields)
+    def _confirm(self, events: Sequence[OutboxRow], done: Pass) -> None:
+        done.confirmed += events
+        for row in events:
+            if row.id in done.stale:
+                metrics.REPUBLISHED_TOTAL.labels(self._contract.vhost).inc()
+            else:
+                metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
+
+    async def _is_locked_out(self, denied_type: str) -> bool:
+        """Whether this type is declared, and the broker denies all declared ones. That is an outage."""
+        declared = [event.type for event in self._contract.publishes]
+        if denied_type not in declared:
+            return False
+        for type_ in declared:
+            if await self._publisher.permits(f"p{NO_PARTITION}.{type_}"):
+                return False
+        return True
+
+    def _refuse(self, events: Sequence[OutboxRow], how: str, done: Pass, detail: str = "") -> None:
+        first = events[0]
+        reason = f"{first.type} was {how} by the broker{detail}"
+        for row in events:
+            done.refused[row.subject] = reason
+            metrics.published(self._contract.vhost, row.type, row.partition, how)
+        fields = {"subject": first.subject, "event_id": first.id, "correlation_id": first.correlation_id}
+        get_logger().warning("the broker refused an event", reason=reason, events=len(events), **fields)
 
 
 def turns(rows: Iterable[OutboxRow]) -> list[list[list[OutboxRow]]]:

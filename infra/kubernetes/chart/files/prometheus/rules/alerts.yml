@@ -104,12 +104,21 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       # Delivery and latency of events.
       - alert: OutboxStalled
-        expr: max by (service) (outbox_oldest_age_seconds) > 15
+        # Instances of version 1.1 have only the second metric, which includes blocked subjects.
+        expr: max by (service) (outbox_backlog_age_seconds or outbox_oldest_age_seconds) > 15
         for: 15s
         labels: {severity: page}
         annotations:
           summary: the oldest unpublished event in the outbox of {{ $labels.service }} is {{ $value | humanizeDuration }} old
           runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxStalled"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: OutboxBlocked
+        expr: max by (service) (outbox_blocked_subjects) > 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: the broker rejects events of {{ $labels.service }}, and {{ $value }} subjects are blocked in its outbox
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxBlocked"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerConnectionDown
         expr: min by (service, instance, vhost, purpose) (broker_connected) == 0

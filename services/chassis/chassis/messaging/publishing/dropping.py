@@ -1,0 +1,43 @@
+"""Deletes events that the broker has rejected, so that the later events of their subjects are published."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row, text
+
+from chassis.data import Database
+from chassis.messaging.publishing.locks import AWAIT_PASSES
+
+# A blocked subject's first unpublished event is the rejected one.
+REJECTED = text("""
+    SELECT event.id, event.type, blocked.subject FROM outbox_blocked AS blocked, LATERAL (
+        SELECT id, type, seq FROM outbox WHERE outbox.subject = blocked.subject AND published_at IS NULL
+        ORDER BY seq LIMIT 1) AS event
+    WHERE CAST(:id AS uuid) IN (event.id, blocked.subject) OR event.type = :type
+    ORDER BY event.seq
+""")
+DROP = text("""
+    WITH dropped AS (DELETE FROM outbox WHERE id = ANY(CAST(:ids AS uuid[])))
+    DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
+""")
+
+
+async def drop(
+    database: Database, *, id_: UUID | None = None, type_: str | None = None, dry_run: bool = False
+) -> Sequence[Row[Any]]:
+    """Delete the rejected event with this id or subject, or all of this type. Returns their ids, types and subjects.
+
+    Events that only wait, behind a rejected one or for the broker, are never deleted.
+    """
+    chosen = {"id": id_, "type": type_}
+    if dry_run:
+        return await database.fetch(REJECTED, chosen)
+    async for attempt in database.retrying():
+        with attempt:
+            async with database.transaction("parking") as transaction:
+                await transaction.access.fetch(AWAIT_PASSES, {})
+                rows = await transaction.access.fetch(REJECTED, chosen)
+                keys = {"ids": [row.id for row in rows], "subjects": [row.subject for row in rows]}
+                await transaction.access.fetch(DROP, keys)
+    return rows
