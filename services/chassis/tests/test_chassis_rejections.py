@@ -9,12 +9,14 @@ from aiormq.exceptions import AMQPError
 from chassis_broker import EXCHANGE, SERVICE
 from chassis_kit import Lost, Noted, contract_of, eventually, maintenance_of, make
 from chassis_relays import Accepting, emitting, pending, relaying
+from sqlalchemy import text
 
 from chassis import cli
 from chassis.messaging import Event, emit
 from chassis.messaging.broker import DeniedError
 from chassis.messaging.publishing.dropping import drop
-from chassis.messaging.publishing.relay import Relay
+from chassis.messaging.publishing.relay import FETCH, Relay
+from chassis.schema.maintenance import SAMPLE
 
 AGE = "UPDATE outbox SET created_at = created_at - interval '1 hour' WHERE published_at IS NULL"
 BLOCKED = "SELECT count(*) = $1 FROM outbox_blocked WHERE attempts >= $2"
@@ -50,7 +52,10 @@ async def backlog_seconds(database):
     return maintenance.backlog_seconds
 
 
-@pytest.mark.parametrize(("kind", "count"), [(Withdrawn, 1), (Withdrawn, 20), (Withdrawn, 1000), (Lost, 20)])
+@pytest.mark.parametrize(
+    ("kind", "count"),
+    [(Withdrawn, 1), (Withdrawn, 20), pytest.param(Withdrawn, 1000, marks=pytest.mark.long), (Lost, 20)],
+)
 async def test_denied_events_block_only_their_subjects(*, database, publisher, broker, queue, sql, kind, count):
     blocked = await emit_with_successors(database, kind, count)
     healthy = await emitting(database, 5)
@@ -101,6 +106,17 @@ async def test_retries_that_are_always_due_leave_room_for_other_events(lone):
     for _ in range(12):
         await relay._step()
     assert [event.subject for event in broker.events] == healthy
+
+
+@pytest.mark.parametrize("statement", [FETCH, SAMPLE], ids=["FETCH", "SAMPLE"])
+async def test_a_plan_from_when_nothing_was_blocked_looks_subjects_up_by_key(lone, lone_sql, statement):
+    """Otherwise each unpublished event would be compared with each blocked subject."""
+    await lone_sql.execute("VACUUM ANALYZE outbox, outbox_blocked")
+    async with lone.query("primary") as query:
+        explain = text(f"EXPLAIN {statement}").execution_options(report=False)
+        plan = await query.execute(explain, {"partitions": [0], "batch": 100, "retries": True})
+        lines = [line for [line] in plan]
+    assert any("Index Cond: (subject = outbox" in line for line in lines), lines
 
 
 async def test_a_pass_reads_few_large_events(lone):

@@ -17,13 +17,14 @@ from chassis.telemetry import get_logger
 SAMPLE_SECONDS = 2.0
 MAINTENANCE_SECONDS = 3600.0
 
+# `OFFSET 0` prevents a join, whose plan from when nothing was blocked would take quadratic time.
 SAMPLE = text("""
     WITH subjects AS (SELECT count(*) AS events, bool_and(state <> 'dead') AS retried FROM parked GROUP BY subject)
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox_pending,
            coalesce((SELECT extract(epoch FROM now() - min(created_at)) FROM outbox WHERE published_at IS NULL), 0)
                AS outbox_age,
            coalesce((SELECT extract(epoch FROM now() - min(created_at)) FROM outbox WHERE published_at IS NULL
-               AND NOT EXISTS (SELECT FROM outbox_blocked WHERE outbox_blocked.subject = outbox.subject)), 0)
+               AND NOT EXISTS (SELECT FROM outbox_blocked WHERE outbox_blocked.subject = outbox.subject OFFSET 0)), 0)
                AS backlog_age,
            (SELECT count(*) FROM outbox_blocked) AS outbox_blocked,
            (SELECT coalesce(sum(events), 0) FROM subjects WHERE NOT retried) AS parked,

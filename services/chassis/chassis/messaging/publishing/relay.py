@@ -57,6 +57,7 @@ LOCK = text(f"""
     FROM unnest(coalesce(CAST(:partitions AS int[]), ARRAY(SELECT CAST(number AS int) FROM partitions))) AS partition
 """)  # noqa: S608  a constant of this module
 # A partition's batch ends with the event at which it has 1 MiB as stored. `pg_column_size` does not read the data.
+# `OFFSET 0` prevents a join. Planned while nothing was blocked, it would compare each event with each blocked subject.
 FETCH = text("""
     SELECT id, partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
            traceparent, created_at, extract(epoch FROM now() - created_at) AS age_seconds, bytes >= 2 ^ 20 AS fills
@@ -64,7 +65,7 @@ FETCH = text("""
         SELECT *, sum(pg_column_size(data)) OVER (ORDER BY seq ROWS UNBOUNDED PRECEDING) AS bytes
         FROM outbox WHERE outbox.shard = wanted.partition AND published_at IS NULL AND NOT EXISTS (
             SELECT FROM outbox_blocked AS blocked
-            WHERE blocked.subject = outbox.subject AND (blocked.next_attempt_at > now() OR NOT :retries))
+            WHERE blocked.subject = outbox.subject AND (blocked.next_attempt_at > now() OR NOT :retries) OFFSET 0)
         ORDER BY seq LIMIT :batch) AS row
     WHERE bytes - pg_column_size(data) < 2 ^ 20
 """).execution_options(report=False)
