@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from outside.disks import small_disk
 from outside.lone_node import NODE, lone_node
 from quicksand.base.waiting import until
 from quicksand.ops.backup.catalog import survey
@@ -71,6 +72,14 @@ def test_a_repository_that_cannot_be_listed_is_no_empty_one(node):
     node.configure(f"repo1-path={node.place}/pgbackrest.conf")
     with pytest.raises(StackError, match=r"repository .* cannot be read: .*Not a directory"):
         survey(node)
+
+
+def test_a_full_disk_is_named_and_the_failure_is_kept_until_a_backup_succeeds(node):
+    with small_disk(node.repository, 1), pytest.raises(StackError, match=r"disk of the repository \S+ is full"):
+        node.ask("take")
+    assert (node.place / "backup.failed").exists()
+    node.ask("take")
+    assert not (node.place / "backup.failed").exists()
 
 
 def test_a_passphrase_that_does_not_fit_is_named(node):

@@ -1,7 +1,7 @@
 """Takes base backups while its node leads, and tells Prometheus how old they are.
 
 One is due each day, and after each change of the leader: a leader that was lost may not have archived its last log, and
-on Swarm the new one has another store.
+on Swarm the new one has another store. One that has failed is retried, even if a person has started it.
 """
 
 import os
@@ -25,6 +25,12 @@ backup_age_seconds {age:.0f}
 # HELP backup_log_waiting_seconds How long the oldest finished file of the log has waited to be archived.
 # TYPE backup_log_waiting_seconds gauge
 backup_log_waiting_seconds {waiting:.0f}
+# HELP backup_failed 1 from a failed base backup until the next successful one.
+# TYPE backup_failed gauge
+backup_failed {failed:d}
+# HELP backup_disk_full 1 while the repository is a directory on a disk with less than 16 MiB free.
+# TYPE backup_disk_full gauge
+backup_disk_full {full:d}
 """
 
 
@@ -45,6 +51,7 @@ class Keeper:
         """Do what is due. Raises `ArchiveError`."""
         if (node.live() / "standby.signal").exists():
             self._leading = None
+            store.failure_marker().unlink(missing_ok=True)
         elif self._leading is None or time.monotonic() > self._next:
             self._next = time.monotonic() + RETRY_SECONDS
             before, self._leading = self._leading, node.leading()
@@ -56,7 +63,7 @@ class Keeper:
             self._next = time.monotonic() + SETTLE_SECONDS
             store.prepare(leading)
         self._backups = store.of(leading)
-        if not new and is_due(self._backups, leading, time.time()):
+        if not new and (is_due(self._backups, leading, time.time()) or store.failure_marker().exists()):
             store.take()
             self._backups = store.of(leading)
             print(f"backups: {self._backups[-1].label} was taken", flush=True)
@@ -68,7 +75,12 @@ class Keeper:
         now = time.time()
         made = leading.cluster >> 32  # the identifier begins with the time of `initdb`
         last = self._backups[-1].ended if self._backups else made
-        return METRICS.format(age=max(0, now - last), waiting=now - min(_waiting(), default=now))
+        return METRICS.format(
+            age=max(0, now - last),
+            waiting=now - min(_waiting(), default=now),
+            failed=store.failure_marker().exists(),
+            full=store.disk_is_full(),
+        )
 
 
 def _waiting() -> list[float]:

@@ -7,9 +7,11 @@ that comes up after all volumes were lost never displaces the backups of the one
 import json
 import os
 import re
+import shutil
 import time
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 from quicksand.archive import node, pgbackrest, wal
@@ -18,6 +20,7 @@ from quicksand.archive.node import ArchiveError, Leading
 DAY_SECONDS = 86_400
 FULL_SECONDS = 7 * DAY_SECONDS  # between two full backups; the others hold what differs from the last full one
 RETENTION_DAYS = 7  # pgBackRest also keeps the last full backup before them
+MIN_FREE_BYTES = 16 * 2**20  # one WAL segment
 # Recovery stops at the first commit after its time, so there has to be one.
 COMMIT = "SET synchronous_commit = local; SELECT pg_current_xact_id()"
 # `pgbackrest info` exits with 0 if it cannot read the repository. Its JSON has this status then, and this stanza if it
@@ -67,6 +70,19 @@ def location() -> str:
     """Where the repository is, for people."""
     path, kind = pgbackrest.option("repo1-path") or "/var/lib/pgbackrest", pgbackrest.option("repo1-type") or "posix"
     return path if kind == "posix" else f"{kind}://{pgbackrest.option(f'repo1-{kind}-bucket') or ''}{path}"
+
+
+def disk_is_full() -> bool:
+    """Whether the repository is a directory on a full disk. pgBackRest reports that as a missing file, or a timeout."""
+    try:
+        return shutil.disk_usage(location()).free < MIN_FREE_BYTES
+    except OSError:  # an object store, or not created yet
+        return False
+
+
+def failure_marker() -> Path:
+    """Exists from a failed backup until the next successful one, whichever process has tried them."""
+    return node.live().with_name("backup.failed")
 
 
 def stanzas() -> list[Stanza]:
@@ -120,15 +136,31 @@ def take(*, full: bool = False) -> None:
     with _exclusive():  # before the kind is chosen: the backup under way may be a full one
         if (leading := node.leading()) is None:
             raise ArchiveError("this node is not the primary, which takes the backups: try again")
-        fulls = [backup for backup in of(leading) if backup.kind == "full"]
-        due = full or not fulls or time.time() - fulls[-1].ended > FULL_SECONDS
-        _pgbackrest(leading, "stanza-create")
         try:
-            _pgbackrest(leading, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
-        except ArchiveError as error:
-            if due or LATER_LABEL not in str(error):
-                raise
-            _pgbackrest(leading, "--type=full", *_retention(), "backup")
+            _require_space()
+            _backup(leading, full=full)
+        except ArchiveError:
+            with suppress(OSError):  # it may be on the same full disk
+                failure_marker().touch()
+            raise
+        failure_marker().unlink(missing_ok=True)
+
+
+def _backup(leading: Leading, *, full: bool) -> None:
+    fulls = [backup for backup in of(leading) if backup.kind == "full"]
+    due = full or not fulls or time.time() - fulls[-1].ended > FULL_SECONDS
+    _pgbackrest(leading, "stanza-create")
+    try:
+        _pgbackrest(leading, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
+    except ArchiveError as error:
+        if due or LATER_LABEL not in str(error):
+            raise
+        _pgbackrest(leading, "--type=full", *_retention(), "backup")
+
+
+def _require_space() -> None:
+    if disk_is_full():
+        raise ArchiveError(f"the disk of the repository {location()} is full: free space there, or enlarge it")
 
 
 def flush() -> None:
@@ -191,4 +223,8 @@ def _exclusive() -> AbstractContextManager[None]:
 
 
 def _pgbackrest(leading: Leading, *words: str) -> None:
-    pgbackrest.run(f"--stanza={stanza(leading.cluster)}", f"--pg1-path={node.live()}", *words)
+    try:
+        pgbackrest.run(f"--stanza={stanza(leading.cluster)}", f"--pg1-path={node.live()}", *words)
+    except ArchiveError:
+        _require_space()
+        raise
