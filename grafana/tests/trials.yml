@@ -304,6 +304,10 @@ ReplicaUnusable:
 RowLocked:
   fires: {'database_row_locked_total{service="order",table="stock"}': "0+1"}
   silent: {'database_row_locked_total{service="order",table="stock"}': 7}
+SnapshotHeld:
+  fires: {'database_snapshot_age_seconds{instance="order"}': "100+5", 'database_snapshot_age_seconds{instance="new"}': 2}
+  silent: {'database_snapshot_age_seconds{instance="order"}': "0+5"}
+  silent once it is closed: {'database_snapshot_age_seconds{instance="order"}': "300+5x45 0+0"}
 PoolExhausted:
   fires:
     'database_pool_in_use_connections{service="order",instance="order",pool="api"}': 10
@@ -330,6 +334,18 @@ TokenIssuerDown:
 RedisAway:
   fires: {redis_up: 0}
   silent: {redis_up: 1, 'redis_away_total{service="order"}': 3}
+  fires at 100s, when the calls of one instance have failed for 40 s:
+    'redis_away_total{service="order",instance="a"}': "0x12 5+5"
+    'guarded_calls_total{service="order",instance="a",dependency="redis",result="ok"}': 7
+    'guarded_calls_total{service="order",instance="b",dependency="redis",result="ok"}': "0+500"
+  silent at 80s, after a stall has opened the breaker for a second: &stall
+    'redis_away_total{service="order"}': "0x12 12 25+0"
+  silent at 90s after that stall: *stall
+  silent at 115s, when an instance has returned from a network partition:
+    'redis_away_total{service="order"}': "0x12 stale _x5 200+0"
+  silent while one call in a hundred times out on a busy host:
+    'redis_away_total{service="order"}': "0+2"
+    'guarded_calls_total{service="order",dependency="redis",result="ok"}': "0+200"
 AvailabilityBurning:
   fires:  # a service goes away: the edge answers 503 in its place
     'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10x20 200+0x360"

@@ -48,6 +48,7 @@ NOT_FIRED = {
     "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
+    "SnapshotHeld",  # takes five minutes; tests/oncall/test_symptoms.py holds a snapshot for one
     "TimersOverdue",  # the shop has no timers; tests/scaffold/test_timers.py lets one fail
     "TokenIssuerDown",  # the default stack has no issuer
 }

@@ -53,6 +53,8 @@ the Postgres exporters (Compose, Swarm):
   pg_database_wraparound_age_datfrozenxid_seconds: Age of the oldest unfrozen row, in transactions despite its name.
 the leading Postgres node:
   backup_age_seconds: Time since the last base backup ended, or since the cluster was created if it has none.
+  backup_disk_full: 1 while the repository is a directory on a disk with less than 16 MiB free.
+  backup_failed: 1 from a failed base backup until the next successful one.
   backup_log_waiting_seconds: How long the oldest completed WAL segment has waited to be archived.
 Patroni:
   patroni_primary: 1 for the primary.

@@ -11,6 +11,7 @@ from chassis.runtime.health import Health
 from chassis.schema import metrics
 from chassis.schema.days import keep_days
 from chassis.schema.deleting import delete_all, deletion
+from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
@@ -36,11 +37,12 @@ SAMPLE = text("""
 """)
 # If a process freezes between two messages of a statement (the driver flushes after "parse"), its session counts as
 # active. idle_in_transaction_session_timeout does not end it, and its locks stay. So other instances end it.
-END_FROZEN = text("""
-    SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+# The oldest snapshot is read here, because `SAMPLE` is skipped while nobody writes.
+END_FROZEN = text(f"""
+    SELECT count(pg_terminate_backend(pid)), ({OLDEST_XMIN}) FROM pg_stat_activity
     WHERE usename = current_user AND datname = current_database() AND state = 'active' AND wait_event = 'ClientRead'
       AND state_change < clock_timestamp() - make_interval(secs => :seconds)
-""")
+""")  # noqa: S608  a constant
 OLD = "now() - make_interval(days => :days)"
 OLD_ID = f"CAST(rpad(lpad(to_hex(CAST(extract(epoch FROM {OLD}) * 1000 AS bigint)), 12, '0'), 32, '0') AS uuid)"
 DROP_KEYS = deletion("idempotency", f"created_at < {OLD}")
@@ -63,6 +65,7 @@ class Maintenance(Looping):
 
     def __init__(self) -> None:
         self._answered = -math.inf
+        self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
         self.loops = [
             Loop("sample", self._sample, SAMPLE_SECONDS),
@@ -92,7 +95,8 @@ class Maintenance(Looping):
         metrics.RETRYING.set(sample.retrying)
         metrics.QUARANTINED.set(sample.quarantined)
         metrics.CONNECTION_LIMIT.set(sample.connection_limit)
-        [[ended]] = await self._database.fetch(END_FROZEN, {"seconds": self.frozen_seconds})
+        [[ended, xmin]] = await self._database.fetch(END_FROZEN, {"seconds": self.frozen_seconds})
+        metrics.SNAPSHOT_AGE.set(self._snapshot_age.seconds(xmin))
         if ended:
             get_logger().warning("ended the sessions of a frozen process", sessions=ended)
         self.backlog_seconds = float(sample.backlog_age)

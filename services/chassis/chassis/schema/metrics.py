@@ -19,6 +19,10 @@ CONNECTION_LIMIT = Gauge(
     "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",
 )
 CONNECTION_LIMIT.set(math.nan)  # until the database has answered: 0 is a limit, too
+SNAPSHOT_AGE = Gauge(
+    "database_snapshot_age_seconds",
+    "How long this instance has seen one snapshot, on the primary or a standby, stay 100 or more transactions behind.",
+)
 INDEX_MISSING = Gauge(
     "database_index_missing",
     "1 while an index of a migration is missing or invalid; `statement` recreates it.",

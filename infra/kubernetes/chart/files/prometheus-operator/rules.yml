@@ -283,6 +283,12 @@ groups:
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $labels.service }} rejects requests after lock timeouts on a row of {{ $labels.table }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#RowLocked', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
+  - alert: SnapshotHeld
+    expr: max(database_snapshot_age_seconds{namespace="${NAMESPACE}"}) > 300
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'a Postgres snapshot has been open for {{ $value | humanizeDuration }}: quicksand doctor names
+        its session', runbook_url: '{{ $externalURL }}/user/runbooks.html#SnapshotHeld', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
   - alert: PoolExhausted
     expr: max by (service, instance, pool) ( database_pool_in_use_connections{namespace="${NAMESPACE}"} / database_pool_limit_connections{namespace="${NAMESPACE}"})
       >= 1 or max by (service, instance, pool) (increase(database_pool_timeouts_total{namespace="${NAMESPACE}"}[1m])) > 0
@@ -319,8 +325,10 @@ groups:
         working set', runbook_url: '{{ $externalURL }}/user/runbooks.html#RedisEvictions', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
   - alert: RedisAway
-    expr: sum by (service) (rate(redis_away_total{namespace="${NAMESPACE}"}[1m])) > 0.1 or min(redis_up{namespace="${NAMESPACE}"})
-      == 0
+    expr: sum by (service) (rate(redis_away_total{namespace="${NAMESPACE}"}[1m]) and rate(redis_away_total{namespace="${NAMESPACE}"}[15s])
+      > 0 and rate(redis_away_total{namespace="${NAMESPACE}"}[15s] offset 10s) > 0 unless 10 * rate(redis_away_total{namespace="${NAMESPACE}"}[15s])
+      < ignoring (dependency, result) rate(guarded_calls_total{namespace="${NAMESPACE}",dependency="redis",result="ok"}[15s]))
+      > 0.1 or min(redis_up{namespace="${NAMESPACE}"}) == 0
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Redis is unreachable: reads bypass the cache, and are slower but correct', runbook_url: '{{ $externalURL

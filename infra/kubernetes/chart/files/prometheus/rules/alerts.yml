@@ -377,6 +377,13 @@ groups:
           summary: "{{ $labels.service }} rejects requests after lock timeouts on a row of {{ $labels.table }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RowLocked"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      - alert: SnapshotHeld
+        expr: max(database_snapshot_age_seconds) > 300
+        labels: {severity: ticket}
+        annotations:
+          summary: "a Postgres snapshot has been open for {{ $value | humanizeDuration }}: quicksand doctor names its session"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SnapshotHeld"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: PoolExhausted
         expr: >-
           max by (service, instance, pool) (
@@ -425,8 +432,15 @@ groups:
           summary: "Redis evicted {{ $value | humanize }} keys in five minutes: its memory limit is too low for the working set"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisEvictions"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # On a busy host a short stall opens the breaker, and every call of that second counts. A minute's rate would
+      # outlast `for`, so an instance's failures must continue, and be more than a tenth of its successes.
       - alert: RedisAway
-        expr: sum by (service) (rate(redis_away_total[1m])) > 0.1 or min(redis_up) == 0
+        expr: >-
+          sum by (service) (rate(redis_away_total[1m])
+          and rate(redis_away_total[15s]) > 0 and rate(redis_away_total[15s] offset 10s) > 0
+          unless 10 * rate(redis_away_total[15s])
+          < ignoring (dependency, result) rate(guarded_calls_total{dependency="redis",result="ok"}[15s])) > 0.1
+          or min(redis_up) == 0
         for: 15s
         labels: {severity: ticket}
         annotations:

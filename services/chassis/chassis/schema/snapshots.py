@@ -1,0 +1,36 @@
+"""Measures how long one snapshot has kept Postgres from removing dead row versions.
+
+A role without `pg_read_all_stats` cannot see when another role's transaction began, but it sees every `xmin`. So the
+time is counted here, while the oldest `xmin` stays the same.
+"""
+
+import time
+from collections.abc import Callable
+
+MIN_TRANSACTIONS = 100  # on an idle database the oldest xmin stays the same without doing harm
+# This statement's own xmin covers writers in other databases, and prepared transactions. A standby reports its xmin to
+# its slot, or else to its WAL sender, which has no database. Postgres ignores the xmin of a VACUUM.
+OLDEST_XMIN = f"""
+    SELECT CAST(held AS text) FROM (
+        SELECT backend_xmin AS held FROM pg_stat_activity
+        WHERE (datname = current_database() OR datname IS NULL)
+          AND pid NOT IN (SELECT pid FROM pg_stat_progress_vacuum)
+        UNION ALL SELECT xmin FROM pg_replication_slots
+    ) AS holders WHERE age(held) >= {MIN_TRANSACTIONS} ORDER BY age(held) DESC LIMIT 1
+"""  # noqa: S608  a constant of this module
+
+
+class SnapshotAge:
+    """Follows the results of `OLDEST_XMIN`."""
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._xmin: str | None = None
+        self._since = 0.0
+
+    def seconds(self, xmin: str | None) -> float:
+        """The time since this result first came; 0 for `None`."""
+        now = self._clock()
+        if xmin is None or xmin != self._xmin:
+            self._xmin, self._since = xmin, now
+        return now - self._since
