@@ -1,4 +1,4 @@
-"""What `quicksand doctor` and `quicksand partitions` show of orders."""
+"""What `quicksand doctor` and `quicksand partitions` show of orders and emails."""
 
 SERVICE = "order"
 OVERDUE = """
@@ -8,3 +8,17 @@ OVERDUE = """
 """
 PENDING = "SELECT partition, count(*) FROM orders WHERE status = 'pending' GROUP BY partition"
 SLOW_RUNBOOK = "OrdersLatencyBurning"
+# An email that is rejected for good is a finished effect, so only this shows it. Some addresses always bounce.
+FAILED_EMAILS = """
+    WITH latest AS (
+        SELECT type = 'notification.failed.v1' AS failed, data ->> 'reason' AS reason, created_at,
+               row_number() OVER (ORDER BY id DESC) AS position
+        FROM (SELECT * FROM outbox ORDER BY id DESC LIMIT 10) AS events
+    )
+    SELECT format('%s of the last %s emails failed for good (quicksand resend retries them)',
+                  count(*) FILTER (WHERE failed), count(*)) AS what,
+           mode() WITHIN GROUP (ORDER BY reason) AS cause, 'EmailsFailing' AS runbook
+    FROM latest WHERE created_at > now() - interval '1 day'
+    HAVING count(*) FILTER (WHERE failed) > greatest(2, count(*) / 2) AND bool_or(failed AND position <= 2)
+"""
+SYMPTOMS = {"notification": FAILED_EMAILS}

@@ -1,6 +1,7 @@
-"""`quicksand doctor`: what is wrong, worst first, each with its runbook; and what overdue sagas wait for.
+"""`quicksand doctor`: what fails and why, worst first, each with its runbook; and what overdue sagas wait for.
 
-Exits 1 if something is broken or a saga is overdue, 2 if the databases cannot be read. Warnings alone leave 0.
+Exits 1 if requests, sagas, effects or backups fail, or something else is broken. Exits 2 if it cannot tell: the
+databases cannot be read, or the stack's Prometheus has no data. Warnings alone leave 0.
 """
 
 import asyncio
@@ -16,20 +17,24 @@ from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import CANNOT, Parser, sentences
+from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.examination import Patient, Report, examine
 
 FINDINGS, SUBJECTS = 12, 3  # what fits on one screen
+RETRIES = 3  # a scrape apart: Prometheus has no data in a stack's first seconds
 
 
 def lines(report: Report, *, everything: bool) -> Iterator[str]:
+    if report.unmeasured and not report.broken:
+        yield f"health unknown: there are no metrics of {', '.join(report.unmeasured)}"
     shown = report.findings if everything else report.findings[:FINDINGS]
     for finding in shown:
         runbook = f" ({_page(finding.runbook).as_posix()})" if finding.runbook else ""
         yield f"{finding.severity:<8} {finding.where}: {finding.what}{runbook}"
     if len(shown) < len(report.findings):
         yield f"and {len(report.findings) - len(shown)} more: see --all"
-    if not report.broken:
+    if not report.broken and not report.unmeasured:
         yield "nothing was found to be broken"
     if report.overdue is None:
         return
@@ -48,7 +53,26 @@ def _page(runbook: str) -> Path:
 
 def document(report: Report) -> dict[str, object]:
     overdue = None if report.overdue is None else {str(id_): asdict(one) for id_, one in report.overdue.items()}
-    return {"findings": [asdict(finding) for finding in report.findings], "overdue": overdue}
+    findings = [{key: getattr(one, key) for key in ("severity", "where", "what", "runbook")} for one in report.findings]
+    return {"findings": findings, "overdue": overdue, "unmeasured": list(report.unmeasured)}
+
+
+def status(report: Report, *, monitored: bool) -> int:
+    """The exit status. A stack that is not `monitored` has no Prometheus on purpose, which is no failure."""
+    if report.overdue is None:
+        return CANNOT
+    if report.broken:
+        return 1
+    return CANNOT if report.unmeasured and monitored else 0
+
+
+async def _examined(patient: Patient) -> Report:
+    for _ in range(RETRIES if patient.prometheus else 0):
+        report = await examine(patient)
+        if report.broken or not report.unmeasured or any(one.where == "prometheus" for one in report.findings):
+            return report
+        await asyncio.sleep(SCRAPE_SECONDS)
+    return await examine(patient)
 
 
 def export_drift(stack: str | None) -> None:
@@ -85,10 +109,11 @@ def main() -> None:
         if arguments.export_drift:
             export_drift(arguments.stack)
             return
-        report = asyncio.run(examine(Patient.load(arguments.stack)))
+        patient = Patient.load(arguments.stack)
+        report = asyncio.run(_examined(patient))
     everything = arguments.all or not sys.stdout.isatty()
     print(json.dumps(document(report), indent=2) if arguments.json else "\n".join(lines(report, everything=everything)))
-    sys.exit(CANNOT if report.overdue is None else int(report.broken or bool(report.overdue)))
+    sys.exit(status(report, monitored=bool(patient.prometheus)))
 
 
 if __name__ == "__main__":

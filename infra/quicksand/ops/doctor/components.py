@@ -19,7 +19,7 @@ def absent(stack: Stack) -> tuple[list[Finding], list[Finding]]:
     """Those that are stopped or frozen, and those that run without serving. The second kind has its cause elsewhere."""
     gone, unready = [], []
     for one in sorted(stack.components(), key=lambda one: _rank(one.name)):
-        kind = _kind(one.name)
+        kind = kind_of(one.name)
         if one.state == "ready":
             continue
         if one.state not in ALIVE:
@@ -34,16 +34,17 @@ def absent(stack: Stack) -> tuple[list[Finding], list[Finding]]:
 
 def _finding(name: str, what: str, runbook: str) -> Finding:
     """The services work without the monitoring."""
-    if _kind(name) in WATCHERS or "exporter" in name:
+    if kind_of(name) in WATCHERS or "exporter" in name:
         return warning(name, what, "TargetDown")
     return broken(name, what, runbook)
 
 
-def _kind(name: str) -> str:
+def kind_of(name: str) -> str:
+    """The server or service of which this component is an instance."""
     if name.startswith(f"{ROOM}-") or name.partition("@")[0] == ROOM:
         return ROOM
     return name.partition("@")[0].partition("-")[0]  # on Swarm: postgres-1@node1
 
 
 def _rank(name: str) -> int:
-    return [*RUNBOOKS, _kind(name)].index(_kind(name))
+    return [*RUNBOOKS, kind_of(name)].index(kind_of(name))

@@ -2,7 +2,8 @@
 
 import asyncio
 import os
-from collections.abc import Callable, Iterator
+import time
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Self
@@ -14,10 +15,23 @@ from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.primary import FAILURES, primary
 from quicksand.clients.prometheus import Prometheus
-from quicksand.ops.doctor import broker, components, database, drift, losses, overdue, signals
+from quicksand.ops.doctor import (
+    backups,
+    broker,
+    components,
+    database,
+    drift,
+    losses,
+    overdue,
+    progress,
+    project,
+    requests,
+    signals,
+    snapshots,
+)
 from quicksand.ops.doctor.findings import Finding, Severity, broken, warning
 from quicksand.ops.doctor.overdue import Overdue
-from quicksand.ops.doctor.project import declarations
+from quicksand.ops.doctor.symptoms import Symptom
 from quicksand.stack import Stack
 from quicksand.topology.management import ManagementError
 
@@ -29,6 +43,7 @@ INSTEAD = (
     ("NoPrimary", "NoSynchronousStandby"),
     ("BrokerAlarm", "BrokerConnectionDown"),
 )
+MEASUREMENTS = ("requests", "queues", "backups")  # the symptoms that only Prometheus knows
 BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
 
 
@@ -58,13 +73,15 @@ class Patient:
 
 @dataclass(frozen=True)
 class Report:
-    """`findings` are sorted: the worst first, and causes before their consequences.
+    """`findings` are sorted: the symptoms, then the worst first, and causes before their consequences.
 
-    `overdue` is `None` where the databases could not be read. A finding says why.
+    `overdue` is `None` where the databases could not be read. A finding says why. `unmeasured` are the
+    `MEASUREMENTS` that have no result.
     """
 
     findings: list[Finding]
     overdue: dict[UUID, Overdue] | None
+    unmeasured: Sequence[str] = ()
 
     @property
     def broken(self) -> bool:
@@ -78,7 +95,7 @@ async def examine(patient: Patient) -> Report:
     """
     prometheus = Prometheus(patient.prometheus, ANSWER_SECONDS) if patient.prometheus else None
     own = patient.addresses.own
-    known = (*signals.SIGNS, signals.PRESSURE._replace(runbook=declarations().slow_runbook))
+    known = (*signals.SIGNS, signals.PRESSURE._replace(runbook=project.declarations().slow_runbook))
 
     def ask(question: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
         try:
@@ -91,18 +108,46 @@ async def examine(patient: Patient) -> Report:
             return components.absent(patient.stack)
         return ask(lambda each: signals.read(each, signals.UNSEEN_ON_OWN_SERVERS if own else signals.UNSEEN)), []
 
-    (gone, unready), (obstacles, subjects), at_broker, signs, alerts = await asyncio.gather(
+    (gone, unready), (stored, subjects), at_broker, signs, alerts, measured = await asyncio.gather(
         asyncio.to_thread(absent),
         _databases(patient.addresses, prometheus),
         asyncio.to_thread(_broker, patient.addresses),
         asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, known)]),
         asyncio.to_thread(ask, lambda each: signals.alerts(each, signals.OUR_SERVERS_JOBS if own else ())),
+        asyncio.to_thread(_measure, prometheus, with_backups=not own),
     )
     explained = {(sign.where, sign.runbook) for sign in signs}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
     unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
     # They come before other warnings, so that the end of the screen does not hide them.
-    return Report(arranged([*unseen, *gone, *obstacles, *at_broker, *unready, *signs], alerts), subjects)
+    seen: list[Symptom | Finding] = [
+        *unseen,
+        *gone,
+        *measured.get("requests", ()),
+        *stored,
+        *at_broker,
+        *unready,
+        *signs,
+    ]
+    seen += [*measured.get("queues", ()), *progress.unfinished((subjects or {}).values()), *measured.get("backups", ())]
+    findings = arranged([each for each in seen if isinstance(each, Finding)], alerts)
+    symptoms = [each.explained(findings) for each in seen if isinstance(each, Symptom)]
+    return Report([*symptoms, *findings], subjects, [name for name in MEASUREMENTS if name not in measured])
+
+
+def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, Sequence[Symptom | Finding]]:
+    """The results of those `MEASUREMENTS` that Prometheus has data for."""
+    found: dict[str, Sequence[Symptom | Finding]] = {} if with_backups else {"backups": []}
+    if prometheus is None:
+        return found
+    now = time.time()
+    with suppress(StackError):
+        if (failures := requests.examine(prometheus)) or prometheus.at(requests.MEASURED, now):
+            found["requests"] = failures
+        found["queues"] = progress.unhandled(prometheus)
+        if with_backups and (prometheus.at(backups.MEASURED, now) or not prometheus.at(backups.EXPECTED, now)):
+            found["backups"] = backups.examine(prometheus)
+    return found
 
 
 def _unseen(patient: Patient) -> Iterator[str]:
@@ -127,22 +172,27 @@ def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
 
 async def _databases(
     addresses: Addresses, prometheus: Prometheus | None
-) -> tuple[list[Finding], dict[UUID, Overdue] | None]:
-    found: list[Finding] = []
+) -> tuple[list[Symptom | Finding], dict[UUID, Overdue] | None]:
+    found: list[Symptom | Finding] = []
     try:
         async with primary(addresses) as node:
-            needed = {}
+            needed, ages = {}, {}
             with suppress(StackError):  # the other questions to it say so
-                needed = await asyncio.to_thread(signals.needed_connections, prometheus) if prometheus else {}
+                if prometheus:
+                    needed = await asyncio.to_thread(signals.by_service, prometheus, signals.NEEDED)
+                    ages = await asyncio.to_thread(signals.by_service, prometheus, signals.SNAPSHOT_AGE)
             for service, connection in node.items():
                 role = addresses.own.roles[service] if addresses.own else ""
                 obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
                 found += [finding async for finding in obstacles]
-            for service, connection in node.items():
-                found += [finding async for finding in database.failing_events(service, connection)]
+            found += await snapshots.findings(addresses, node, ages)
+            for check in (database.failing_events, progress.outbox, progress.effects):
+                for service, connection in node.items():
+                    found += [each async for each in check(service, connection)]
+            found += [symptom async for symptom in project.symptoms(node)]
             subjects = await overdue.examine(node)
             empty = await asyncio.to_thread(broker.empty_queues, addresses) if subjects else set()
-            return found + await losses.findings(node, subjects, empty), subjects
+            return [*found, *await losses.findings(node, subjects, empty)], subjects
     except DeclarationError:
         raise
     except StackError as error:

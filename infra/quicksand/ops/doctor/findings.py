@@ -1,24 +1,28 @@
 """What the doctor finds."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 
 class Severity(StrEnum):
     """Worst first."""
 
-    BROKEN = "broken"  # a cause: something is not as it has to be
+    BROKEN = "broken"  # a symptom or a cause
     WARNING = "warning"  # a consequence, or a hint
 
 
 @dataclass(frozen=True)
 class Finding:
-    """`where` is a component, a service or `machine`. `runbook` is the name of a page in docs/runbooks, or empty."""
+    """`where` is a component, a service, `machine`, or what a symptom affects.
+
+    `runbook` is the name of a page in docs/runbooks, or empty. `service` is set if `where` may be only an address.
+    """
 
     severity: Severity
     where: str
     what: str
     runbook: str = ""
+    service: str = field(default="", compare=False)
 
 
 def broken(where: str, what: str, runbook: str) -> Finding:

@@ -1,11 +1,16 @@
 """What the project's module `doctor` declares. Everything in it is optional: docs/how-to/troubleshooting.md."""
 
+from collections.abc import AsyncIterator
 from dataclasses import dataclass, fields
 from functools import cache
+
+import asyncpg
 
 from quicksand.base.errors import DeclarationError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
+from quicksand.clients.database import Node
+from quicksand.ops.doctor.symptoms import Symptom
 
 PLACE = f"loadtest/{PROJECT.package}/doctor.py"
 
@@ -32,3 +37,27 @@ def declarations() -> Declared:
     if (declared.overdue or declared.pending) and declared.service not in SERVICES:
         raise DeclarationError(f"{PLACE}: SERVICE must name whose database its queries read: {', '.join(SERVICES)}")
     return declared
+
+
+def symptom_queries() -> dict[str, str]:
+    """The module's `SYMPTOMS`: a query for each service that has one. Raises `DeclarationError`."""
+    queries = getattr(PROJECT.module("doctor"), "SYMPTOMS", {})
+    if not isinstance(queries, dict) or not all(
+        key in SERVICES and isinstance(sql, str) for key, sql in queries.items()
+    ):
+        raise DeclarationError(f"{PLACE}: SYMPTOMS must be a dict from a service ({', '.join(SERVICES)}) to a query")
+    return queries
+
+
+async def symptoms(node: Node) -> AsyncIterator[Symptom]:
+    """One for each row of the project's queries. Raises `DeclarationError` if a query is wrong."""
+    for service, query in symptom_queries().items():
+        try:
+            rows = await node[service].fetch(query)
+        except (asyncpg.SyntaxOrAccessError, asyncpg.DataError) as error:
+            raise DeclarationError(f"{PLACE}: SYMPTOMS of {service} cannot be run: {error}") from None
+        for row in rows:
+            what, runbook, cause = (str(row.get(column) or "") for column in ("what", "runbook", "cause"))
+            if not what:
+                raise DeclarationError(f"{PLACE}: SYMPTOMS of {service} must select a sentence as the column what")
+            yield Symptom(service, what, runbook, cause)

@@ -3,6 +3,7 @@
 import time
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
+from dataclasses import replace
 from typing import NamedTuple
 
 from quicksand.base.simulators import SIMULATORS
@@ -10,6 +11,7 @@ from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
 NEEDED = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
+SNAPSHOT_AGE = "max by (service) (database_snapshot_age_seconds)"
 # A counter that is new has no increase yet: all of its value is recent.
 RECENT = '(log_problems_total{job="services"} unless log_problems_total offset 2m) or increase(log_problems_total[2m])'
 # Only once the alert fires: until then it may be a rolling update.
@@ -29,13 +31,21 @@ class Sign(NamedTuple):
 def _silent(*jobs: str) -> Sign:
     """These jobs, and the simulators'."""
     names = "|".join([*jobs, *(name for name, simulator in SIMULATORS.items() if simulator.metrics)])
-    query = f'max by (instance) (up{{job=~"{names}"}}) == 0'
+    query = f'max by (service, instance) (up{{job=~"{names}"}}) == 0'
     return Sign(broken, query, "{instance}", "does not respond to Prometheus", "TargetDown")
+
+
+def _open_breaker(selector: str, runbook: str) -> Sign:
+    query = (
+        f'max by (service, dependency) (circuit_breaker_state{{state!="closed",{selector}}}) > 0'
+        " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0"
+    )
+    return Sign(broken, query, "{service}", "{dependency} fails or is too slow: its circuit breaker is open", runbook)
 
 
 WAITING = Sign(
     broken,
-    "max by (instance, dependency) (startup_waiting) > 0",
+    "max by (service, instance, dependency) (startup_waiting) > 0",
     "{instance}",
     "waits to start, for the {dependency}: its log has the reason",
     "TargetDown",
@@ -82,7 +92,7 @@ SIGNS = (
     ),
     Sign(
         broken,
-        "max by (instance, route, method) (max_over_time(http_route_failing[10s])) > 0",
+        "max by (service, instance, route, method) (max_over_time(http_route_failing[10s])) > 0",
         "{instance}",
         "responds 500 to {method} {route}: its log has the traceback",
         "InstanceFailing",
@@ -94,13 +104,22 @@ SIGNS = (
         "its health check '{check}' fails in {value:.0f} of its instances, which get no requests",
         "BackendWithoutServer",
     ),
+    _open_breaker('dependency!="redis"', "CircuitBreakerOpen"),
+    _open_breaker('dependency="redis"', "RedisAway"),
     Sign(
-        broken,
-        'max by (service, dependency) (circuit_breaker_state{state!="closed"}) > 0'
-        " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0",
+        warning,
+        "max by (service, pool) (increase(database_pool_timeouts_total[30s]) > 0"
+        " or min_over_time(database_pool_in_use_connections[15s]) >= (database_pool_limit_connections > 0))",
         "{service}",
-        "{dependency} fails or is too slow: its circuit breaker is open",
-        "CircuitBreakerOpen",
+        "its connection pool '{pool}' is exhausted",
+        "PoolExhausted",
+    ),
+    Sign(
+        warning,
+        'sum by (service, reason) (increase(http_requests_refused_total{reason!="rate"}[30s])) > 0',
+        "{service}",
+        "sheds load ({reason})",
+        "LoadShed",
     ),
     Sign(
         warning,
@@ -137,7 +156,8 @@ def read(prometheus: Prometheus, signs: Iterable[Sign]) -> list[Finding]:
     for sign in signs:
         for series in prometheus.at(sign.query, time.time()):
             known = {"error": "", **series.labels, "value": series.values[0]}
-            found.append(sign.finding(sign.where.format_map(known), sign.what.format_map(known).strip(), sign.runbook))
+            finding = sign.finding(sign.where.format_map(known), sign.what.format_map(known).strip(), sign.runbook)
+            found.append(replace(finding, service=series.labels.get("service", "")))
     return found
 
 
@@ -165,6 +185,6 @@ def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[F
     return list(found.values())
 
 
-def needed_connections(prometheus: Prometheus) -> dict[str, int]:
-    """By service, of those that run."""
-    return {series.labels["service"]: int(series.values[0]) for series in prometheus.at(NEEDED, time.time())}
+def by_service(prometheus: Prometheus, query: str) -> dict[str, int]:
+    """The query's value for each service that runs."""
+    return {series.labels["service"]: int(series.values[0]) for series in prometheus.at(query, time.time())}

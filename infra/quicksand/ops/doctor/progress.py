@@ -1,0 +1,97 @@
+"""Whether accepted work gets done: events are published and handled, effects succeed, and sagas end."""
+
+import re
+import time
+from collections.abc import AsyncIterator, Collection
+
+from quicksand.base.project import PROJECT
+from quicksand.base.services import SERVICES
+from quicksand.clients.database import Connection
+from quicksand.clients.prometheus import Prometheus
+from quicksand.ops.doctor.findings import Finding, warning
+from quicksand.ops.doctor.overdue import Overdue
+from quicksand.ops.doctor.symptoms import STOPS_EVENTS, STOPS_SAGAS, Symptom
+
+LATE_SECONDS = 20  # longer than a restart or a switchover
+MIN_EFFECTS = 3
+UNPUBLISHED = """
+    SELECT count(DISTINCT subject) AS subjects, extract(epoch FROM now() - min(created_at)) AS seconds,
+           bool_and(outbox_blocked.subject IS NOT NULL) AS blocked
+    FROM outbox LEFT JOIN outbox_blocked USING (subject)
+    WHERE published_at IS NULL AND created_at < now() - make_interval(secs => $1)
+"""
+BLOCKED = """
+    SELECT subject, type, reason, (SELECT count(*) FROM outbox_blocked) AS subjects
+    FROM outbox_blocked JOIN outbox USING (subject)
+    WHERE published_at IS NULL AND created_at < now() - interval '3 seconds' ORDER BY seq LIMIT 1
+"""
+# An open effect's `outcome` is its last error. Behind an open circuit breaker most are due, and were never tried.
+# `done_at` has no index, so successes are looked for among the newest rows.
+EFFECTS = """
+    WITH late AS (
+        SELECT kind, count(*) AS effects, extract(epoch FROM now() - min(created_at)) AS seconds,
+               max(created_at) AS newest, mode() WITHIN GROUP (ORDER BY outcome) AS error
+        FROM effects
+        WHERE open AND created_at < now() - make_interval(secs => $1) AND (outcome IS NOT NULL OR due_at < now())
+        GROUP BY kind HAVING count(outcome) > 0
+    )
+    SELECT *, EXISTS (
+        SELECT FROM (SELECT kind, done_at, outcome FROM effects ORDER BY id DESC LIMIT 10000) AS recent
+        WHERE recent.kind = late.kind AND done_at > late.newest + interval '5 seconds' AND outcome = 'done'
+    ) AS others_succeed
+    FROM late ORDER BY effects DESC
+"""
+QUEUED = 'rabbitmq_detailed_queue_messages{queue=~".+[.]p[0-9]+"}'
+UNHANDLED = f"""
+    sum by (service) (label_replace(
+        {QUEUED} and min_over_time({QUEUED}[45s]) > 0 and {QUEUED} offset 45s, "service", "$1", "queue", "(.+)[.].+"
+    )) unless sum by (service) (increase(messages_processed_total[45s])) > 0
+"""
+
+
+async def outbox(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
+    """Events that stay unpublished, and the oldest one that the broker rejects."""
+    if row := await connection.fetchrow(BLOCKED):
+        others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""
+        event = f"{row['type']} of {PROJECT.subject} {row['subject']}{others}"
+        reason = row["reason"].partition("\n")[0]
+        commands = f"quicksand outbox list {service} shows them, and outbox drop deletes them"
+        yield warning(service, f"the broker rejects {event}: {reason}; {commands}", "OutboxBlocked")
+    [late] = await connection.fetch(UNPUBLISHED, LATE_SECONDS)
+    if late["subjects"]:
+        what = (
+            f"{late['subjects']} stuck for up to {late['seconds']:.0f} s, with events that {service} has not published"
+        )
+        runbooks = {"OutboxBlocked", "BrokerDrift"} if late["blocked"] else STOPS_EVENTS - {"CircuitBreakerOpen"}
+        yield Symptom(PROJECT.subjects, what, "OutboxStalled", suspects={service}, runbooks=runbooks)
+
+
+async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
+    """A symptom for each kind that keeps failing. Single failures, or some among successes, are only a warning."""
+    for row in await connection.fetch(EFFECTS, LATE_SECONDS):
+        what = f"the effect '{row['kind']}' keeps failing"
+        waiting = f"{row['effects']} pending for up to {row['seconds']:.0f} s"
+        error = row["error"].partition("\n")[0]
+        if row["effects"] >= MIN_EFFECTS and not row["others_succeed"]:
+            yield Symptom(service, f"{what}, with {waiting}", "EffectsStalled", error)
+        yield warning(service, f"retries the effect '{row['kind']}', with {waiting}: {error}", "EffectsStalled")
+
+
+def unhandled(prometheus: Prometheus) -> list[Symptom]:
+    """Services that have queued events, and handle none. Raises `StackError`."""
+    found = []
+    for series in prometheus.at(UNHANDLED, time.time()):
+        if (service := series.labels["service"]) in SERVICES:
+            what = f"stuck at {service}, which has handled none of its {series.values[0]:.0f} messages for 45 s"
+            runbooks = STOPS_EVENTS - {"CircuitBreakerOpen"}
+            found.append(Symptom(PROJECT.subjects, what, "MessageAgeHigh", suspects={service}, runbooks=runbooks))
+    return found
+
+
+def unfinished(overdue: Collection[Overdue]) -> list[Symptom]:
+    """One symptom for all overdue sagas. Its suspects are the services that they wait for."""
+    if not overdue:
+        return []
+    named = {word for subject in overdue for wait in subject.waits for word in re.findall(r"\w[\w.]*", wait)}
+    what = f"{len(overdue)} unfinished, up to {max(one.overdue_seconds for one in overdue):.0f} s past the deadline"
+    return [Symptom(PROJECT.subjects, what, "", suspects=named & SERVICES.keys(), runbooks=STOPS_SAGAS)]

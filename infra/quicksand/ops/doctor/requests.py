@@ -1,0 +1,129 @@
+"""Whether requests fail now, by the counters of the edge and the services.
+
+No fixed window would do: a short one misses an outage at one request a minute, and a long one outlasts the repair. So
+the latest failures are judged, together with what has followed them.
+"""
+
+import math
+import time
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from quicksand.base.services import SERVICES
+from quicksand.base.simulators import SIMULATORS
+from quicksand.clients.prometheus import SCRAPE_SECONDS, Prometheus, Window
+from quicksand.ops.doctor.findings import Finding, warning
+from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, STOPS_EVENTS, Symptom
+
+RUNBOOK = "AvailabilityBurning"
+HISTORY_SECONDS = 600
+SPAN_SECONDS = 15  # before the last failure, or as far back as `MIN_FAILURES` need
+MIN_FAILURES, MIN_SHARE = 3, 0.05
+CHANCE = 0.05  # successes in a row that would be less likely during the outage prove its end
+QUIET_SECONDS, QUIET_GAPS = 20, 3  # without a failure for longer than both, the outage is not known to last
+MEASURED = 'haproxy_frontend_http_responses_total{proxy="edge"}'
+# Such a service rejects requests because later steps of its sagas are stuck, maybe in another service.
+BACKED_UP = 'sum by (service) (increase(http_requests_refused_total{reason=~"backlog|pending"}[30s])) > 0'
+
+
+class Source(NamedTuple):
+    """A counter of responses. `status` is the label of their status, and `what` a template over the labels `by`."""
+
+    metric: str
+    selector: str
+    status: str
+    by: str
+    what: str
+
+
+SERVED, RESPONDED = "http_server_request_duration_seconds_count", 'job="services",status=~"[1-5]..",status!="499"'
+# The most specific first, because reads can hide a failing route in a total. A service sheds requests before it knows
+# their route, and only the edge counts those that reach no service.
+SOURCES = (
+    Source(
+        SERVED, f'{RESPONDED},route!="unmatched"', "status", "service, method, route", "requests to {method} {route}"
+    ),
+    Source(SERVED, RESPONDED, "status", "service, method", "{method} requests to {service}"),
+    Source(
+        "haproxy_backend_http_responses_total",
+        f'proxy=~"{"|".join(SERVICES)}",code!="other"',
+        "code",
+        "proxy",
+        "requests to {proxy}",
+    ),
+    Source("haproxy_frontend_http_responses_total", 'proxy="edge",code!="other"', "code", "proxy", "requests"),
+)
+
+
+class Step(NamedTuple):
+    """The responses between two scrapes."""
+
+    age_seconds: float
+    failed: float
+    total: float
+
+
+class Outage(NamedTuple):
+    """`age_seconds` is that of the last failure. Unless it is `current`, too few requests have come since to tell."""
+
+    failed: float
+    total: float
+    age_seconds: float
+    current: bool
+
+
+def outage(steps: Sequence[Step]) -> Outage | None:
+    """`None` if few requests have failed, or if they succeed again. `steps` has the newest first."""
+    last = next((step.age_seconds for step in steps if step.failed), math.inf)
+    failed, total, since, failures = 0.0, 0.0, 0.0, []
+    for step in steps:
+        if step.age_seconds < last:
+            since += step.total
+        # Successes end the search for more failures, which would belong to an earlier outage.
+        elif step.age_seconds < last + SPAN_SECONDS or MIN_SHARE * total <= failed < MIN_FAILURES:
+            failed, total = failed + step.failed, total + step.total
+            failures += [step.age_seconds] if step.failed else []
+    if failed < MIN_FAILURES or failed < MIN_SHARE * total or (1 - failed / total) ** since < CHANCE:
+        return None
+    gap = min((older - newer for newer, older in pairwise(failures)), default=0)
+    return Outage(failed, total, last, current=last <= max(QUIET_SECONDS, QUIET_GAPS * gap))
+
+
+def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
+    """At most one for each service, the worst first. Raises `StackError`."""
+    now = int(time.time())
+    backed_up = {series.labels["service"] for series in prometheus.at(BACKED_UP, now)}
+    outages = [each for source in SOURCES for each in _outages(prometheus, source, now)]
+    found: dict[str, Symptom | Finding] = {}
+    for service, requests, seen in sorted(outages, key=lambda each: not each[2].current):
+        if service in found or (service == "edge" and found):
+            continue
+        what = f"{seen.failed:.0f} of the last {seen.total:.0f} {requests} failed with 5xx"
+        if not seen.current:
+            unknown = f"{what} until {seen.age_seconds:.0f} s ago, and too few have come since to show a recovery"
+            found[service] = warning("requests", unknown, RUNBOOK)
+        elif service in backed_up:
+            suspects, runbooks = {*SERVICES, *SIMULATORS}, FAILS_REQUESTS | STOPS_EVENTS
+            found[service] = Symptom("requests", what, RUNBOOK, suspects=suspects, runbooks=runbooks)
+        else:
+            found[service] = Symptom("requests", what, RUNBOOK, suspects={service}, runbooks=FAILS_REQUESTS)
+    return list(found.values())
+
+
+def _outages(prometheus: Prometheus, source: Source, now: int) -> list[tuple[str, str, Outage]]:
+    """Each with its service, and the requests in words. The most failures first."""
+
+    def counts(selector: str) -> Iterator[tuple[frozenset[tuple[str, str]], dict[float, float]]]:
+        counter = f"{source.metric}{{{selector}}}"  # `increase` would extrapolate, and needs two scrapes in a step
+        query = f"sum by ({source.by}) ({counter} - {counter} offset {SCRAPE_SECONDS}s > 0)"
+        for row in prometheus.rows(query, Window(now - HISTORY_SECONDS, now)):
+            yield frozenset(row["metric"].items()), {now - at: float(value) for at, value in row["values"]}
+
+    failures = dict(counts(f'{source.selector},{source.status}=~"5.."'))
+    found = []
+    for key, totals in counts(source.selector) if failures else ():
+        failed, labels = failures.get(key, {}), dict(key)
+        if seen := outage([Step(age, failed.get(age, 0), total) for age, total in sorted(totals.items())]):
+            found.append((labels.get("service") or labels["proxy"], source.what.format_map(labels), seen))
+    return sorted(found, key=lambda each: -each[2].failed)

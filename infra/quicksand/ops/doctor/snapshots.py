@@ -1,0 +1,62 @@
+"""Names what holds an old snapshot, on the primary or on a standby. Every role may read these columns."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+
+from quicksand.clients.addresses import Addresses
+from quicksand.clients.database import Node, is_replica, log_in, nodes_of
+from quicksand.clients.primary import ANSWER_SECONDS, FAILURES, SETTINGS
+from quicksand.ops.doctor.findings import Finding, broken, warning
+
+WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # the second one is the alert's
+UNTIMED_TRANSACTIONS = 10_000  # the age that is reported if no service has measured the time
+# An open writer is the xmin of all later snapshots, so it comes first among equals. On a standby, sessions of all
+# databases count.
+OLDEST = """
+    WITH sessions AS (
+        SELECT *, format('session %s (%s)', pid, concat_ws(', ', usename, nullif(application_name, ''))) AS name
+        FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND pid NOT IN (SELECT pid FROM pg_stat_progress_vacuum)
+    )
+    SELECT name, age(held) AS transactions, feedback FROM (
+        SELECT name, backend_xid AS held, true AS writer, false AS feedback FROM sessions
+        UNION ALL SELECT format('prepared transaction %L', gid), transaction, true, false FROM pg_prepared_xacts
+        UNION ALL SELECT name, backend_xmin, false, datname IS NULL FROM sessions
+            WHERE datname = current_database() OR datname IS NULL OR pg_is_in_recovery()
+        UNION ALL SELECT concat(CASE WHEN NOT active THEN 'inactive ' END, 'replication slot ', slot_name),
+            xmin, false, active FROM pg_replication_slots
+    ) AS holders WHERE age(held) >= $1 ORDER BY age(held) DESC, writer DESC, feedback LIMIT 1
+"""
+TIMED_TRANSACTIONS = 100  # as in `chassis.schema.snapshots`
+
+
+async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) -> list[Finding]:
+    """One for each holder. `ages` are the seconds that the services have measured."""
+    found: dict[str, Finding] = {}
+    for service in sorted(node, key=lambda service: -ages.get(service, 0)):
+        seconds = ages.get(service)
+        if seconds is not None and seconds < WARNING_SECONDS:
+            continue
+        row = await node[service].fetchrow(OLDEST, TIMED_TRANSACTIONS if seconds else UNTIMED_TRANSACTIONS)
+        if row is None:
+            continue
+        holder = f"{row['name']} on the primary"
+        if row["feedback"]:  # a standby counts fewer transactions if it lags
+            holder = await _on_standby(addresses, service, row["transactions"] // 2) or holder
+        age = f"{seconds:.0f} s" if seconds else f"{row['transactions']} transactions"
+        what = f"{holder} has held a snapshot for {age}, which slows down updates of popular rows"
+        finding = broken if seconds and seconds > BROKEN_SECONDS else warning
+        found.setdefault(holder, finding("postgres", what, "SnapshotHeld"))
+    return list(found.values())
+
+
+async def _on_standby(addresses: Addresses, service: str, transactions: int) -> str:
+    """The holder of a snapshot of at least this age; empty if no standby that responds has one."""
+    for address in nodes_of(addresses, service):
+        with suppress(*FAILURES):
+            connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)
+            try:
+                if is_replica(connection) and (name := await connection.fetchval(OLDEST, transactions)):
+                    return f"{name} on the standby {address}"
+            finally:
+                connection.terminate()
+    return ""

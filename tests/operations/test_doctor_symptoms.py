@@ -1,0 +1,130 @@
+"""When `doctor` calls something an outage, and what it blames. tests/oncall/test_symptoms.py has whole outages."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import asyncpg
+import pytest
+
+from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
+from quicksand.base.errors import DeclarationError
+from quicksand.ops.doctor import progress, project, snapshots
+from quicksand.ops.doctor.__main__ import document, lines, status
+from quicksand.ops.doctor.examination import Report
+from quicksand.ops.doctor.findings import Severity, broken, warning
+from quicksand.ops.doctor.requests import Step, outage
+from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, Symptom
+
+EFFECTS = """
+    INSERT INTO effects
+        (id, kind, subject, aggregate_id, payload, partition, correlation_id, created_at, outcome, done_at)
+    SELECT id, 'mail', id, id, '{}', 0, id, now() - interval '1 minute', $2, CASE WHEN $2 = 'done' THEN now() END
+    FROM (SELECT gen_random_uuid() AS id FROM generate_series(1, $1)) AS ids
+"""
+WRITES = "DO $$ BEGIN FOR n IN 1..200 LOOP PERFORM pg_current_xact_id(); COMMIT; END LOOP; END $$"
+HISTORIES = {  # seconds ago, failed, total; and whether the outage is current
+    "idle": ([], None),
+    "all fail": ([(0, 50, 50), (5, 20, 50), (10, 0, 50), (15, 0, 9000)], True),
+    "a tenth fails": ([(0, 0, 10), (5, 1, 10), (10, 1, 10), (15, 1, 10)], True),
+    "one request a minute fails": ([(50, 1, 1), (110, 1, 1), (170, 1, 1), (230, 0, 900)], True),
+    "one failure": ([(0, 1, 1)], None),
+    "few among many": ([(0, 4, 500), (5, 3, 500)], None),
+    "recovered": ([(0, 0, 1), (5, 50, 50), (10, 50, 50)], None),
+    "recovered from a switchover": ([(0, 0, 50), (5, 20, 50), (10, 0, 50)], None),
+    "no request since": ([(40, 50, 50), (45, 50, 50)], False),
+    "no request since a second burst": ([(40, 50, 50), (400, 50, 50)], False),
+    "one failure long after an outage": ([(0, 1, 50), (20, 0, 500), (100, 900, 900)], None),
+}
+
+
+@pytest.fixture
+async def connect(database_of, database_address):
+    database, opened = await database_of("notification"), []
+    async with database.engines["primary"].connect() as connection:
+        name = (await connection.exec_driver_sql("SELECT current_database()")).scalar()
+    await database.close()
+
+    async def connection():
+        opened.append(await asyncpg.connect(database_address, database=name))
+        return opened[-1]
+
+    yield connection
+    for each in opened:
+        await each.close()
+
+
+@pytest.mark.parametrize("history", HISTORIES)
+def test_an_outage_is_seen_at_any_rate_and_ends_with_the_repair(history):
+    steps, current = HISTORIES[history]
+    seen = outage([Step(*step) for step in steps])
+    assert (seen and seen.current) is current
+
+
+def test_only_a_finding_that_can_explain_a_symptom_is_its_cause():
+    symptom = Symptom("requests", "fail", "AvailabilityBurning", suspects={"order"}, runbooks=FAILS_REQUESTS)
+    unrelated = [
+        broken("redis", "is stopped", "RedisAway"),
+        broken("notification", "is stopped", "TargetDown"),
+        broken("postgres-2", "is stopped", "NoSynchronousStandby"),
+        warning("postgres-exporter", "is stopped", "TargetDown"),
+        warning("alert", "a pool of payment is exhausted", "PoolExhausted"),
+    ]
+    cause = replace(broken("10.0.0.7", "is down", "TargetDown"), service="order")
+    assert symptom.explained(unrelated) == broken("requests", "fail; the cause is unknown", "AvailabilityBurning")
+    explained = symptom.explained([*unrelated, cause])
+    assert explained == broken("requests", "fail; likely cause: 10.0.0.7: is down", "TargetDown")
+
+
+def test_what_was_not_measured_is_not_called_healthy():
+    report = Report([warning("order", "logs errors")], {}, ["requests"])
+    said = list(lines(report, everything=True))
+    assert said[0] == "health unknown: there are no metrics of requests"
+    assert "nothing was found to be broken" not in said
+    assert (status(report, monitored=True), status(report, monitored=False)) == (2, 0)
+    finding = {"severity": "warning", "where": "order", "what": "logs errors", "runbook": ""}
+    assert document(report) == {"findings": [finding], "overdue": {}, "unmeasured": ["requests"]}
+
+
+async def test_effects_are_a_symptom_while_several_wait_and_none_succeeds(connect):
+    sql = await connect()
+
+    async def causes_after(count, outcome):
+        await sql.execute(EFFECTS, count, outcome)
+        return [each.cause async for each in progress.effects("notification", sql) if isinstance(each, Symptom)]
+
+    assert await causes_after(1, "550 no\nmore") == []
+    assert await causes_after(20_000, None) == ["550 no"]
+    assert await causes_after(100, "done") == []
+
+
+@pytest.mark.parametrize("wrong", ["SELECT 1", {"x": ""}, {"notification": "SELEC"}, {"notification": "SELECT 1"}])
+async def test_a_wrong_declaration_of_symptoms_is_named(connect, monkeypatch, wrong):
+    monkeypatch.setattr(project, "PROJECT", SimpleNamespace(module=lambda _: SimpleNamespace(SYMPTOMS=wrong)))
+    with pytest.raises(DeclarationError, match=r"doctor\.py: SYMPTOMS"):
+        await anext(project.symptoms({"notification": await connect()}))
+
+
+@pytest.mark.parametrize("held", ["BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1", "BEGIN; SELECT txid_current()"])
+async def test_an_unprivileged_role_times_a_snapshot_and_names_its_session(connect, held):
+    sql, forgotten, age = await connect(), await connect(), SnapshotAge(iter(range(0, 9000, 400)).__next__)
+    await sql.execute("SET ROLE pg_signal_backend")  # any role without pg_read_all_stats
+
+    async def seconds():
+        return [age.seconds(await sql.fetchval(OLDEST_XMIN)) for _ in range(2)][-1]
+
+    await forgotten.execute(held)
+    assert await seconds() == 0
+    await sql.execute(WRITES)
+    assert await seconds() == 400
+    [finding] = await snapshots.findings(None, {"a": sql, "b": sql}, {"a": 70, "b": 400})
+    assert finding.severity is Severity.BROKEN
+    assert finding.what.startswith(f"session {forgotten.get_server_pid()} (")
+    await forgotten.execute("ROLLBACK")
+    assert await seconds() == 0
+
+
+async def test_a_base_backup_holds_no_snapshot(connect):
+    sql, backup = await connect(), await connect()
+    await backup.execute("SELECT pg_backup_start('as pgBackRest does', true)")
+    await sql.execute(WRITES)
+    assert await sql.fetchval(OLDEST_XMIN) is None
