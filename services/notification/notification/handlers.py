@@ -63,4 +63,4 @@ async def _notify(
             currency=event.currency,
             reason=reason,
         )
-        request(changes, notification, mail)
+        request(changes, notification, mail, tenant=event.customer)

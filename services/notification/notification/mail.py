@@ -14,7 +14,7 @@ from typing import Self
 
 import aiosmtplib
 
-from chassis.effects import RetryableError, Unanswered
+from chassis.effects import RateLimitedError, RetryableError, Unanswered
 from chassis.runtime import NotOfferedError
 from chassis.values import printable
 from notification.message import Mail
@@ -202,12 +202,12 @@ class Mailer:
 
 
 def _error(cause: Cause, code: int, message: str) -> RetryableError:
-    """The error for a reply that is not final. The circuit breaker counts those that may concern all mails."""
+    """The error for a reply that is not final. The circuit breaker counts rejections that may concern all mails."""
     if code < REFUSAL:
         return RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
     reason = f"the mail server replied {code} {printable(message)}"
     if cause is Cause.RATE:
-        return RetryableError(reason)
+        return RateLimitedError(reason)
     if cause is Cause.SENDER:
         return RejectedError(f"{reason}: set QS_SMTP_TLS and QS_SMTP_USER" if code == NOT_LOGGED_IN else reason)
     return DeferredError(reason, alive=cause is Cause.EMAIL)

@@ -73,7 +73,7 @@ async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
             notification = await transaction.locked(Notification, row.id)
             if notification and notification.apply(ResendRequested(), transaction):
                 transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
-                request(transaction, notification, _effect(row))
+                request(transaction, notification, _effect(row), tenant=notification.customer)
                 results[row.id] = QUEUED
     return results
 

@@ -10,7 +10,7 @@ from uuid import UUID
 
 import pytest
 
-from chassis.effects import RetryableError, Unanswered, effect_guard
+from chassis.effects import RateLimitedError, RetryableError, Unanswered, effect_guard
 from chassis.effects.performer import EffectSettings
 from chassis.testing import attempt_at, uuid7
 from notification import needs
@@ -131,12 +131,17 @@ async def test_a_connection_that_is_over_a_limit_at_the_recipient_is_replaced(to
     assert server.connections == 2
 
 
-async def test_a_throttled_sender_counts_for_the_circuit_breaker(to):
-    server = Scripted()
-    server.limit, server.over_limit = 0, b"450 4.7.1 too much mail"
-    with pytest.raises(RetryableError, match="too much mail") as raised:
-        await (await to(server)).send(MAIL)
-    assert not raised.value.alive
+@pytest.mark.parametrize(
+    ("step", "reply"),
+    [
+        ("sender", "450 4.7.1 too much mail"),
+        ("message", "432 4.3.2 Concurrent connections limit exceeded."),
+        ("message", "454 Throttling failure: Maximum sending rate exceeded"),
+    ],
+)
+async def test_throttling_slows_all_emails_down(to, step, reply):
+    with pytest.raises(RateLimitedError, match=reply):
+        await perform(await to(replying(step, reply)))
 
 
 def replying(step, reply):

@@ -7,12 +7,14 @@ from typing import get_args
 from uuid import UUID
 
 import pytest
+from prometheus_client import REGISTRY
 
 import notification.events
 from chassis.data import ParkError, Transaction
 from chassis.effects import Effect, EffectSettings, effect_guard
 from chassis.messaging import Event
 from chassis.testing import attempt_at, deliver, emitted, events_of, requests, settle, uuid7
+from notification import metrics
 from notification.effects import MailSender, SendMail
 from notification.events import MailAccepted, MailRefused, OrderCancelled, OrderConfirmed, PaymentRefunded
 from notification.handlers import KINDS, consumer
@@ -100,6 +102,15 @@ async def test_each_pair_does_what_the_table_says(transaction: Transaction, stat
     assert [type(request.effect) for request in requests(transaction)] == effects
     assert [emission.type for emission in emitted(transaction)] == types
     assert (row.reason == REFUSAL) == ((state, event) == ("waiting", MailRefused))
+
+
+@pytest.mark.parametrize(("outcome", "result"), [(MailAccepted, "sent"), (MailRefused, "failed")])
+async def test_an_outcome_is_counted(transaction: Transaction, outcome: type, result: str) -> None:
+    order_id, before = uuid7(), REGISTRY.get_sample_value("emails_total", {"result": result})
+    await given(transaction, order_id, "order_confirmed", "waiting")
+    await when(transaction, order_id, outcome)
+    metrics.count(transaction)
+    assert REGISTRY.get_sample_value("emails_total", {"result": result}) == before + 1
 
 
 def test_the_table_is_total() -> None:
