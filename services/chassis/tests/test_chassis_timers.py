@@ -13,7 +13,7 @@ from chassis.data.ids import uuid7
 from chassis.messaging import emit
 from chassis.runtime import Shared
 from chassis.timers import Timer, Timers, cancel, metrics, schedule
-from chassis.timers.firing import BATCH, DUE
+from chassis.timers.firing import BATCH, DUE, MAX_FAILURES
 from chassis.timers.table import StoredTimer
 
 NOW, HOUR = timedelta(0), timedelta(hours=1)
@@ -182,6 +182,26 @@ async def test_one_timer_that_fails_is_retried_later_and_holds_no_other_up(clock
     await clock.step()
     await clock.timers._sample()
     assert (await clock.rung(), metrics.TIMERS_OVERDUE._value.get()) == (["a", "b", fault], 0)
+
+
+async def test_a_new_timer_and_a_first_retry_come_before_many_timers_that_keep_failing(clock):
+    await clock.set(*[Ring(word="raise")] * 1000, after=-HOUR)
+    await clock.sql.execute("UPDATE timers SET next_attempt_at = now()")
+    await clock.set(Ring(word="retried"))
+    await clock.sql.execute("UPDATE timers SET error = 'failed'")
+    await clock.set(Ring(word="new"))
+    assert await clock.step()
+    assert (await clock.rung(), clock.calls["raise"]) == (["new", "retried"], MAX_FAILURES)
+
+
+async def test_the_timers_of_a_row_keep_their_sequence_when_they_overtake_failing_ones(clock):
+    await clock.set(*[Ring(word="raise")] * 20, after=-HOUR)
+    [id_] = await clock.set(Ring())
+    async with clock.database.transaction("consumer") as transaction:
+        schedule(transaction, await transaction.locked(Thing, id_), Other(), after=NOW)
+    for _ in range(2):
+        await clock.step()
+    assert await clock.rung() == ["ok", "other"]
 
 
 async def test_the_first_retry_comes_soon_however_late_the_timer_is_and_later_ones_back_off(clock):

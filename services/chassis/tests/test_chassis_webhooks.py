@@ -391,6 +391,7 @@ async def test_stalled_deliveries_leave_connections_for_other_requests(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(route, "HANDLE_SECONDS", 120)
+    monkeypatch.setattr(route.Slots, "slice_seconds", 120)
     async with site.sql.transaction():
         await site.sql.execute("SELECT pg_advisory_xact_lock(7)")
         body = body_of("held")
@@ -413,3 +414,22 @@ async def test_a_handler_that_hangs_is_cancelled(site: Site, monkeypatch: pytest
     site.acts = []
     assert await site.written() == 0
     assert await site.post(body) == (200, "handled")
+
+
+async def test_if_all_deliveries_are_slow_the_oldest_complete_and_no_slot_is_lost() -> None:
+    slots, go_on = route.Slots(2), asyncio.Event()
+    slots.slice_seconds = 0.001
+
+    async def deliver() -> None:
+        async with slots.slot(uuid7()):
+            await go_on.wait()
+
+    for _ in range(2):
+        go_on.clear()
+        oldest, preempted, last, cancelled, newest = (asyncio.create_task(deliver()) for _ in range(5))
+        await asyncio.sleep(0)
+        cancelled.cancel()
+        errors = await asyncio.gather(preempted, newest, return_exceptions=True)
+        assert [type(error) for error in errors] == [TimeoutError] * 2
+        go_on.set()
+        await asyncio.gather(oldest, last)

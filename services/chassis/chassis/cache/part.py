@@ -6,34 +6,38 @@ idea of the outbox. It has its own table because only the service's cache needs 
 not age while only Redis is unavailable: its age makes the service shed load.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from fastapi import Depends, Request
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.cache import metrics
 from chassis.cache.cache import CachedRows, CacheReader
-from chassis.cache.redis import Redis
+from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Changes, Database, Transaction
 from chassis.data.cluster import TIMELINE
 from chassis.data.reading import Reads
 from chassis.http.routes import shared_of
 from chassis.runtime import Loop, Looping, Shared
+from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import age_seconds, preset
 
 POLL_SECONDS = 1.0  # finds changes of processes that died before announcing them
 BATCH = 100
+PROBE = "!probe"  # a key for a tombstone that is older than every entry, and so invalidates nothing
 
 NOTE = text("""
     INSERT INTO invalidations (cache, key, version) VALUES (:cache, :key, :version)
     ON CONFLICT (cache, key) DO UPDATE SET version = excluded.version, created_at = excluded.created_at
 """)
-# Rows of other caches are left to the release that has them.
-NOTED = text(
-    f"SELECT cache, key, version, created_at, {TIMELINE} AS timeline"  # noqa: S608  a constant of the code
-    " FROM invalidations WHERE cache = ANY(CAST(:known AS text[])) ORDER BY created_at LIMIT :batch"
-)
+# Rows of other caches are left to the release that has them. The newest come first: the entries of old ones expire.
+NOTED = text(f"""
+    SELECT cache, key, version, created_at, {TIMELINE} AS timeline FROM invalidations
+    WHERE cache = ANY(CAST(:known AS text[])) AND (cache, key, version) NOT IN (
+        SELECT * FROM unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[])))
+    ORDER BY created_at DESC LIMIT :batch
+""")  # noqa: S608  a constant of the code
 # It does not wait for the standby. If the deletion is lost in a failover, the change is announced twice.
 TOLD = text("""
     DELETE FROM invalidations AS noted USING set_config('synchronous_commit', 'off', true),
@@ -58,11 +62,12 @@ async def invalidate(session: Transaction, cache: str, key: str, version: int) -
 
 
 class Announcer:
-    """Invalidates the cache entries of changed rows."""
+    """Invalidates the cache entries of changed rows. A change that fails while Redis works is retried last."""
 
     def __init__(self, database: Database, caches: Mapping[str, CacheReader]) -> None:
         self._database = database
         self._caches = caches
+        self._failed: dict[tuple[str, str], Row[Any]] = {}  # by cache and key; the next to be retried is the first
         self.announcing = Loop("announcing to the cache", self.announce, POLL_SECONDS)
         database.listeners.append(self._wake)
 
@@ -72,15 +77,37 @@ class Announcer:
 
     async def announce(self) -> bool:
         """Announce a batch of changes. Returns whether there may be more. After a `RedisAwayError` none is lost."""
-        rows = await self._database.poll(NOTED, {"known": list(self._caches), "batch": BATCH})
-        for row in rows:
-            await self._caches[row.cache].announce(row.key, row.version, row.timeline)
-            metrics.CACHE_INVALIDATION_AGE.labels(row.cache).observe(age_seconds(row.created_at))
-        if rows:
-            columns = {f"{name}s": [getattr(row, name) for row in rows] for name in ("cache", "key", "version")}
+        failed = [*self._failed.values()]
+        new = await self._database.poll(NOTED, {"known": list(self._caches), "batch": BATCH, **_columns(failed)})
+        changed = {(row.cache, row.key) for row in new}
+        announced = []
+        for row in [*new, *(row for row in failed if (row.cache, row.key) not in changed)][:BATCH]:
+            if not await self._attempt(row):
+                break  # each failure may cost a timeout, and newer changes may have come
+            announced.append(row)
+        if announced:
             async with self._database.transaction("announcer") as transaction:
-                await transaction.execute(TOLD, columns)
-        return len(rows) == BATCH
+                await transaction.execute(TOLD, _columns(announced))
+        return len(announced) < len(new) or len(announced) == BATCH
+
+    async def _attempt(self, row: Row[Any]) -> bool:
+        """Announce one change, and return whether it succeeded. Raises `RedisAwayError` if another key fails, too."""
+        cache, before = self._caches[row.cache], self._failed.pop((row.cache, row.key), None)
+        try:
+            await cache.announce(row.key, row.version, row.timeline)
+        except RedisAwayError as error:
+            await cache.entries.bury(PROBE, 0, 0)  # its success also keeps the circuit breaker closed
+            self._failed[row.cache, row.key] = row
+            if before is None:
+                fields = {"cache": row.cache, "key": row.key, "error": str(error)}
+                get_logger().warning("an invalidation failed, and will be retried", **fields)
+            return False
+        metrics.CACHE_INVALIDATION_AGE.labels(row.cache).observe(age_seconds(row.created_at))
+        return True
+
+
+def _columns(rows: Collection[Row[Any]]) -> dict[str, list[Any]]:
+    return {f"{name}s": [getattr(row, name) for row in rows] for name in ("cache", "key", "version")}
 
 
 class Readers(dict[str, CacheReader]):

@@ -3,6 +3,9 @@
 A row is locked before its timer, as in every transaction that schedules or cancels one. So a timer takes effect once,
 and never after it was cancelled or postponed. A timer whose handler fails is retried with a backoff, and the others go
 on (`chassis.data.isolation`).
+
+Each failure costs time, and a handler that hangs costs its timeout. So a batch ends after a few failures, and while
+timers fail, three batches take turns: the oldest untried timers, the newest ones, and retries.
 """
 
 import asyncio
@@ -11,7 +14,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, text
+from sqlalchemy import Row, TextClause, text
 
 from chassis.data import Cause, Database, Transaction
 from chassis.data.aggregate import Aggregate
@@ -23,17 +26,28 @@ from chassis.telemetry import bound, get_logger, tracing
 from chassis.timers.scheduling import Schedule, Timer
 
 BATCH = 100
+MAX_FAILURES = 2  # of a batch
 
 Key = tuple[UUID, str]  # a row's id, and a kind
 Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awaitable[None]]]]
 
 ANY = text("SELECT true FROM timers LIMIT 1")
-DUE = text("""
-    SELECT due.aggregate_id, wanted.kind FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
-        SELECT aggregate_id, next_attempt_at FROM timers WHERE timers.kind = wanted.kind AND next_attempt_at <= now()
-        ORDER BY next_attempt_at LIMIT :batch) AS due
-    ORDER BY next_attempt_at LIMIT :batch
-""")
+SELECT = """
+    SELECT due.aggregate_id, wanted.kind, error IS NOT NULL AS failed
+    FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
+        SELECT aggregate_id, due_at, next_attempt_at, error FROM timers
+        WHERE timers.kind = wanted.kind AND next_attempt_at <= now() AND {condition}
+        ORDER BY {first} LIMIT :batch) AS due
+    ORDER BY {first} LIMIT :batch
+"""
+FIRST_OF_ROW = """NOT EXISTS (
+    SELECT FROM timers AS earlier WHERE earlier.aggregate_id = timers.aggregate_id AND earlier.error IS NULL
+      AND earlier.next_attempt_at < timers.next_attempt_at OFFSET 0)"""  # the OFFSET keeps it a lookup by key
+DUE = text(SELECT.format(condition="true", first="next_attempt_at"))
+OLDEST = text(SELECT.format(condition="error IS NULL", first="next_attempt_at"))
+NEWEST = text(SELECT.format(condition=f"error IS NULL AND {FIRST_OF_ROW}", first="next_attempt_at DESC"))
+# A timer that has only met a lock comes before those that have been failing for long.
+RETRIES = text(SELECT.format(condition="error IS NOT NULL", first="next_attempt_at - due_at"))
 # All instances find the same timers. One at a time fires them, so that none waits for the rows of another.
 TURN = text("SELECT pg_try_advisory_xact_lock(hashtext('timers'), hashtext(:names)) AS ours, now() AS now")
 THESE = """
@@ -50,11 +64,16 @@ POSTPONE = text(f"""
         greatest(CASE WHEN error IS NOT NULL THEN (now() - due_at) / 2 END, make_interval(secs => :least)),
         make_interval(secs => :most))
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
+    RETURNING true
 """)  # noqa: S608  a constant of this module
 ADVANCE = text("""
     WITH advanced AS (UPDATE timers SET next_attempt_at = next_attempt_at - make_interval(secs => :seconds))
     SELECT now()
 """)
+
+
+class TooManyFailuresError(Exception):
+    """Ends a batch. Its remaining timers stay due."""
 
 
 class Firing:
@@ -73,8 +92,23 @@ class Firing:
         """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used."""
         if not await database.poll(ANY):
             return False
-        due = [(id_, kind) for id_, kind in await database.fetch(DUE, {"kinds": [*self._handlers], "batch": BATCH})]
-        ours = True
+        due = await self._select(database, DUE)
+        retries = any(timer.failed for timer in due)
+        more, cut_short = await self._batch(database, await self._select(database, OLDEST) if retries else due)
+        if cut_short:
+            await self._batch(database, await self._select(database, NEWEST))
+        if retries or cut_short:
+            more_retries, _ = await self._batch(database, await self._select(database, RETRIES))
+            return more or more_retries
+        return more
+
+    async def _select(self, database: Database, statement: TextClause) -> Sequence[Row[Any]]:
+        return await database.fetch(statement, {"kinds": [*self._handlers], "batch": BATCH})
+
+    async def _batch(self, database: Database, timers: Sequence[Row[Any]]) -> tuple[bool, bool]:
+        """Fire these timers. Returns whether there may be more, and whether failures have cut the batch short."""
+        due = [(timer.aggregate_id, timer.kind) for timer in timers]
+        ours, failures = True, 0
 
         async def commit(keys: Sequence[Key], progress: Progress) -> None:
             nonlocal ours
@@ -85,13 +119,20 @@ class Firing:
                     await self._fire(transaction, keys, progress)
 
         async def postpone(key: Key, error: Exception) -> None:
+            nonlocal failures
             reason = described(error)
             limits = {"least": self.min_backoff_seconds, "most": self.max_backoff_seconds}
-            await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
+            postponed = await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
             get_logger().error("a timer failed, and will be retried", row=key[0], timer=key[1], error=reason)
+            failures += len(postponed)  # a locked timer keeps its place, and would cut every batch short
+            if failures == MAX_FAILURES:
+                raise TooManyFailuresError
 
-        await isolating(due, commit, postpone, outage_seconds=database.patience_seconds, limit=self._limit)
-        return ours and len(due) == BATCH
+        try:
+            await isolating(due, commit, postpone, outage_seconds=database.patience_seconds, limit=self._limit)
+        except TooManyFailuresError:
+            return True, True
+        return ours and len(due) == BATCH, False
 
     async def _fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:
         """Fire those of these timers that are still due, in order. Returns them. Raises what a handler raises."""
@@ -115,7 +156,7 @@ class Firing:
         transaction.state(Schedule).all.clear()
         [[transaction.now]] = await transaction.execute(ADVANCE, {"seconds": by.total_seconds()})
         fired = []
-        for id_, kind in await transaction.execute(DUE, {"kinds": [*self._handlers], "batch": BATCH}):
+        for id_, kind, _ in await transaction.execute(DUE, {"kinds": [*self._handlers], "batch": BATCH}):
             await transaction.rows.refresh()
             fired += await self._fire(transaction, [(id_, kind)], Progress())
         return [kind for _, kind in fired]

@@ -29,6 +29,7 @@ from chassis.values import printable
 from chassis.webhooks import inbox, metrics
 from chassis.webhooks.senders import Delivery, Sender, SignatureError
 from chassis.webhooks.settings import WebhookSettings
+from chassis.webhooks.slots import Slots
 
 Handler = Callable[[Delivery, Transaction], Awaitable[None]]
 
@@ -72,7 +73,7 @@ class Receiver:
         self._settings = settings
         self._sender = sender
         self._handle = handle
-        self._slots = asyncio.Semaphore(CONCURRENCY)
+        self._slots = Slots(CONCURRENCY)
         self._subjects = WeakValueDictionary[UUID, asyncio.Lock]()
         preset(metrics.WEBHOOKS_TOTAL, [sender.name], metrics.RESULTS)
 
@@ -105,7 +106,7 @@ class Receiver:
             # Deliveries of one subject would wait for each other in the database, each with a connection.
             turn = self._subjects.setdefault(delivery.subject, asyncio.Lock())
             try:
-                async with asyncio.timeout(HANDLE_SECONDS), turn, self._slots:
+                async with asyncio.timeout(HANDLE_SECONDS), turn, self._slots.slot(delivery.subject):
                     return await self._commit(request, id_, delivery)
             except (DomainError, HTTPException, IntegrityError) as error:
                 if isinstance(error, DomainError) and error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
