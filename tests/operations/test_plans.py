@@ -20,6 +20,7 @@ from sqlalchemy.dialects.postgresql import asyncpg
 from sqlalchemy.sql import Executable
 
 from chassis.data import Database
+from chassis.effects import leases
 from chassis.messaging.publishing import relay
 from chassis.timers.table import StoredTimer
 
@@ -83,6 +84,7 @@ NAMED = {
     "currency": "EUR",
     "age": 0,  # as if the tables had grown over days; otherwise the result depends on how fast this test is
     "room": 32,
+    "before_seq": 10**9,
     "batch": 100,
     "last": 20,
     "kind": "x",
@@ -117,7 +119,10 @@ def statements(*packages: str) -> Iterator[tuple[str, ClauseElement]]:
                 continue  # importing these runs something
             for name, held in vars(importlib.import_module(found.name)).items():
                 for each in held if isinstance(held, tuple) else (held,):
-                    if isinstance(each, str) and each.lstrip().startswith(("INSERT INTO", "UPDATE")):
+                    if each is leases.LEASE:  # a template; test_chassis_effect_isolation.py fills the other lanes
+                        for newest in (False, True):
+                            yield f"LEASE {newest=}", leases._lease_statement(leases.Lane.NEW, newest_first=newest)
+                    elif isinstance(each, str) and each.lstrip().startswith(("INSERT INTO", "UPDATE")):
                         yield f"{found.name}.{name}", text(each)
                     elif isinstance(each, ClauseElement) and isinstance(each, Executable) and each not in known:
                         known.add(each)

@@ -140,7 +140,7 @@ async def _drop(arguments: argparse.Namespace, database: Database) -> None:
             f" see quicksand outbox list {arguments.service}"
         )
     for row in rows:
-        print(f"{row.type} {row.id} of {row.subject}")
+        print(f"{row.type} {row.id} of {row.subject}: {row.reason}")
     print(f"{len(rows)} {'would be dropped' if arguments.dry_run else 'dropped'}")
 
 

@@ -21,17 +21,19 @@ EMAIL_STATUS = {
     "recipient": re.compile(r"1\.([0-46]|10)|2\.[0-4]|6\.7"),
     "message": re.compile(r"1\.([1-46]|10)|2\.3|3\.4|6\.\d+"),  # not 2.2: here the full mailbox is the sender's
 }
+CERTAIN = {("recipient", "1.1"), ("message", "3.4")}  # no such mailbox, and too large
 
 NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[\w-]+)+")  # addresses and domains, which may contain any word
 THROTTLING = re.compile(r"concurrent|(sending|submission) rate|rate.?limit|too much mail|too many connections")
 SENDER_WORDS = re.compile(
     r"sender|from address|sendas|not verified|authenticat|client host|helo|rcpthosts|daily|sending|submissionquota"
-    r"|relay(?! recipient table)"
+    r"|relay(?! recipient table)|\bauth\b|starttls"
 )
 ADDRESS_WORDS = re.compile(r"need fully-qualified address|local address contains|illegal address")
+# Without a status code, these may be about the account or the sending host.
 LIMITS = re.compile(
-    r"quota|limit|too many|denied|blocked|suspended"
-)  # without a status code, they may be the account's
+    r"quota|limit|exceeded|too many|denied|block|suspended|black ?list|listed|spam|policy|prohibit|reputation"
+)
 
 
 class Cause(Enum):
@@ -49,6 +51,8 @@ def classify(step: Step, code: int, text: str) -> Cause:
     words = NAMES.sub("", text.lower())
     if code < PERMANENT and THROTTLING.search(words):
         return Cause.RATE
+    if (step, status) in CERTAIN and "sender" not in words:
+        return Cause.EMAIL
     if step == "sender" or code in SESSION_CODES or SENDER_STATUS.fullmatch(status) or SENDER_WORDS.search(words):
         return Cause.SENDER
     if code < PERMANENT or ADDRESS_WORDS.search(words):

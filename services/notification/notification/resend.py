@@ -34,7 +34,8 @@ FAILED = text("""
             CAST(payload AS text) AS payload, correlation_id, causation_id,
             failed.kind = 'order_confirmed' AND EXISTS (
                 SELECT FROM notifications WHERE order_id = failed.order_id AND kind = 'order_cancelled') AS outdated
-        FROM notifications AS failed LEFT JOIN effects ON aggregate_id = failed.id AND effects.kind = 'mail'
+        FROM notifications AS failed
+            LEFT JOIN effects ON subject = failed.order_id AND aggregate_id = failed.id AND effects.kind = 'mail'
         WHERE status = 'failed' AND strpos(failed.reason, :reason) > 0
           AND (CAST(:order_id AS uuid) IS NULL OR order_id = :order_id)
         ORDER BY failed.id, seq DESC) AS latest

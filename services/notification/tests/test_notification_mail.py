@@ -167,16 +167,23 @@ OF_SENDER = [
     ("recipient", "554 5.7.1 <c@mail.example>: Relay access denied"),
     ("recipient", "454 4.7.1 <c@mail.example>: Relay access denied"),
     ("recipient", "550 relay not permitted"),
+    ("recipient", "550 SMTP AUTH is required"),
+    ("recipient", "550 STARTTLS required"),
 ]
 AMBIGUOUS = [
     ("recipient", "554 5.7.1 <c@mail.example>: Recipient address rejected: Access denied"),
     ("recipient", "550 hourly quota exceeded"),
+    ("recipient", "550 the domain has exceeded its emails per hour"),
+    ("recipient", "550 your host is in a black list"),
+    ("recipient", "550 Administrative prohibition"),
     ("message", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException"),
     ("message", "554 Access denied: User u is not authorized to perform ses:SendRawEmail on resource r"),
     ("message", "550 5.7.1 looks like spam"),
 ]
 OF_EMAIL = [
     ("recipient", "550 5.1.1 <c@mail.example>: Recipient address rejected: User unknown in relay recipient table"),
+    ("recipient", "550 5.1.1 unknown; check the address before sending again"),
+    ("message", "552 5.3.4 size exceeds the sending limit"),
     ("recipient", "550 5.1.1 <sender@relay.example>: no such user at relay.example"),
     ("recipient", "504 5.5.2 <c@mail>: Recipient address rejected: need fully-qualified address"),
     ("recipient", "501 5.1.3 Invalid address"),

@@ -18,6 +18,7 @@ OTHER_SENSES = re.compile(
             r"\b_provider\b|(?:Tracer|Logger)Provider|credential_?provider|itertools import .*product|\bproduct\(",
             r"\"parallelism\": 1, \"order\"|\b(?:prometheus|alertmanager)_notifications?_|RENAME customer",
             r"^providers:$",  # a key of Grafana's provisioning
+            r"^from email\.utils import",  # the standard library's parser of HTTP dates
             # An alert's severity.
             r"severity\W{1,5}ticket|\bpage\W{1,4}(?:or )?ticket|\b(?:a|the) ticket\b|[\"`]ticket[\"`]",
         )

@@ -93,7 +93,7 @@ class Dependency:
         if isinstance(error, RateLimitedError):
             self._rate_limited.inc()
             self.throttle.discount(began)
-            if self.failing.is_representative(attempt):  # providers also limit the calls for one object or account
+            if self.failing.is_representative(attempt):  # there are also limits for one object or account
                 self.throttle.slow_down(began, error.pause_seconds)
             self.failing.failed(attempt, began, blames_kind=False)
         elif isinstance(error, RetryableError) and error.alive:

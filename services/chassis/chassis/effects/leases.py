@@ -79,7 +79,7 @@ LEASE = """
     WHERE id = ANY(ARRAY(
         SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (name), LATERAL (
             SELECT id, seq FROM effects AS due
-            WHERE open AND kind = wanted.name AND seq < :before AND (:with_background OR NOT background)
+            WHERE open AND kind = wanted.name AND seq < :before_seq AND (:with_background OR NOT background)
               AND {condition}
               AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
                   done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
@@ -157,7 +157,7 @@ async def lease(
         "kinds": kinds,
         "room": room,
         "lease": seconds,
-        "before": selection.before,
+        "before_seq": selection.before,
         "with_background": selection.with_background,
         "tenant_kinds": [kind for kind, _ in selection.failing_tenants],
         "tenants": [tenant for _, tenant in selection.failing_tenants],

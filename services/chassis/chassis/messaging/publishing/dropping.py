@@ -9,10 +9,11 @@ from sqlalchemy import Row, text
 from chassis.data import Database
 from chassis.messaging.publishing.locks import AWAIT_PASSES
 
-# A blocked subject's first unpublished event is the rejected one.
+# A blocked subject's first unpublished event is the rejected one. `IS TRUE` keeps the planner from reading the whole
+# index of unpublished events for each subject.
 REJECTED = text("""
-    SELECT event.id, event.type, blocked.subject FROM outbox_blocked AS blocked, LATERAL (
-        SELECT id, type, seq FROM outbox WHERE outbox.subject = blocked.subject AND published_at IS NULL
+    SELECT event.id, event.type, blocked.subject, blocked.reason FROM outbox_blocked AS blocked, LATERAL (
+        SELECT id, type, seq FROM outbox WHERE outbox.subject = blocked.subject AND (published_at IS NULL) IS TRUE
         ORDER BY seq LIMIT 1) AS event
     WHERE CAST(:id AS uuid) IN (event.id, blocked.subject) OR event.type = :type
     ORDER BY event.seq
@@ -26,9 +27,9 @@ DROP = text("""
 async def drop(
     database: Database, *, id_: UUID | None = None, type_: str | None = None, dry_run: bool = False
 ) -> Sequence[Row[Any]]:
-    """Delete the rejected event with this id or subject, or all of this type. Returns their ids, types and subjects.
+    """Delete the rejected event with this id or subject, or all of this type. Returns them, with the reasons.
 
-    Events that only wait, behind a rejected one or for the broker, are never deleted.
+    Only the first event of a blocked subject is deleted, whatever has blocked it.
     """
     chosen = {"id": id_, "type": type_}
     if dry_run:
