@@ -34,6 +34,7 @@ READ_ALL = {
     "UP_TO": "a person replays what is parked",
     "PUBLISHED": "a person republishes a time",
     "MAKE_DUE": "once, when a dependency has recovered",
+    "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
     "BOOKED": "a whole day",

@@ -46,7 +46,7 @@ FIRST_OF_ROW = """NOT EXISTS (
 DUE = text(SELECT.format(condition="true", first="next_attempt_at"))
 OLDEST = text(SELECT.format(condition="error IS NULL", first="next_attempt_at"))
 NEWEST = text(SELECT.format(condition=f"error IS NULL AND {FIRST_OF_ROW}", first="next_attempt_at DESC"))
-# A timer that has only met a lock comes before those that have been failing for long.
+# A timer that has only met a lock comes before those that have been failing for long. It reads all due timers.
 RETRIES = text(SELECT.format(condition="error IS NOT NULL", first="next_attempt_at - due_at"))
 # All instances find the same timers. One at a time fires them, so that none waits for the rows of another.
 TURN = text("SELECT pg_try_advisory_xact_lock(hashtext('timers'), hashtext(:names)) AS ours, now() AS now")
@@ -86,6 +86,7 @@ class Firing:
         self._aggregate = aggregate
         self._handlers = handlers
         self._limit = BatchLimit()
+        self._failing = True  # in the last step; after a repair, a backlog drains without `RETRIES`
         self.timeout_seconds = timeout_seconds
 
     async def step(self, database: Database) -> bool:
@@ -93,7 +94,8 @@ class Firing:
         if not await database.poll(ANY):
             return False
         due = await self._select(database, DUE)
-        retries = any(timer.failed for timer in due)
+        retries = self._failing and any(timer.failed for timer in due)
+        self._failing = False
         more, cut_short = await self._batch(database, await self._select(database, OLDEST) if retries else due)
         if cut_short:
             await self._batch(database, await self._select(database, NEWEST))
@@ -120,7 +122,7 @@ class Firing:
 
         async def postpone(key: Key, error: Exception) -> None:
             nonlocal failures
-            reason = described(error)
+            reason, self._failing = described(error), True
             limits = {"least": self.min_backoff_seconds, "most": self.max_backoff_seconds}
             postponed = await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
             get_logger().error("a timer failed, and will be retried", row=key[0], timer=key[1], error=reason)

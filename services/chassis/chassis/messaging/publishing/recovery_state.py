@@ -3,7 +3,7 @@
 Without the row, no marker was ever written, and none can be lost. `lost_at` is when the last loss was noticed. `cursor`
 is the highest id that may be stale, or NULL when none is left.
 
-Instances without the migration `0001_relay_recovery` keep this state in a row of `idempotency`, and may run beside
+Instances without the migration `0004_relay_recovery` keep this state in a row of `idempotency`, and may run beside
 these. So each statement has a part `former`: both rows are written, and the former one counts while it exists. A
 contract migration copies that row once more and deletes it. Then those parts can go.
 """

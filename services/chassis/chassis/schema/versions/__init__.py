@@ -1,4 +1,4 @@
-"""The migrations of the chassis' own tables: one module for each, such as `0001_retry_state.py`.
+"""The migrations of the chassis' own tables: one module for each, such as `0002_retry_state.py`.
 
     STATEMENTS = ("ALTER TABLE parked ADD COLUMN note text",)  # one SQL statement in each string
 
@@ -6,5 +6,5 @@ Missing ones are applied sorted by name. Independent ones may have the same numb
 begins with `chassis_`, because a service may use any other. A merged migration is never edited or renamed.
 
 All older code must work with a migration (expand), unless it names one that the code must have (contract):
-`COMPATIBLE_FROM = "0001_retry_state"`.
+`COMPATIBLE_FROM = "0002_retry_state"`.
 """
