@@ -1,21 +1,30 @@
 """What the released versions have stored opens with today's code, whole, and what was half-way comes to its end."""
 
+import asyncio
 import json
 import os
 import shutil
 import subprocess
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
 from aiohttp import ClientSession
 
+from faults.byhand import ByHand
+from faults.load import Load
+from outside.recording import RecordingShop
+from outside.release import Release
 from outside.shop import Shop
+from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
+from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import alone
 from quicksand.runtimes.native import Stack, StackError, free_base, services
 from released import asynchronous
+from released.dump import STORES
 from released.orders import DATABASES, ENDS
 from released.restore import restore, send
 
@@ -98,6 +107,45 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
     command(own_stack, "quicksand.verify", "--wait", str(WAIT_SECONDS), "--stack", own_stack.name)
     ends = own_stack.sql("SELECT customer, status, reason FROM orders", "orders").split()
     assert set(ends) == expected
+
+
+@pytest.mark.long
+async def test_the_last_release_serves_while_its_databases_are_migrated(
+    own_stack: Stack, session: ClientSession, tmp_path: Path
+) -> None:
+    release = Release(tmp_path, RELEASES[-1].commit)
+    restore(own_stack, RELEASED[0])
+    instances = []
+    for name in DATABASES:
+        release.migrate(own_stack, name)
+        variables = release.variables(own_stack, name) | {"PYTHONPATH": release.code("chassis", name)}
+        instances.append(ByHand(own_stack, name, variables=variables))
+    for name in STORES:
+        own_stack.start(name)
+    shop = RecordingShop(session, own_stack.url("edge"), Tokens.load(own_stack.name))
+    load = Load(shop, tmp_path / "told.jsonl", ["migrating"], "seed")
+
+    async def more_orders() -> None:
+        wanted = len(load.accepted) + 20
+        await eventually(lambda: asyncio.sleep(0, len(load.accepted) >= wanted), bool)
+
+    try:
+        await asyncio.gather(*(instance.start() for instance in instances))
+        await send(own_stack, RELEASED[0])
+        await shop.stock_up(100_000, sku="migrating")
+        async with load.closed_loop(8), asyncio.TaskGroup() as group:
+            group.create_task(load.run(100_000, 20, {"tok_ok": 1}))
+            await more_orders()
+            for name in DATABASES:
+                job = partial(services.migrate, own_stack.layout, own_stack.plan, name, while_serving=True)
+                assert await asyncio.to_thread(job) == ""
+            await more_orders()
+            load.stop()
+        assert set(load.answers) == {202}, load.failures
+        command(own_stack, "chassis", "parked", "replay", "payment")
+        command(own_stack, "quicksand.verify", "--wait", str(WAIT_SECONDS), "--stack", own_stack.name)
+    finally:
+        await asyncio.gather(*(instance.stop() for instance in instances))
 
 
 @pytest.mark.parametrize("missing", ["COPY public.orders", "ALTER TABLE ONLY public.suspects", "GRANT SELECT ON TABLE"])

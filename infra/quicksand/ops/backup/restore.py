@@ -38,7 +38,8 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     ANALYZE handled;
     UPDATE outbox SET published_at = NULL
     WHERE type = ANY('{{{types}}}') AND published_at IS NOT NULL AND created_at >= :'since'
-      AND created_at > (SELECT at FROM heartbeat) - interval '28 days'  -- the inbox may have forgotten older ones
+      -- The inbox may have forgotten older events.
+      AND created_at > greatest((SELECT at FROM heartbeat), (SELECT max(created_at) FROM outbox)) - interval '28 days'
       AND NOT EXISTS (SELECT FROM handled WHERE handled.id = outbox.id);
     \connect postgres
 \endif
