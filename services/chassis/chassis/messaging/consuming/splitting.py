@@ -13,7 +13,8 @@ def elements(array: bytes) -> list[bytes]:
     text = array.strip()
     if not (text.startswith(b"[") and text.endswith(b"]")):
         return [array]
-    found, start, depth = [], 1, 0
+    found: list[bytes] = []
+    start, depth = 1, 0
     for token in TOKEN.finditer(text):
         depth += (token[0] in b"[{") - (token[0] in b"]}")
         if depth == 0:
