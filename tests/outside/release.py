@@ -15,7 +15,7 @@ class Release:
 
     def __init__(self, directory: Path, commit: str) -> None:
         self.directory = directory
-        release.unpack(commit, directory, ("infra", "loadtest", "services"))
+        release.unpack(commit, directory)
         package = directory / "infra" / "quicksand" / "__init__.py"
         if not package.exists():  # a namespace package would lose to today's, wherever it is on the path
             package.write_text(f"__path__.append({str(directory / 'loadtest' / 'quicksand')!r})\n")
