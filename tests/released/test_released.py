@@ -115,6 +115,7 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
 ) -> None:
     release = Release(tmp_path, RELEASES[-1].commit)
     restore(own_stack, RELEASED[0])
+    await send(own_stack, RELEASED[0])
     instances = []
     for name in DATABASES:
         release.migrate(own_stack, name)
@@ -131,7 +132,6 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
 
     try:
         await asyncio.gather(*(instance.start() for instance in instances))
-        await send(own_stack, RELEASED[0])
         await shop.stock_up(100_000, sku="migrating")
         async with load.closed_loop(8), asyncio.TaskGroup() as group:
             group.create_task(load.run(100_000, 20, {"tok_ok": 1}))
