@@ -4,6 +4,8 @@ It follows Compose's rules as far as our files use them; the test of the release
 """
 
 from collections.abc import Callable, Iterator
+from copy import deepcopy
+from functools import lru_cache
 from pathlib import Path
 from posixpath import dirname, join, normpath
 from typing import Any
@@ -67,12 +69,18 @@ def directory_of(path: str) -> str:
 def _document(read: Read, path: str) -> Row:
     """Raises `DeclarationError` for a file that is no Compose file."""
     try:
-        document = yaml.load(read(path), _Loader) or {}  # noqa: S506  it is a SafeLoader
+        document = deepcopy(parsed(read(path))) or {}
     except yaml.YAMLError as error:
         raise DeclarationError(f"{path} is not YAML: {' '.join(str(error).split())}") from None
     if not isinstance(document, dict):
         raise DeclarationError(f"{path} is no Compose file: begin it with the line services:")
     return document
+
+
+@lru_cache
+def parsed(text: str) -> Any:
+    """The document. Do not modify it: it is cached, because every service that extends a file reads it again."""
+    return yaml.load(text, _Loader)  # noqa: S506  it is a SafeLoader
 
 
 def _included(read: Read) -> Iterator[str]:

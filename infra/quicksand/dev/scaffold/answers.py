@@ -8,11 +8,9 @@ from importlib.util import find_spec
 from keyword import iskeyword
 from typing import TypedDict
 
-import yaml
-
 from chassis.messaging.payloads import written_keys
 from quicksand.base.checkout import CHECKOUT, INFRA
-from quicksand.base.compose_files import merged
+from quicksand.base.compose_files import merged, parsed
 from quicksand.base.errors import StackError
 from quicksand.base.ports import OFFSETS
 from quicksand.base.services import DECLARED, ROOM, SERVICES
@@ -87,7 +85,7 @@ def _refuse_name(name: str) -> None:
 def _components() -> set[str]:
     """The names in Compose, Swarm, the native runtime and the edge. The control room gives way to a service."""
     on_swarm = INFRA / "swarm" / "stack.yml"  # a project has none
-    swarm = yaml.safe_load(on_swarm.read_text())["services"] if on_swarm.exists() else {}
+    swarm = parsed(on_swarm.read_text())["services"] if on_swarm.exists() else {}
     edge = (name for file in (INFRA / "edge").glob("*.cfg") for name in PROXY.findall(file.read_text()))
     return {*merged()["services"], *swarm, *OFFSETS, *edge, "servers"} - {ROOM}  # servers.env is beside SERVICE.env
 
