@@ -177,10 +177,15 @@ async def test_everybody_gets_what_is_theirs_and_nothing_else(
             assert not ids(own) & ids(answer)
 
 
-async def test_everybody_may_read_how_many_are_sold_and_reserved(shop: Shop, world: World) -> None:
-    stock = (await shop.ask("GET", f"/products/{world.sku}/stock", headers={})).json()
-    assert stock["sold"] >= 1  # other tests buy it, too
-    assert stock["reserved"] >= 0
+async def test_everybody_may_read_how_many_are_sold_and_reserved(shop: Shop, customer: str, sku: str) -> None:
+    await shop.ended(customer, await shop.placed(customer, {sku: 3}))
+    waiting = await shop.placed(customer, {sku: 2}, token="tok_3ds")
+    expected = {"stocked": 1000, "available": 995, "reserved": 2, "sold": 3}
+    await eventually(
+        lambda: shop.ask("GET", f"/products/{sku}/stock", headers={}),
+        lambda answer: answer.json().items() >= expected.items(),
+    )
+    await shop.cancelled(customer, waiting)
 
 
 def ids(answer: Answer) -> set[str]:

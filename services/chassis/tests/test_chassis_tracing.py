@@ -1,13 +1,14 @@
 """Tracing: who is whose parent, what it costs when it is off, and a collector that does not answer."""
 
 import asyncio
-import socket
 import subprocess
 import sys
-import time
+import threading
 from collections.abc import AsyncIterator
 
 import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
 from chassis_kit import Noted, SettingsOf, Sql, Thing, contract_of, envelope
 from chassis_shop import open_shop
 from prometheus_client.openmetrics.parser import text_string_to_metric_families
@@ -112,22 +113,35 @@ async def test_a_line_that_is_logged_inside_a_span_names_it(collector: Collector
 
 
 async def test_a_collector_that_never_answers_delays_neither_a_request_nor_the_end(
-    settings: SettingsOf, database: Database, tokens: Tokens
+    settings: SettingsOf, database: Database, tokens: Tokens, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as hangs:
-        tracing.start("maker", f"http://127.0.0.1:{hangs.getsockname()[1]}")
-        for _ in range(MORE_THAN_IS_KEPT):
-            with spans.deadline_span("step", envelope().subject, None):
-                await asyncio.sleep(0)
-        async with open_shop(settings(), database, tokens) as shop:
-            started = time.monotonic()
-            answers = [await shop.make(key) for key in ("first", "second", "third")]
-            answered = time.monotonic()
+    """The requests and the stop end while the first export still waits for its response."""
+    monkeypatch.setattr(tracing, "TIMEOUT_SECONDS", 3600)
+    monkeypatch.setattr(tracing, "STOP_SECONDS", 0.1)
+    exporting, released = asyncio.Event(), asyncio.Event()
+
+    async def hang(request: web.BaseRequest) -> web.Response:
+        await request.read()
+        exporting.set()
+        await released.wait()
+        return web.Response()
+
+    async with RawTestServer(hang) as server:
+        tracing.start("maker", str(server.make_url("/")))
+        try:
+            for _ in range(MORE_THAN_IS_KEPT):
+                with spans.deadline_span("step", envelope().subject, None):
+                    await asyncio.sleep(0)
+            await exporting.wait()
+            async with open_shop(settings(), database, tokens) as shop:
+                answers = [await shop.make(key) for key in ("first", "second", "third")]
+        finally:
             await tracing.stop()
-            stopped = time.monotonic()
+            flushing = [thread for thread in threading.enumerate() if thread.name == "last spans"]
+            released.set()
+        assert flushing, "the stop has waited for the export"
+        await asyncio.to_thread(flushing[-1].join)
     assert {answer.status for answer in answers} == {201}
-    assert answered - started < tracing.TIMEOUT_SECONDS  # for which an export waits in vain
-    assert stopped - answered < tracing.TIMEOUT_SECONDS
 
 
 async def test_a_sampled_request_is_an_exemplar_of_its_latency(
