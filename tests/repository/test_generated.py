@@ -1,7 +1,14 @@
 """What is generated and committed is what it would be now."""
 
+from outside import generate
+from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.generate.__main__ import drift
 
 
 def test_every_generated_file_is_up_to_date() -> None:
     assert "\n".join(drift()) == ""
+
+
+def test_the_lists_of_suites_and_the_manuals_tables_are_up_to_date() -> None:
+    stale = [path for path, text in generate.files().items() if (CHECKOUT / path).read_text() != text]
+    assert stale == [], "run make generate"

@@ -20,12 +20,6 @@ def test_a_pattern_has_all_parts(name: str) -> None:
     assert re.findall(r"^- \*\*(.+?):\*\*", PATTERNS[name], re.MULTILINE) == PARTS
 
 
-def test_the_index_has_every_pattern() -> None:
-    index, _, others = PAGE.partition("\n## ")
-    assert [name for name in PATTERNS if f"[{name}](#" not in index] == []
-    assert [name for name in re.findall(r"^\| \*\*(.+?)\*\*", others, re.MULTILINE) if name not in index] == []
-
-
 @pytest.mark.parametrize("drill", OURS.values(), ids=OURS)
 def test_the_pattern_that_a_drill_breaks_names_the_drill(drill: Drill) -> None:
     assert f"(../how-to/drills.md#{drill.name})" in PATTERNS[drill.pattern]

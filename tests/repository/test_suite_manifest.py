@@ -1,18 +1,12 @@
-"""tests/suites.toml leaves no test out, and what follows from it is up to date."""
+"""tests/suites.toml leaves no test out, and a mistake in it is named."""
 
 from pathlib import Path
 
 import pytest
 
-from outside.runner import generate, lanes, manifest
-from quicksand.base.checkout import CHECKOUT
+from outside.runner import lanes, manifest
 
 MANIFEST = manifest.load()
-
-
-def test_what_follows_from_the_manifest_is_up_to_date() -> None:
-    stale = [path for path, text in generate.files(MANIFEST).items() if (CHECKOUT / path).read_text() != text]
-    assert stale == [], "run make generate"
 
 
 def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfig: pytest.Config) -> None:

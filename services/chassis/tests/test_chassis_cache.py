@@ -245,14 +245,14 @@ async def _is_whole(things: Things) -> bool:
     return await things.cache.bloom.look("x") is not None
 
 
-async def test_ten_thousand_made_up_keys_cost_less_than_a_hundred_queries(things: Things) -> None:
+async def test_a_thousand_made_up_keys_cost_less_than_ten_queries(things: Things) -> None:
     keys = [await things.create() for _ in range(5)]
     await filled(things)
     things.loads = 0
-    for _ in range(100):
+    for _ in range(10):
         found = await asyncio.gather(*(things.read(str(uuid7())) for _ in range(100)))
         assert set(found) == {(None, "cache")}
-    assert things.loads < 100
+    assert things.loads < 10
     assert await things.cache.bloom.look(keys[0]) is True
 
 

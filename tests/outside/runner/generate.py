@@ -1,15 +1,12 @@
-"""Writes what follows from tests/suites.toml. The results are committed, because make and CI start without Python."""
+"""What follows from tests/suites.toml. The results are committed, because make and CI start without Python."""
 
 import re
 import textwrap
 from collections.abc import Iterable, Iterator
 
-from outside.runner.manifest import ROOT, TIERS, Manifest, load, short_name
+from outside.regions import filled
+from outside.runner.manifest import TIERS, Manifest, short_name
 
-REGION = re.compile(
-    r"^(?P<begin>(?P<indent> *)(?:#|<!--) generated: (?P<name>\w+).*\n)(?s:.*?)(?=^ *(?:#|<!--) end of generated)",
-    re.MULTILINE,
-)
 COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}
 SHORT_MINUTES = 1  # suites up to this budget share a job, because a runner takes longer to set up
 
@@ -26,18 +23,8 @@ def files(manifest: Manifest) -> dict[str, str]:
         ".github/workflows/release.yml": {"suites": [f"- {name}" for name in suites if suites[name].on_tag]},
         "CONTRIBUTING.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
     }
-    filled = {path: _filled(path, lines) for path, lines in regions.items()}
-    return filled | {"infra/make/suites.mk": "\n".join([*_targets(manifest), ""])}
-
-
-def _filled(path: str, regions: dict[str, Iterable[str]]) -> str:
-    def fill(region: re.Match[str]) -> str:
-        return region["begin"] + "".join(f"{region['indent']}{line}\n" for line in regions[region["name"]])
-
-    text, count = REGION.subn(fill, (ROOT / path).read_text())
-    if count != len(regions):
-        raise SystemExit(f"{path} has lost the marks of a generated region: restore them from git")
-    return text
+    texts = {path: filled(path, lines) for path, lines in regions.items()}
+    return texts | {"infra/make/suites.mk": "\n".join([*_targets(manifest), ""])}
 
 
 def _targets(manifest: Manifest) -> Iterator[str]:
@@ -85,9 +72,3 @@ def _suite_table(manifest: Manifest) -> Iterator[str]:
         tier = f"{suite.tier} | {suite.budget_minutes:g}" if suite.tier else "|"
         yield f"| `{name}` | {tier} | {', '.join(need for need in suite.needs if need != 'dev')} | {suite.about} |"
     yield ""
-
-
-if __name__ == "__main__":
-    for path, text in files(load()).items():
-        if not (ROOT / path).is_file() or (ROOT / path).read_text() != text:
-            (ROOT / path).write_text(text)

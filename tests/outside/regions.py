@@ -1,0 +1,23 @@
+"""Generated regions of a file: the lines between the comments `generated: NAME` and `end of generated`."""
+
+import re
+from collections.abc import Iterable, Mapping
+
+from quicksand.base.checkout import CHECKOUT
+
+REGION = re.compile(
+    r"^(?P<begin>(?P<indent> *)(?:#|<!--) generated: (?P<name>\w+).*\n)(?s:.*?)(?=^ *(?:#|<!--) end of generated)",
+    re.MULTILINE,
+)
+
+
+def filled(path: str, regions: Mapping[str, Iterable[str]]) -> str:
+    """The file's text with these lines in its regions. Raises `SystemExit` if a region is missing."""
+
+    def fill(region: re.Match[str]) -> str:
+        return region["begin"] + "".join(f"{region['indent']}{line}\n" for line in regions[region["name"]])
+
+    text, count = REGION.subn(fill, (CHECKOUT / path).read_text())
+    if count != len(regions):
+        raise SystemExit(f"{path} has lost the marks of a generated region: restore them from git")
+    return text
