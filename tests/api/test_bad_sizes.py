@@ -104,30 +104,24 @@ async def test_a_body_without_end_is_not_read_to_its_end(
     assert_refused(answer, 413)
 
 
-@pytest.mark.parametrize("length", [b"Content-Length: 60000", b"Transfer-Encoding: chunked"])
-async def test_a_client_that_dribbles_its_body_is_given_up_before_a_service_hears_of_it(
-    length: bytes, stack: Stack
-) -> None:
+async def dribble(stack: Stack, head: bytes, piece: bytes) -> int:
+    """Sends the head, and then piece after piece. Returns the status of the response."""
     reader, writer = await asyncio.open_connection("127.0.0.1", stack.ports["edge"])
-    writer.write(b"POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Type: application/json\r\n" + length + b"\r\n\r\n")
+    writer.write(head)
     answering = asyncio.create_task(reader.readuntil(b"\r\n"))
     async with asyncio.timeout(GIVEN_UP_SECONDS):
         while not answering.done():
-            writer.write(b"1\r\n \r\n")
+            writer.write(piece)
             await asyncio.wait([answering], timeout=DRIBBLE_SECONDS)
     writer.close()
+    return int(answering.result().split()[1])
 
-    assert answering.result().startswith(b"HTTP/1.1 408 ")  # without a token a service would say 401
 
-
-async def test_a_client_that_dribbles_its_headers_is_given_up(stack: Stack) -> None:
-    reader, writer = await asyncio.open_connection("127.0.0.1", stack.ports["edge"])
-    writer.write(b"GET /products HTTP/1.1\r\nHost: shop\r\nEndless: ")
-    answering = asyncio.create_task(reader.readuntil(b"\r\n"))
-    async with asyncio.timeout(GIVEN_UP_SECONDS):
-        while not answering.done():
-            writer.write(b"x")
-            await asyncio.wait([answering], timeout=DRIBBLE_SECONDS)
-    writer.close()
-
-    assert answering.result().startswith(b"HTTP/1.1 408 ")
+async def test_a_client_that_dribbles_is_given_up_before_a_service_hears_of_it(stack: Stack) -> None:
+    post = b"POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Type: application/json\r\n"
+    statuses = await asyncio.gather(
+        dribble(stack, post + b"Content-Length: 60000\r\n\r\n", b"1\r\n \r\n"),
+        dribble(stack, post + b"Transfer-Encoding: chunked\r\n\r\n", b"1\r\n \r\n"),
+        dribble(stack, b"GET /products HTTP/1.1\r\nHost: shop\r\nEndless: ", b"x"),
+    )
+    assert statuses == [408] * 3  # without a token a service would say 401

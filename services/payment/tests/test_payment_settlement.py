@@ -324,8 +324,12 @@ async def test_a_slow_provider_costs_no_session_because_none_is_idle_in_a_transa
     database: Database, running: RunningProvider, provider: Provider, today: date
 ) -> None:
     lost = [await book(database, "captured") for _ in range(3)]
+    day = today - timedelta(days=9)  # today has the other tests' differences, and each takes a look-up
+    async with database.transaction("maintenance") as transaction:
+        backdate = text("UPDATE payments SET captured_at = :at WHERE id = ANY(:ids)")
+        await transaction.execute(backdate, {"ids": lost, "at": datetime.combine(day, time(12), UTC)})
     async with configured(database, "idle_in_transaction_session_timeout", "200"), slow(running, 400):
-        settlement = await settle(database, provider, today)
+        settlement = await settle(database, provider, day)
     assert found(settlement, *lost) == {id_: {("capture", "missing there")} for id_ in lost}
 
 
