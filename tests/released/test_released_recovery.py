@@ -9,6 +9,7 @@ from chassis.messaging.publishing import recovery_state
 from outside.checkout import run
 from outside.release import Release
 from quicksand.base.checkout import PYTHON
+from quicksand.ops.backup.restore import FORGET_RECOVERY
 
 pytestmark = pytest.mark.long
 
@@ -60,6 +61,6 @@ async def test_each_version_continues_the_recovery_that_the_other_has_begun(data
     assert "sent: [2]" in await relays("", "found:1")
     await database.fetch(text("DELETE FROM idempotency"))  # as the contract migration will
     assert "sent: [1, 3, 2, 1]" in await relays("", "found:5", "missing:5")
-    await database.fetch(text(recovery_state.FORGET))
+    await database.fetch(text(FORGET_RECOVERY))
     assert not await database.fetch(recovery_state.LOAD)
     await database.close()

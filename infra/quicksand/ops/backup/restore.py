@@ -7,7 +7,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from chassis.messaging.publishing import recovery_state
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.ops.backup.catalog import survey
@@ -52,6 +51,13 @@ SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
     {forget};
     \connect postgres
 \endif
+"""
+# A restored database may lack either table.
+FORGET_RECOVERY = """
+    DO $$ BEGIN
+        IF to_regclass('idempotency') IS NOT NULL THEN DELETE FROM idempotency WHERE route = 'relay'; END IF;
+        IF to_regclass('chassis_recovery') IS NOT NULL THEN DELETE FROM chassis_recovery; END IF;
+    END $$
 """
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # runtimes
@@ -203,9 +209,7 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
 
 
 def _unpublishing() -> Iterator[str]:
-    yield from (
-        FORGET_MARKER.format(forget=recovery_state.FORGET, ours=service.database) for service in SERVICES.values()
-    )
+    yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in SERVICES.values())
     for publisher, listeners in declared().items():
         for subscriber, service in SERVICES.items():
             if types := sorted(type_ for type_, names in listeners.items() if subscriber in names):

@@ -1,7 +1,7 @@
 """`quicksand doctor`: what fails and why, worst first, each with its runbook; and what overdue sagas wait for.
 
-Exits 1 if requests, sagas, effects or backups fail, or something else is broken. Exits 2 if it cannot tell: the
-databases cannot be read, or the stack's Prometheus has no data. Warnings alone leave 0.
+Exits 1 if requests, sagas, backups or all effects of a kind fail, or something else is broken.
+Exits 2 if it cannot tell: the databases cannot be read, or the stack's Prometheus has no data. Warnings alone leave 0.
 """
 
 import asyncio

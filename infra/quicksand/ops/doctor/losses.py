@@ -4,18 +4,19 @@ from collections.abc import Collection
 from datetime import UTC, datetime
 from uuid import UUID
 
-from chassis.messaging.publishing import recovery_state
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import Node
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
 RUNBOOK = "BrokerDataLost"
-# A finished recovery is reported for an hour after the loss.
-RECOVERY = f"""
-    SELECT lost_at, cursor IS NOT NULL AS active FROM ({recovery_state.LOAD}) AS state
-    WHERE cursor IS NOT NULL OR lost_at > now() - interval '1 hour'
-"""  # noqa: S608  a constant of the chassis
+# The relay's state (chassis.messaging.publishing.recovery). A finished recovery is reported for an hour after the loss.
+RECOVERY = """
+    SELECT lost_at, active FROM (
+        SELECT (headers ->> 'lost_at')::timestamptz AS lost_at, headers ->> 'cursor' IS NOT NULL AS active
+        FROM idempotency WHERE (caller, route, key) = ('', 'relay', 'marker')) AS state
+    WHERE active OR lost_at > now() - interval '1 hour'
+"""
 # Older than the broker's statistics, which would count them if they were in a queue.
 PUBLISHED = """
     SELECT id, type, shard, created_at FROM outbox

@@ -5,7 +5,8 @@ is the highest id that may be stale, or NULL when none is left.
 
 Instances without the migration `0004_relay_recovery` keep this state in a row of `idempotency`, and may run beside
 these. So each statement has a part `former`: both rows are written, and the former one counts while it exists. A
-contract migration copies that row once more and deletes it. Then those parts can go.
+contract migration copies that row once more and deletes it. Then those parts can go. The tools also meet
+databases that are not migrated, so `doctor` reads the former row, and a restore deletes both.
 """
 # ruff: noqa: S608  constants of this module
 
@@ -33,10 +34,3 @@ SAVE = text(f"""
     INSERT INTO chassis_recovery (lost_at, cursor) TABLE state
     ON CONFLICT (id) DO UPDATE SET lost_at = excluded.lost_at, cursor = excluded.cursor
 """)
-# For a restored database, which may lack either table.
-FORGET = f"""
-    DO $$ BEGIN
-        IF to_regclass('idempotency') IS NOT NULL THEN DELETE FROM idempotency AS former WHERE {_FORMER}; END IF;
-        IF to_regclass('chassis_recovery') IS NOT NULL THEN DELETE FROM chassis_recovery; END IF;
-    END $$
-"""
