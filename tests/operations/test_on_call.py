@@ -61,11 +61,11 @@ async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_a
 async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_throttle_others(
     stack: Stack, shop: Shop, sku: str
 ) -> None:
-    locked, rejected = await shop.stock_up(), 0
+    locked, rejected, over = await shop.stock_up(), 0, False
 
     async def insisting() -> None:
         nonlocal rejected
-        while True:
+        while not over:
             answer = await shop.place(fresh("customer"), {locked: 1})
             assert answer.status == 503
             rejected += 1
@@ -80,11 +80,10 @@ async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_thr
                 lambda report: any("forgotten) keeps rows of stock locked" in one.what for one in report.findings),
             )
         finally:
-            for task in crowd:
-                task.cancel()
+            over = True  # a cancelled request could still take the row after its release, ahead of the last order
             endings = await asyncio.gather(*crowd, return_exceptions=True)
     assert statuses == [202] * 30
-    assert all(isinstance(ending, asyncio.CancelledError) for ending in endings)
+    assert endings == [None] * len(crowd)
     await shop.placed(fresh("customer"), {locked: 1})
 
 
