@@ -216,7 +216,8 @@ async def test_an_email_arrives_over_tls_after_a_login_from_the_configured_sende
     assert "received <b>12.50 EUR</b>" in mail["HTML"]
     assert await verified(session, secured, order) == []
     (finding,) = await needs.check(Settings.model_construct(smtp=smtp))
-    assert finding.sentence.endswith("with implicit TLS" if smtp.tls_mode == "implicit" else "with STARTTLS")
+    tls = "implicit TLS" if smtp.tls_mode == "implicit" else "STARTTLS"
+    assert f"with {tls}, and accepts the envelope sender" in finding.sentence
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,9 @@ from typing import Literal
 Step = Literal["sender", "recipient", "message"]
 
 PERMANENT = 500
+BAD_ARGUMENT = 501  # the only argument of RCPT is the recipient
 SESSION_CODES = {421, 432, 454, 530, 534, 535, 538}  # shutdown, TLS and login (RFC 5321, 3207, 4954)
-EMAIL_CODES = {"recipient": {501, 550, 551, 552, 553, 556}, "message": {552}}
+EMAIL_CODES = {"recipient": {550, 551, 552, 553, 556}, "message": {552}}
 
 STATUS = re.compile(r"#?[45]\.(\d{1,3}\.\d{1,3})\b")  # the patterns below are for its subject and detail
 SENDER_STATUS = re.compile(r"1\.[78]|4\.5")
@@ -55,7 +56,7 @@ def classify(step: Step, code: int, text: str) -> Cause:
         return Cause.EMAIL
     if step == "sender" or code in SESSION_CODES or SENDER_STATUS.fullmatch(status) or SENDER_WORDS.search(words):
         return Cause.SENDER
-    if code < PERMANENT or ADDRESS_WORDS.search(words):
+    if code < PERMANENT or ADDRESS_WORDS.search(words) or (step, code) == ("recipient", BAD_ARGUMENT):
         return Cause.EMAIL
     known = EMAIL_STATUS[step].fullmatch(status) if status else code in EMAIL_CODES[step] and not LIMITS.search(words)
     return Cause.EMAIL if known else Cause.UNKNOWN
