@@ -14,6 +14,8 @@ from quicksand.dev.stacks import verified_stack
 from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.temporary import temporary_postgres
 
+pytest_plugins = ["quicksand.system_fixtures"]
+
 REQUEST_SECONDS = 15
 
 for name in [name for name in os.environ if name.startswith("PG")]:

@@ -41,7 +41,7 @@ async def _run(file: Path, databases: Node, result: Result) -> None:
     checks: dict[str, Check] = {name: each for name, each in defined.items() if name.startswith("check_")}
     for name, check in checks.items():
         with _naming(f"{name} in {file}"):
-            wrong = [_shown(each) for each in await check(databases)]
+            wrong = [shown(each) for each in await check(databases)]
         result.blame((inspect.getdoc(check) or name).splitlines()[0].removesuffix("."), wrong)
         result.counts["checks"] += 1
 
@@ -54,7 +54,7 @@ def _naming(what: str) -> Iterator[None]:
         raise StackError(f"{what} could not be run: {type(error).__name__}: {error}") from error
 
 
-def _shown(found: object) -> str:
+def shown(found: object) -> str:
     if isinstance(found, asyncpg.Record):
         return ", ".join(f"{column} {value}" for column, value in found.items())
     return str(found)

@@ -5,7 +5,7 @@ import asyncio
 from fastapi import APIRouter
 
 from chassis.http import ServiceRoute
-from chassis.testing.routes import _bearer, _exchange, _http
+from chassis.testing.routes import _bearer, _http, exchange
 
 
 async def post(database, endpoint, *keys):
@@ -14,5 +14,5 @@ async def post(database, endpoint, *keys):
     router.post("/")(endpoint)
     with _bearer("ann", "") as (tokens, authorization):
         async with _http(router, database, tokens).application() as api:
-            sent = (_exchange(api, "POST", "/", authorization | {"idempotency-key": key}, b"") for key in keys)
+            sent = (exchange(api, "POST", "/", authorization | {"idempotency-key": key}, b"") for key in keys)
             return [start["status"] for start, *_ in await asyncio.gather(*sent)]

@@ -106,7 +106,7 @@ async def test_a_transaction_has_a_limited_number_of_commands(shop: Shop, databa
 async def test_under_load_the_next_transaction_waits_for_more_commands(
     shop: Shop, database: Database, sql: Sql, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    pacing = shop.shared.get(Commands)._pacing
+    pacing = shop.shared.get(Commands).pacing
     monkeypatch.setattr("chassis.runtime.pacing.MAX_DELAY_SECONDS", 3.0)
     shop.plan(database, noting("held"))
     async with while_another_commits(shop, sql):

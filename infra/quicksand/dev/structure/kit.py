@@ -13,8 +13,8 @@ LAYERS = {
     "quicksand": (
         {"__main__"},
         {"control_room"},
-        {"demo", "drill"},
-        {"load"},
+        {"demo", "drill", "explore", "system_fixtures"},
+        {"load", "system"},
         {"verify", "observe", "dev"},
         {"ops", "cli"},
         {"clients"},

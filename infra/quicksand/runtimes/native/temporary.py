@@ -33,6 +33,7 @@ def temporary_postgres() -> Iterator[str]:
         ) from None
     place = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # TMPDIR may be closed to its user
     there: dict[str, Any] = {"cwd": place, "user": user, "group": user, "extra_groups": [] if user else None}
+    there["start_new_session"] = True  # after Ctrl-C the caller may still need it
     try:
         postgres.own(place)
         subprocess.run([programs / "initdb", "-D", "data", *INITDB], check=True, stdout=subprocess.DEVNULL, **there)  # noqa: S603  Postgres itself

@@ -1,11 +1,31 @@
 """UUIDv7 ids (RFC 9562), which contain their creation time. So ages can be measured without extra columns."""
 
 import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Any
 from uuid import UUID
 
-from uuid_utils.compat import uuid7
+from uuid_utils import compat
 
-__all__ = ["age_of", "uuid7"]
+__all__ = ["age_of", "generated_by", "uuid7"]
+
+_generators: list[Callable[..., UUID]] = [compat.uuid7]
+
+
+def uuid7(*arguments: Any, **options: Any) -> UUID:
+    """A new id, greater than this process' earlier ones. The arguments are those of `uuid_utils.uuid7`."""
+    return compat.uuid7(*arguments, **options) if arguments or options else _generators[-1]()
+
+
+@contextmanager
+def generated_by(generator: Callable[[], UUID]) -> Iterator[None]:
+    """Inside, `uuid7()` returns this function's ids, so that a simulation can be replayed."""
+    _generators.append(generator)
+    try:
+        yield
+    finally:
+        _generators.pop()
 
 
 def age_of(id_: UUID) -> float:

@@ -85,7 +85,7 @@ class Calls:
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
                 with _span(attempt, guard.name):
-                    result = await _call(attempt, _perform(attempt, performer, dependency, lane))
+                    result = await result_of(attempt, _perform(attempt, performer, dependency, lane))
         except RefusedError:
             self._results.release(attempt)
             return
@@ -104,7 +104,7 @@ class Calls:
                 await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             except asyncio.CancelledError:
                 answer.cancel()  # the call must end, too, and says itself whether it may be retried soon
-            return await _call(attempt, answer)
+            return await result_of(attempt, answer)
         finally:
             self._unanswered[lane] -= 1
 
@@ -114,7 +114,8 @@ async def _perform(attempt: Attempt, performer: Performer[Any, Any], dependency:
     return await dependency.call(attempt, partial(performer.perform, effect, attempt), lane)
 
 
-async def _call(attempt: Attempt, answer: Awaitable[Any]) -> Result:
+async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
+    """The call's outcome, or its error as a reason to retry. Raises only `RefusedError`."""
     try:
         outcome = await answer
         if not isinstance(outcome, Unanswered):

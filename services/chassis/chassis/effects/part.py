@@ -43,13 +43,13 @@ class Effects(Looping):
 
     def __init__(self, settings: EffectSettings, *performers: Performer[Any, Any]) -> None:
         self._settings = settings
-        self._performers = performers
+        self.performers = performers
 
     def join(self, shared: Shared) -> None:
         """Create the runner. It needs the part `Consumers`, whose aggregate the results change."""
         aggregate = shared.get(Consumer).aggregate
-        self._runner = Runner(shared.get(Database), self._performers, aggregate, self._settings)
-        kinds = [performer.kind for performer in self._performers]
+        self._runner = Runner(shared.get(Database), self.performers, aggregate, self._settings)
+        kinds = [performer.kind for performer in self.performers]
         self._sampling = Loop("effects sample", partial(sample, shared.get(Database), kinds), SAMPLE_SECONDS)
         self.loops = [*self._runner.loops, self._sampling]
         preset(metrics.EFFECT_DURATION, kinds)

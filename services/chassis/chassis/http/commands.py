@@ -88,7 +88,7 @@ class Commands:
     def __init__(self, shared: Shared) -> None:
         self._shared = shared
         self._waiting: deque[Command] = deque()
-        self._pacing = DutyCycle(BATCH)
+        self.pacing = DutyCycle(BATCH)
         self._working: asyncio.Task[None] | None = None
 
     async def answer(self, command: Command) -> Response:
@@ -104,11 +104,11 @@ class Commands:
     async def _work(self) -> None:
         try:
             while self._waiting:
-                await self._pacing.wait(full=len(self._waiting) >= BATCH)
+                await self.pacing.wait(full=len(self._waiting) >= BATCH)
                 async with self._shared.get(Admission).places:
                     commands = self._take()
                     busy = await transact(self._shared.get(Database), commands)
-                self._pacing.end(len(commands))
+                self.pacing.end(len(commands))
                 for command in busy:
                     if not command.gives_up():
                         asyncio.get_running_loop().call_later(BUSY_SECONDS, self._add, command)

@@ -3,8 +3,8 @@
 They are for reading only. Services change each other's state through events.
 """
 
-from collections.abc import Mapping
-from typing import Any, Self
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Any, ClassVar, Self
 
 import aiohttp
 from opentelemetry.trace import SpanKind
@@ -38,6 +38,9 @@ class PeerError(aiohttp.ClientError):
 class Peer:
     """A client for another service. Its connections are kept open."""
 
+    # Replaces the network where all services run in one process. It takes the peer's name, the path and the headers.
+    transport: ClassVar[Callable[[str, str, Mapping[str, str]], Awaitable[Any]] | None] = None
+
     def __init__(self, name: str, url: str) -> None:
         self.name = name
         self.guard = Guard(name, POLICY, blames=lambda error: not isinstance(error, PeerError) or error.at_fault)
@@ -60,6 +63,8 @@ class Peer:
         Raises `RefusedError`, `TimeoutError` or `aiohttp.ClientError`, which includes `PeerError`.
         """
         headers = _passed_on(request)
+        if Peer.transport is not None:
+            return await Peer.transport(self.name, path, headers)
         return await self.guard.call(lambda: self._get(path, headers))
 
     async def _get(self, path: str, headers: Mapping[str, str]) -> Any:

@@ -6,6 +6,8 @@ Production refuses to start with `FAULT`. Without it, a point costs one comparis
 
 import os
 import signal
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 POINTS = {
     "http.before_commit": "a command's rows are written, nothing is committed",
@@ -54,7 +56,28 @@ class Fault:
                 os.kill(os.getpid(), self._number)
 
 
+class SimulatedCrash(BaseException):
+    """Ends the running work as a kill would: no `except Exception` sees it, and its transaction is rolled back."""
+
+
+class _BeforeCommit(Fault):
+    def reach(self, point: str) -> None:
+        if point.endswith(self.point):
+            raise SimulatedCrash
+
+
 _armed: Fault | None = None
+
+
+@contextmanager
+def crashing_before_commit() -> Iterator[None]:
+    """Inside, a transaction raises `SimulatedCrash` when all is written, instead of committing."""
+    global _armed  # noqa: PLW0603  as in `arm`
+    before, _armed = _armed, _BeforeCommit(".before_commit", signal.SIGKILL, 1)
+    try:
+        yield
+    finally:
+        _armed = before
 
 
 def arm(text: str | None) -> None:

@@ -61,7 +61,7 @@ class Loop:
         pacing: Pacing | None = None,
     ) -> None:
         self.name = name
-        self._step = step
+        self.step = step
         self.interval_seconds = interval_seconds
         self._window_seconds = window_seconds
         self._pacing = pacing
@@ -107,7 +107,7 @@ class Loop:
 
     async def _once(self) -> float:
         try:
-            filled = await self._step()
+            filled = await self.step()
         except (Exception, asyncio.CancelledError) as error:  # no error of a step may end the loop
             if isinstance(error, asyncio.CancelledError) and cancellation_is_ours():
                 raise

@@ -96,8 +96,8 @@ class Service:
             PartitionCount(),
             *([Harm()] if settings.environment == "development" else []),
         )
-        self._parts: Sequence[Part] = sorted((*core, *parts), key=lambda part: part.stage)
-        for part in self._parts:
+        self.parts: Sequence[Part] = sorted((*core, *parts), key=lambda part: part.stage)
+        for part in self.parts:
             part.join(self.shared)
         metrics.BUILD_INFO.labels(metrics.VERSION, platform.python_version()).set(1)
         for variable, value in _numbers(settings, PREFIX):
@@ -142,7 +142,7 @@ class Service:
                 await _end(health, running[health])
                 return
             measuring = group.create_task(measure_lag(), name="event loop lag")
-            for part in self._parts:
+            for part in self.parts:
                 if part is not health:
                     running[part] = group.create_task(part.run(), name=type(part).__name__)
             health.startup.end()
@@ -164,7 +164,7 @@ class Service:
         """
         try:
             async with asyncio.timeout(None) as self._opening:
-                for part in reversed(self._parts):
+                for part in reversed(self.parts):
                     stack.push_async_callback(part.close)
                     await self._open(part)
         except TimeoutError:
@@ -195,12 +195,12 @@ class Service:
     async def _stop(self, running: "dict[Part, asyncio.Task[None]]") -> None:
         """Stay ready for a moment, then become unready until the edge has noticed, then stop the parts by stage."""
         get_logger().info("stopping")
-        for part in self._parts:
+        for part in self.parts:
             part.leave()
         await asyncio.sleep(EDGE_FINDS_SECONDS)
         self._leaving = True
         await asyncio.sleep(EDGE_NOTICES_SECONDS)
-        for _, parts in groupby(self._parts, key=lambda part: part.stage):
+        for _, parts in groupby(self.parts, key=lambda part: part.stage):
             await asyncio.gather(*(_end(part, running[part]) for part in parts))
 
 
@@ -244,16 +244,16 @@ class Clients(Part):
     stage = Stage.CONNECTIONS
 
     def __init__(self, *clients: AbstractAsyncContextManager[Any]) -> None:
-        self._clients = clients
+        self.clients = clients
         self._opened = 0
         self._stack = AsyncExitStack()
 
     def join(self, shared: Shared) -> None:
-        for client in self._clients:
+        for client in self.clients:
             shared.put(client)
 
     async def open(self) -> None:
-        for client in self._clients[self._opened :]:
+        for client in self.clients[self._opened :]:
             await self._stack.enter_async_context(client)
             self._opened += 1
 

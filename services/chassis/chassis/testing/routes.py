@@ -90,7 +90,7 @@ async def call(
         sent |= {name.lower(): value for name, value in (headers or {}).items()}
         # Inside a savepoint, each session of SQLAlchemy makes one of its own.
         async with _http(router, database, tokens, *provide).application() as api, connection.begin_nested():
-            start, *parts = await _exchange(api, method, path, sent, content if json is None else to_json(json))
+            start, *parts = await exchange(api, method, path, sent, content if json is None else to_json(json))
     await _read_again(transaction)
     return Answer(
         status=start["status"],
@@ -141,7 +141,7 @@ def _http(router: APIRouter | Http, database: Database, *others: object) -> Http
     return http
 
 
-async def _exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
+async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
     """The messages of the response, as ASGI has them."""
     path, _, query = target.partition("?")
     scope = {

@@ -1,0 +1,24 @@
+"""Searches the schedules of the in-process system for a violated invariant: docs/reference/explore.md."""
+
+from quicksand.explore.actions import action
+from quicksand.explore.clients import Act, Resend
+from quicksand.explore.testing import explore, replay
+from quicksand.system.steps import Call, Deliver, Fire, GiveUp, LateRequest, LateResponse, Redeliver, Retry, Run, Wait
+
+__all__ = [
+    "Act",
+    "Call",
+    "Deliver",
+    "Fire",
+    "GiveUp",
+    "LateRequest",
+    "LateResponse",
+    "Redeliver",
+    "Resend",
+    "Retry",
+    "Run",
+    "Wait",
+    "action",
+    "explore",
+    "replay",
+]

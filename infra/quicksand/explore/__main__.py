@@ -1,0 +1,94 @@
+"""The command line: exit status 0 without a violation, 1 with one, 2 if the search could not run or was interrupted."""
+
+import argparse
+import asyncio
+import gc
+import math
+import os
+import secrets
+import signal
+import sys
+from contextlib import nullcontext
+from functools import partial
+
+from quicksand.base.errors import StackError
+from quicksand.clients.command import CANNOT, Parser, positive
+from quicksand.explore import actions, report
+from quicksand.explore.actions import Workload
+from quicksand.explore.history import Player
+from quicksand.explore.search import Search
+from quicksand.runtimes.native.temporary import temporary_postgres
+from quicksand.system.host import hosted
+
+SECONDS = 60
+
+
+def main() -> None:
+    parser = _parser()
+    arguments = parser.parse_args()
+    seed = secrets.randbelow(10**6) if arguments.seed is None else arguments.seed
+    seconds = arguments.seconds or (math.inf if arguments.histories else SECONDS)
+    search = Search(seed, seconds, arguments.histories or math.inf, _show_progress)
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, partial(_interrupt, search))
+    try:
+        if not (workload := actions.load()).actions:
+            print(f"nothing to explore: {actions.PLACE} has no action yet")
+            return
+        _status("starting the services")
+        address = os.environ.get("TEST_DATABASE_URL")
+        with nullcontext(address) if address else temporary_postgres() as address:
+            asyncio.run(_run(search, workload, address))
+    except KeyboardInterrupt:
+        search.shrunk = search.shrunk or search.found
+    except StackError as error:
+        _status("")
+        parser.exit(CANNOT, f"{error}\n")
+    _status("")
+    print(report.text(search, parser.prog))
+    sys.exit(1 if not search.ok else CANNOT if search.interrupted else 0)
+
+
+async def _run(search: Search, workload: Workload, address: str) -> None:
+    async with hosted(address) as host:
+        gc.freeze()  # the modules stay, and scanning them again would cost time
+        await search.run(Player(host, workload))
+
+
+def _interrupt(search: Search, *_: object) -> None:
+    """The first signal lets the running history end. The second does not."""
+    if search.interrupted:
+        raise KeyboardInterrupt
+    search.interrupted = True
+
+
+def _show_progress(search: Search) -> None:
+    if search.shrunk:
+        _status(f"history {search.histories:,} fails; shrinking it: {len(search.shrunk.entries)} steps")
+    else:
+        counts = f"{search.histories:,} histories, {search.steps:,} steps, {len(search.reached)} transitions"
+        _status(f"exploring for {search.seconds:.0f} s: {counts}")
+
+
+def _status(line: str) -> None:
+    if sys.stderr.isatty():
+        print(f"\r\033[K{line}", end="", file=sys.stderr, flush=True)
+
+
+def _whole(least: int, text: str) -> int:
+    if not text.isdecimal() or int(text) < least:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number from {least} on")
+    return int(text)
+
+
+def _parser() -> Parser:
+    about = "Search the schedules of your sagas for a violated invariant, without a stack: docs/reference/explore.md."
+    parser = Parser(prog="quicksand explore", description=about)
+    parser.add_argument("--seconds", type=positive, help=f"how long to search ({SECONDS}, unless --histories is given)")
+    parser.add_argument("--histories", type=partial(_whole, 1), metavar="N", help="stop after so many histories")
+    parser.add_argument("--seed", type=partial(_whole, 0), metavar="N", help="the first history's seed (random)")
+    return parser
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,95 @@
+"""What clients can do, as the project declares it in `loadtest/PACKAGE/actions.py`."""
+
+import ast
+import inspect
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from quicksand.base.errors import StackError
+from quicksand.base.project import PROJECT
+from quicksand.system import System
+
+PLACE = f"loadtest/{PROJECT.package}/actions.py"
+
+Function = Callable[..., Awaitable[Any]]
+Check = Callable[[System], Awaitable[Iterable[object]]]
+
+
+@dataclass(frozen=True)
+class Action:
+    """Calling it calls its function, so that tests can use it, too."""
+
+    function: Function
+    choices: Mapping[str, Sequence[Any]]
+    after: "Action | None"
+    when: Callable[..., object] | None
+    retried: bool
+
+    @property
+    def name(self) -> str:
+        return self.function.__name__
+
+    async def __call__(self, *arguments: Any, **options: Any) -> Any:
+        return await self.function(*arguments, **options)
+
+
+def action(
+    *,
+    after: Action | None = None,
+    when: Callable[..., object] | None = None,
+    retried: bool = True,
+    **choices: Sequence[Any],
+) -> Callable[[Function], Action]:
+    """Declare an `async def name(system, ..)` that the search may call at any time.
+
+    Each of `choices` lists the literal values of one parameter, the simplest first. An action `after` another one
+    continues that one's saga, and gets its result as the second argument. `when` gets the same positional arguments,
+    and says whether the action is possible now. Unless `retried` is false, its last request may be sent again.
+    Raises `TypeError` if the declaration does not fit the function.
+    """
+
+    def declare(function: Function) -> Action:
+        name = function.__name__
+        if not inspect.iscoroutinefunction(function):
+            raise TypeError(f"the action {name} must be an `async def`")
+        if not isinstance(after, Action | None):
+            raise TypeError(f"`after` of {name} must be another function with `@action(..)`")
+        for parameter, values in choices.items():
+            if not (isinstance(values, list | tuple | range) and values and all(map(_is_literal, values))):
+                raise TypeError(f"`{parameter}` of {name} must be a list of literals, such as ['a', 'b']")
+        leading = ["system", "result"] if after else ["system"]
+        try:
+            inspect.signature(function).bind(*leading, **choices)
+        except TypeError:
+            raise TypeError(f"the action {name} must take ({', '.join([*leading, *choices])})") from None
+        return Action(function, choices, after, when, retried)
+
+    return declare
+
+
+@dataclass(frozen=True)
+class Workload:
+    actions: Mapping[str, Action]
+    prepare: Callable[[System], Awaitable[None]] | None = None  # before each history
+    checks: Sequence[Check] = ()  # after each, when all time has passed
+
+
+def load() -> Workload:
+    """Raises `StackError` if the project has no such module."""
+    if (module := PROJECT.module("actions")) is None:
+        raise StackError(f"{PLACE} is missing: name there what clients can do, as docs/reference/explore.md shows")
+    functions = {name: each for name, each in vars(module).items() if inspect.isfunction(each)}
+    return Workload(
+        actions={each.name: each for each in vars(module).values() if isinstance(each, Action)},
+        prepare=functions.get("prepare"),
+        checks=[each for name, each in functions.items() if name.startswith("check_")],
+    )
+
+
+def _is_literal(value: object) -> bool:
+    """Whether a printed test can have it."""
+    try:
+        return bool(ast.literal_eval(repr(value)) == value)
+    except (ValueError, SyntaxError):
+        return False

@@ -1,0 +1,103 @@
+"""The clients' steps: an action, and the retry of its request."""
+
+from collections import Counter
+from contextlib import suppress
+from copy import deepcopy
+from dataclasses import dataclass
+from typing import Any
+
+from quicksand.base.errors import StackError
+from quicksand.explore.actions import PLACE, Action, Workload
+from quicksand.system import ResponseError, System, ViolationError, requests
+from quicksand.system.journal import OUTSIDE, Entry
+from quicksand.system.logs import described
+from quicksand.system.requests import Request
+
+
+class Act:
+    """A client does the action of this name in a saga, such as `#1`."""
+
+    def __init__(self, action: str, saga: str, /, **values: Any) -> None:
+        self.action, self.saga, self.values = action, saga, values
+
+    def __str__(self) -> str:
+        values = "".join(f", {name}={value!r}" for name, value in self.values.items())
+        return f"Act({self.action!r}, {self.saga!r}{values})"
+
+
+@dataclass(frozen=True)
+class Resend:
+    """The last request of an action is sent again, with the same idempotency key."""
+
+    action: str
+    saga: str
+
+    def __str__(self) -> str:
+        return f"Resend({self.action!r}, {self.saga!r})"
+
+
+class Clients:
+    """What the clients of one history know. The keys are an action's name and a saga."""
+
+    def __init__(self, system: System, workload: Workload) -> None:
+        self._system = system
+        self.actions = workload.actions
+        self.results: dict[tuple[str, str], Any] = {}
+        self.commands: dict[tuple[str, str], tuple[Request, Any]] = {}
+        self.tries: Counter[tuple[str, str]] = Counter()
+        self.rejections: dict[str, str] = {}  # the last one of each action
+
+    def can(self, action: Action, saga: str) -> bool:
+        if action.after and (action.after.name, saga) not in self.results:
+            return False
+        try:
+            return action.when is None or bool(action.when(*self._arguments(action, saga)))
+        except Exception as error:
+            raise StackError(f"`when` of {action.name} in {PLACE} could not be run: {described(error)}") from error
+
+    async def run(self, step: Act | Resend) -> bool:
+        """Returns whether the step was possible. Raises `ViolationError` if an assertion of the action fails."""
+        if step.action not in self.actions:
+            raise StackError(f"{PLACE} has no action '{step.action}': choose from {', '.join(self.actions)}")
+        self._system.world.names.saga = step.saga
+        try:
+            return await (self._act(step) if isinstance(step, Act) else self._resend(step))
+        finally:
+            self._system.world.names.saga = ""
+
+    async def _act(self, step: Act) -> bool:
+        action, key, system = self.actions[step.action], (step.action, step.saga), self._system
+        if not self.can(action, step.saga):
+            return False
+        self.tries[key] += 1
+        sent, entries = len(system.sent), len(system.world.journal)
+        try:
+            self.results[key] = await action(*self._arguments(action, step.saga), **deepcopy(step.values))
+        except ResponseError as error:
+            self.rejections[action.name] = str(error)
+        except (StackError, ViolationError):
+            raise
+        except AssertionError as error:
+            raise ViolationError(f"An assertion of the action {action.name} fails", [described(error)]) from None
+        except Exception as error:
+            raise StackError(f"the action {action.name} could not be run: {described(error)}") from error
+        if action.retried and (commands := [each for each in system.sent[sent:] if each[0].method != "GET"]):
+            self.commands[key] = commands[-1]
+        if len(system.world.journal) == entries:  # it has only changed a fake
+            text = " ".join([step.action, step.saga, *(f"{name}={value!r}" for name, value in step.values.items())])
+            system.world.journal.append(Entry(system.now, OUTSIDE, text, [(OUTSIDE, OUTSIDE, text)]))
+        return True
+
+    async def _resend(self, step: Resend) -> bool:
+        if (command := self.commands.pop((step.action, step.saga), None)) is None:
+            return False
+        request, first = command
+        with suppress(ResponseError):
+            second = await requests.send(self._system.world, request, again=True)
+            if isinstance(first, dict) and isinstance(second, dict) and first.get("id") != second.get("id"):
+                advice = "the responses differ in `id`: make the route @idempotent, or give the action retried=False"
+                raise ViolationError(f"A retried request of {step.action} takes effect twice", [advice])
+        return True
+
+    def _arguments(self, action: Action, saga: str) -> list[Any]:
+        return [self._system, self.results[action.after.name, saga]] if action.after else [self._system]

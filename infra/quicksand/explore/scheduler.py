@@ -1,0 +1,158 @@
+"""Chooses the next step of a history among all that production permits.
+
+A uniform choice rarely lets one queue fall far behind, or a saga get far before a fault. So each history has its own
+speed for every queue, effect and action, and changes them at a few random points, after Burckhardt et al., *A
+Randomized Scheduler with Probabilistic Guarantees of Finding Bugs*. It also leaves out some kinds of faults altogether,
+after Groce et al., *Swarm Testing*.
+"""
+
+import math
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from random import Random
+from typing import Any, NamedTuple, get_args
+
+from quicksand.explore.actions import Action
+from quicksand.explore.clients import Act, Clients, Resend
+from quicksand.system import settling, steps
+from quicksand.system.broker import Message
+from quicksand.system.clock import EPOCH
+from quicksand.system.steps import (
+    Call,
+    CallFault,
+    Crash,
+    Deliver,
+    DeliveryFault,
+    Fire,
+    GiveUp,
+    LateRequest,
+    LateResponse,
+    Redeliver,
+    Retry,
+    Run,
+    Wait,
+)
+from quicksand.system.world import World
+
+AnyStep = steps.Step | Act | Resend
+
+HORIZON = timedelta(days=31)  # later timers do not fire
+SAGAS = (1, 2, 2, 3, 4)
+STEPS_PER_SAGA = 16
+MAX_TRIES = 2  # of one action in one saga
+SPEEDS = (0.03, 0.3, 1, 1, 3)
+CHANGE_RATE = 0.08  # per step, of the speeds
+STOP_WEIGHT = 0.04  # it matters once little else can happen
+
+
+class Option(NamedTuple):
+    actor: tuple[str, ...]  # options of one actor share a speed
+    weight: float
+    step: AnyStep
+
+
+class Scheduler:
+    def __init__(self, random: Random, world: World, clients: Clients) -> None:
+        self._random, self._world, self._clients = random, world, clients
+        self._sagas = random.choice(SAGAS)
+        self._crash_rate = random.choice((0, 0, 0.15))
+        self._call_fault_rate = random.choice((0, 0.3, 0.6))
+        self._batch_rate = random.choice((0, 0.5, 0.9))
+        self._duplicates = random.choice((0, 0, 0.1))
+        self._impatience = random.choice((0.03, 0.2, 0.6))  # the weight of letting a deadline pass
+        self._speeds: dict[tuple[str, ...], float] = {}
+
+    def __iter__(self) -> Iterator[AnyStep]:
+        """Each step must have run before the next one is taken."""
+        for _ in range(STEPS_PER_SAGA * self._sagas):
+            if self._random.random() < CHANGE_RATE:
+                self._speeds.clear()
+            options = [*self._of_clients(), *self._deliveries(), *self._calls(), *self._of_time()]
+            weights = [option.weight * self._speed(option.actor) for option in options]
+            [chosen] = self._random.choices([*options, None], [*weights, STOP_WEIGHT])
+            if chosen is None:
+                return
+            yield chosen.step
+
+    def _speed(self, actor: tuple[str, ...]) -> float:
+        if actor not in self._speeds:
+            self._speeds[actor] = self._random.choice(SPEEDS)
+        return self._speeds[actor]
+
+    def _of_clients(self) -> Iterator[Option]:
+        clients = self._clients
+        begun = [*dict.fromkeys(saga for _, saga in clients.tries)]
+        new = [f"#{len(begun) + 1}"] if len(begun) < self._sagas else []
+        for action in clients.actions.values():
+            for saga in begun if action.after else new:
+                if (tries := clients.tries[action.name, saga]) < MAX_TRIES and clients.can(action, saga):
+                    # An action with a condition has only a window of time.
+                    weight = 100 if not begun else 0.25 if action.after and not action.when else 0.7
+                    yield Option((action.name, saga), weight / (1 + 7 * tries), self._act(action, saga))
+        for key in clients.commands:
+            yield Option(("resend",), self._duplicates, Resend(*key))
+
+    def _act(self, action: Action, saga: str) -> Act:
+        return Act(action.name, saga, **{name: self._random.choice(values) for name, values in action.choices.items()})
+
+    def _deliveries(self) -> Iterator[Option]:
+        broker = self._world.broker
+        for head in broker.heads():
+            step = Deliver(head.service, self._batch(head), self._fault(DeliveryFault, self._crash_rate))
+            yield Option((head.service, head.envelope.source), 1, step)
+        if broker.acknowledged:
+            again = self._random.choice(broker.acknowledged)
+            yield Option(("redeliver",), self._duplicates / 2, Redeliver(again.service, again.label))
+        yield from (
+            Option((name, "retry"), 0.3, Retry(name)) for name, state in self._world.states.items() if state.retry_at
+        )
+
+    def _batch(self, head: Message) -> str:
+        batch = [head]
+        while self._random.random() < self._batch_rate:
+            if not (following := [each for each in self._world.broker.heads(batch) if each.service == head.service]):
+                break
+            batch.append(self._random.choice(following))
+        return ", ".join(message.label for message in batch)
+
+    def _calls(self) -> Iterator[Option]:
+        world = self._world
+        for name in world.instances:
+            for label, effect in steps.effects(world, name).items():
+                weight = 0.1 if (name, label) in world.responses else 1  # its lease must expire first
+                yield Option(
+                    (name, effect.kind), weight, Call(name, label, self._fault(CallFault, self._call_fault_rate))
+                )
+                if effect.give_up_at:
+                    weight = 0.7 if effect.due_at > world.clock.now else self._impatience / 2  # likelier after a fault
+                    yield Option((name, effect.kind, "deadline"), weight, GiveUp(name, label))
+        yield from (Option(("response", *key), 0.5, LateResponse(*key)) for key in world.responses)
+        yield from (Option(("request", *key), 0.3, LateRequest(*key)) for key in world.delayed)
+
+    def _of_time(self) -> Iterator[Option]:
+        world, end = self._world, EPOCH + HORIZON
+        deadlines = sorted(at for at in settling.deadlines(world) if at < end)
+        for name, state in world.states.items():
+            for timer in (timer for timer in state.timers if timer.due_at < end):
+                step = Fire(
+                    name, world.names.label(timer.kind, timer.aggregate_id), self._fault(Crash, self._crash_rate)
+                )
+                yield Option(
+                    (name, timer.kind), 1 if timer.due_at <= world.clock.now else max(0.2, self._impatience), step
+                )
+            for job in world.instances[name].jobs:
+                since = world.ran_at[name, job] + timedelta(seconds=1)
+                awaited = [at for at in world.row_times[name] if since < at < end]
+                run = Run(name, job, self._moment(awaited), self._fault(Crash, self._crash_rate))
+                yield Option((name, job), self._impatience / (2 if awaited else 20), run)
+        yield Option(("wait",), self._impatience / (5 if deadlines else 30), Wait(self._moment(deadlines)))
+
+    def _moment(self, deadlines: list[datetime]) -> int:
+        """Seconds since the start: mostly just after a deadline, else just before one, or up to an hour from now."""
+        if deadlines and self._random.random() < 0.85:
+            seconds = (self._random.choice(deadlines) - EPOCH).total_seconds()
+            return math.ceil(seconds) - self._random.choice((0, 0, 0, 2))
+        return math.ceil((self._world.clock.now - EPOCH).total_seconds() + math.pow(3600, self._random.random()))
+
+    def _fault(self, faults: Any, rate: float) -> Any:
+        return self._random.choice(get_args(faults)) if self._random.random() < rate else None

@@ -1,0 +1,28 @@
+"""The search and the replay of a history, for tests with the fixture `system`."""
+
+from quicksand.explore import actions, report
+from quicksand.explore.history import Player, play
+from quicksand.explore.scheduler import AnyStep
+from quicksand.explore.search import Search
+from quicksand.system import System
+
+
+async def explore(system: System, *, histories: int = 50, seed: int = 0) -> None:
+    """Play so many histories, from this seed on. Raises `AssertionError` with the shrunk story of one that fails.
+
+    Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
+    """
+    __tracebackhide__ = True
+    search = Search(seed, max_histories=histories)
+    await search.run(Player(system.world.host, actions.load()))
+    if not search.ok:
+        raise AssertionError(report.text(search))
+    print(report.text(search))
+
+
+async def replay(system: System, *steps: AnyStep) -> None:
+    """Run those of the steps that are possible, and let all sagas end. Raises `AssertionError` at a violation."""
+    __tracebackhide__ = True
+    history = await play(system, actions.load(), lambda *_: steps)
+    if history.violation:
+        raise AssertionError("\n".join(report.failure(history)))

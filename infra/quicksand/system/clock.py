@@ -1,0 +1,46 @@
+"""Virtual time, with ids and random numbers that are the same in every run."""
+
+import random
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
+from uuid import UUID
+from zlib import crc32
+
+import time_machine
+
+from chassis.data.ids import generated_by
+
+EPOCH = datetime(2030, 1, 7, 9, tzinfo=UTC)  # a Monday morning
+TICK = timedelta(milliseconds=1)  # the duration of a step
+UUID7_BITS = 7 << 76 | 2 << 62  # version and variant
+
+
+class Clock:
+    """Stands still until it is moved. `time.monotonic`, and with it the event loop, keeps real time."""
+
+    def __init__(self) -> None:
+        self.now = EPOCH
+        self._ids = 0  # since the clock has moved
+
+    @contextmanager
+    def installed(self) -> Iterator[None]:
+        """Inside, `datetime.now`, `time.time` and `uuid7` follow this clock, and `random` is seeded."""
+        state = random.getstate()
+        random.seed(0)
+        try:
+            with time_machine.travel(self.now, tick=False) as self._traveller, generated_by(self._next_id):
+                yield
+        finally:
+            random.setstate(state)
+
+    def move_to(self, moment: datetime) -> None:
+        """Move forward to this moment, rounded up to a tick. An earlier moment changes nothing."""
+        if moment > self.now:
+            self.now, self._ids = moment + (EPOCH - moment) % TICK, 0
+            self._traveller.move_to(self.now)
+
+    def _next_id(self) -> UUID:
+        self._ids += 1
+        ascending = round(self.now.timestamp() * 1000) << 80 | UUID7_BITS | self._ids << 32
+        return UUID(int=ascending | crc32(ascending.to_bytes(16)))  # the last bits choose the partition

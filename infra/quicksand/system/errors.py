@@ -1,0 +1,21 @@
+"""The ways in which a test of the in-process system fails."""
+
+from collections.abc import Iterable
+
+from quicksand.base.errors import StackError
+
+
+class ViolationError(AssertionError):
+    """An invariant does not hold. `invariant` is the same for all of its violations, and `details` name this one."""
+
+    def __init__(self, invariant: str, details: Iterable[str] = ()) -> None:
+        self.invariant, self.details = invariant, list(details)
+        super().__init__("\n  ".join([invariant, *self.details]))
+
+
+class ResponseError(StackError):
+    """A response's status is not 2xx."""
+
+    def __init__(self, message: str, status: int) -> None:
+        super().__init__(message)
+        self.status = status

@@ -1,0 +1,117 @@
+"""One service in this process. None of its loops runs: each method does one unit of its work."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import AsyncExitStack, suppress
+from copy import copy
+from dataclasses import replace
+from typing import Any, TypeVar
+
+from starlette.types import ASGIApp
+
+from chassis.data import Database
+from chassis.effects import Attempt, Effects, Unanswered
+from chassis.effects.calls import result_of
+from chassis.effects.leases import Selection, lease
+from chassis.effects.requests import HandOver
+from chassis.effects.results import Result, Results
+from chassis.http import Http
+from chassis.http.admission import Admission
+from chassis.http.commands import Commands
+from chassis.http.peers import Peer
+from chassis.messaging import Consumer, Contract, Envelope
+from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.parked.retries import Retries
+from chassis.runtime import Loop, Looping, Part, Stage
+from chassis.service import Clients, Service
+from quicksand.system.state import OpenEffect
+from quicksand.system.storage import Storage
+
+HANDLER_SECONDS = 20.0  # of real time; a handler's own timeout would make a history depend on the host's load
+MAX_BATCHES = 100  # of a periodic job that keeps saying that there is more to do
+
+PartT = TypeVar("PartT", bound=Part)
+
+
+class Instance:
+    def __init__(self, service: Service, storage: Storage) -> None:
+        self.storage = storage
+        self.shared = service.shared
+        self.contract = service.shared.get(Contract)
+        self.database = service.shared.get(Database)
+        self.api: ASGIApp | None = None
+        self._parts = service.parts
+        self.clients = [each for part in self._all(Clients) for each in part.clients if not isinstance(each, Peer)]
+        self.performers = {each.kind: each for part in self._all(Effects) for each in part.performers}
+        # The chassis' other parts need a server, or only observe.
+        self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _of_chassis(part)]
+        # Importing `Timers` would declare its table for services that have none.
+        self._firings = [_patient(part.firing) for part in self._own if hasattr(part, "firing")]
+        looping = (part for part in self._own if isinstance(part, Looping) and not hasattr(part, "firing"))
+        self.jobs: dict[str, Loop] = {}
+        for loop in (loop for part in looping for loop in part.loops):
+            self.jobs[f"{loop.name} {len(self.jobs)}" if loop.name in self.jobs else loop.name] = loop
+
+    async def open(self, stack: AsyncExitStack) -> None:
+        stack.push_async_callback(self.database.close)
+        if isinstance(hand_over := self.database.shared.get(HandOver), HandOver):
+            self._lease_seconds = hand_over.lease_seconds
+            self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)  # no call starts by itself
+        for part in reversed(self._own):
+            stack.push_async_callback(part.close)
+            await part.open()
+        for name in self.jobs:  # as at every start
+            with suppress(Exception):  # a history runs it again, and reports the error
+                await self.run_job(name)
+        for http in self._all(Http):
+            self.shared.put(Admission())  # rate limits and load shedding go by real time
+            self.shared.get(Commands).pacing.share = 1
+            self.api = await stack.enter_async_context(http.application())
+
+    async def handle(self, batch: Sequence[Envelope]) -> None:
+        await Processor(_patient(self.shared.get(Consumer)), self.database).process(batch)
+
+    async def retry_events(self) -> None:
+        await Retries(_patient(self.shared.get(Consumer)), self.database).step()
+
+    async def fire_timers(self) -> None:
+        for firing in self._firings:
+            await copy(firing).step(self.database)
+
+    async def run_job(self, name: str) -> None:
+        for _ in range(MAX_BATCHES):
+            if (await self.jobs[name].step() or 0) < 1:
+                return
+
+    async def lease(self, effect: OpenEffect) -> Attempt:
+        """Begin an attempt at an effect that is due, and the first of its subject."""
+        only_this = Selection(newest_first=True, before=effect.seq + 1)
+        async with self.database.query("primary") as query:
+            [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this)
+        return attempt
+
+    async def perform(self, attempt: Attempt) -> Result:
+        """Make the call, unless its deadline has passed. There is no circuit breaker, which could only delay it."""
+        return Result(attempt) if attempt.expired else await result_of(attempt, self._outcome(attempt))
+
+    async def write(self, result: Result) -> None:
+        await Results(self.database, self.performers, self.shared.get(Consumer).aggregate).write_all([result])
+
+    async def _outcome(self, attempt: Attempt) -> Any:
+        performer = self.performers[attempt.kind]
+        outcome = await performer.perform(performer.read(attempt), attempt)
+        return await outcome.answer if isinstance(outcome, Unanswered) else outcome
+
+    def _all(self, kind: type[PartT]) -> Iterator[PartT]:
+        return (part for part in self._parts if isinstance(part, kind))
+
+
+def _of_chassis(part: Part) -> bool:
+    """Whether it is one of the chassis' parts, or derived from one."""
+    return any(each.__module__.startswith("chassis.") for each in type(part).__mro__ if each not in (Part, Looping))
+
+
+def _patient(handlers: Any) -> Any:
+    """A copy with a long timeout. The original is a global of its module, which other tests use."""
+    patient = copy(handlers)
+    patient.timeout_seconds = HANDLER_SECONDS
+    return patient

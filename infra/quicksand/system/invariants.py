@@ -1,0 +1,66 @@
+"""The invariants of the in-process system. Each function raises `ViolationError`."""
+
+from contextlib import AsyncExitStack
+
+from quicksand.base.project import PROJECT
+from quicksand.clients.database import Node
+from quicksand.system.errors import ViolationError
+from quicksand.system.world import World
+from quicksand.verify import project
+from quicksand.verify.own import check_own
+
+
+def check_safety(world: World) -> None:
+    """What holds after every step: no response is a 500, and nothing is dead-lettered."""
+    for entry in world.server_errors:
+        errors = (note.detail.strip() for note in entry.notes if note.fact == "raises")
+        raise ViolationError(f"A route of {entry.service} responds 500", errors)
+    for service, state in world.states.items():
+        for item in state.parked:
+            if item.state == "dead":
+                raise ViolationError(f"{item.type} is dead-lettered in {service}", [_line(world, item.reason)])
+
+
+def check_progress(world: World) -> None:
+    """What holds at rest: no handler, effect, timer or periodic job keeps failing."""
+    for service, state in world.states.items():
+        stuck = [(f"The handler of {each.type}", each.reason.removeprefix("retrying: ")) for each in state.parked]
+        stuck += [(f"The effect {each.kind}", each.error or "no performer has taken it") for each in state.effects]
+        stuck += [(f"The timer {each.kind}", each.error) for each in state.timers if each.error]
+        stuck += [(f"The job '{job}'", error) for (name, job), error in world.failed_jobs.items() if name == service]
+        for what, error in stuck:
+            raise ViolationError(f"{what} keeps failing in {service}", [_line(world, error)])
+
+
+async def check_services(world: World) -> None:
+    """The checks in `services/*/checks`, as `verify` runs them. Raises `StackError` if one cannot be run."""
+    async with AsyncExitStack() as stack:
+        databases = await _databases(world)
+        for connection in databases.values():
+            await stack.enter_async_context(connection.transaction(readonly=True))
+        for result in await check_own(databases):
+            for invariant, found in result.findings.items():
+                raise ViolationError(f"{invariant} (services/{result.name}/checks)", map(world.names.within, found))
+
+
+async def pending(world: World) -> int:
+    """How many sagas have not ended, if the project's invariants count them. `verify` waits for those."""
+    if (count := project.invariants().pending) is None:
+        return 0
+    with project.running("pending"):
+        return await count(await _databases(world))
+
+
+async def check_ended(world: World) -> None:
+    if count := await pending(world):
+        raise ViolationError(f"{PROJECT.a_subject.capitalize()} never ends", [f"pending: {count}"])
+
+
+async def _databases(world: World) -> Node:
+    for instance in world.instances.values():
+        await instance.storage.set_time(world.clock.now)
+    return {name: instance.storage.connection for name, instance in world.instances.items()}
+
+
+def _line(world: World, error: str) -> str:
+    return world.names.within(error.partition("\n")[0])

@@ -1,0 +1,100 @@
+"""The record of a history: for each step, what has triggered it, and what it has changed."""
+
+import json
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from quicksand.system.names import ID, Names
+from quicksand.system.state import State, Table
+
+OUTSIDE = "outside"
+MAX_COLUMNS = 4  # that are shown of a changed row
+MAX_VALUE = 24  # characters
+
+
+class Note(NamedTuple):
+    """`fact` is the same in every run of a history. `detail` may have values that are random by design."""
+
+    fact: str
+    detail: str = ""
+
+
+@dataclass
+class Entry:
+    at: datetime
+    service: str
+    text: str
+    arrows: list[tuple[str, str, str]] = field(default_factory=list)  # for the diagram: from, to, label
+    notes: list[Note] = field(default_factory=list)
+    is_idle: bool = False  # a periodic job without an effect that can be seen
+
+    @property
+    def facts(self) -> tuple[str, ...]:
+        return (self.service, ID.sub("", self.text.partition(" {")[0]), *sorted(note.fact for note in self.notes))
+
+
+def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
+    """What a step has done. Subjects get their names first, so that they are the ones without a suffix."""
+    work = [Note(f"emits {names.label(event.type, event.subject)}") for event in after.published]
+    known = {effect.seq for effect in before.effects}
+    work += [
+        Note(f"requests {names.label(each.kind, each.subject)}") for each in after.effects if each.seq not in known
+    ]
+    for timer in after.timers:
+        if timer not in before.timers:
+            label = names.label(timer.kind, timer.aggregate_id)
+            work.append(
+                Note(f"timer {label} fails", f": {timer.error}") if timer.error else Note(f"sets timer {label}")
+            )
+    for item in after.parked:
+        if item not in before.parked:
+            verb = "dead-letters" if item.state == "dead" else "postpones"
+            work.append(
+                Note(f"{verb} {names.label(item.type, item.subject)}", f": {item.reason.removeprefix('retrying: ')}")
+            )
+    return [*(note for table in tables.values() for note in _rows(table, before, after, names)), *work]
+
+
+def _rows(table: Table, before: State, after: State, names: Names) -> Iterator[Note]:
+    olds, news = before.tables.get(table.name, {}), after.tables[table.name]
+    for key in {**olds, **news} if olds != news else ():
+        if (old := olds.get(key)) == (new := news.get(key)):
+            continue
+        row = f" {names.of(key) if ID.fullmatch(key) else _shown(names.within(key))}: "
+        if new is None:
+            yield Note(table.name, f"{row}deleted")
+        elif old is None:
+            yield (
+                Note(f"{table.name}{row}new, {new['status']}")
+                if _has_status(key, new)
+                else Note(table.name, f"{row}new")
+            )
+        elif changes := _changes(table, old, new):
+            if _has_status(key, new) and "status" in changes:
+                status = changes.pop("status").removeprefix("status ")
+                yield Note(f"{table.name}{row}{status}", "".join(f", {each}" for each in changes.values()))
+            else:
+                yield Note(table.name, row + ", ".join(changes.values()))
+
+
+def _has_status(key: str, row: Mapping[str, Any]) -> bool:
+    return "status" in row and bool(ID.fullmatch(key))
+
+
+def _changes(table: Table, old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, str]:
+    changed = [name for name in new if old[name] != new[name] and name != "version"]
+    shown = {}
+    for name in sorted(changed, key=lambda name: (name != "status", name in table.times, name))[:MAX_COLUMNS]:
+        if name in table.times or isinstance(new[name] or old[name], dict | list):
+            shown[name] = f"{name} {'cleared' if new[name] is None else 'set'}"
+        else:
+            was = "=" if old[name] is None else f"{_shown(old[name])} →"
+            shown[name] = f"{name} {was} {_shown(new[name])}"
+    return shown
+
+
+def _shown(value: object) -> str:
+    text = value if isinstance(value, str) else json.dumps(value)
+    return text if len(text) <= MAX_VALUE else f"{text[: MAX_VALUE - 2]}.."

@@ -1,0 +1,32 @@
+"""Short names for ids, which stay the same when other sagas are removed from a history."""
+
+import re
+from itertools import count
+
+ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+SAGA = re.compile(r"#\d+")
+
+
+class Names:
+    """The first id of a saga is `#1`. Further ids that its steps create are `#1.1`, `#1.2` and so on."""
+
+    def __init__(self) -> None:
+        self.saga = ""  # of the running step; empty: a new id begins a new saga
+        self._names: dict[str, str] = {}
+        self._taken: set[str] = set()
+
+    def of(self, id_: object) -> str:
+        if (key := str(id_)) not in self._names:
+            self.saga = self.saga or next(name for number in count(1) if (name := f"#{number}") not in self._taken)
+            candidates = (f"{self.saga}.{number}" if number else self.saga for number in count())
+            self._names[key] = next(name for name in candidates if name not in self._taken)
+            self._taken.add(self._names[key])
+        return self._names[key]
+
+    def label(self, kind: str, id_: object) -> str:
+        """An event, an effect or a timer, as steps name it: `thing.created #1`."""
+        return f"{kind.removesuffix('.v1')} {self.of(id_)}"
+
+    def within(self, text: str) -> str:
+        """The text, with names in place of the ids that have one."""
+        return ID.sub(lambda found: self._names.get(found[0], found[0]), text)

@@ -1,0 +1,65 @@
+"""HTTP without a network: a request goes straight into the ASGI application of the service that has its path."""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from chassis.http.peers import PeerError
+from chassis.testing.routes import exchange
+from quicksand.base.errors import StackError
+from quicksand.system.errors import ResponseError
+from quicksand.system.world import World
+
+MAX_BODY = 120  # characters in a story
+
+
+@dataclass(frozen=True)
+class Request:
+    sender: str
+    method: str
+    path: str
+    headers: Mapping[str, str]
+    body: bytes = b""
+
+
+async def send(world: World, request: Request, *, again: bool = False) -> Any:
+    """One step. Returns the response's JSON, or else its text. Raises `ResponseError` unless the status is 2xx."""
+    service, line = world.host.owner(request.path), world.names.within(f"{request.method} {request.path}")
+    if service in world.paused:
+        raise StackError(f"{line} gets no response while {service} is paused: send it after the block")
+    body = world.names.within(request.body.decode(errors="replace"))
+    shown = "" if again or not body.startswith("{") else f" {body[:MAX_BODY]}{'..' if body[MAX_BODY:] else ''}"
+    async with world.step(service, f"{line} from {request.sender}{', retried' if again else ''}") as entry:
+        status, document = await _exchange(world, service, request)
+        entry.text += f" → {status}{shown and f' {shown}'}"
+        entry.arrows.append((request.sender, service, f"{line}{', retried' if again else ''}"))
+    if status == 500:
+        world.server_errors.append(entry)
+    if not 200 <= status < 300:
+        errors = "".join(note.detail for note in entry.notes if note.fact == "raises")
+        detail = document.get("detail", document) if isinstance(document, dict) else document
+        raise ResponseError(f"{line} has failed: {status} {errors.strip() or detail}", status)
+    return document
+
+
+async def ask_peer(world: World, name: str, path: str, headers: Mapping[str, str]) -> Any:
+    """A service's query to another one, inside its own step."""
+    if (service := world.host.owner(path)) in world.paused:
+        raise TimeoutError
+    await world.instances[service].storage.set_time(world.clock.now)
+    status, document = await _exchange(world, service, Request(name, "GET", path, headers))
+    if status != 200:
+        raise PeerError(name, status)
+    return document
+
+
+async def _exchange(world: World, service: str, request: Request) -> tuple[int, Any]:
+    if (api := world.instances[service].api) is None:
+        raise StackError(f"{service} has no routes: add the part `Http` to its app.py")
+    start, *parts = await exchange(api, request.method, request.path, request.headers, request.body)
+    body = b"".join(part.get("body", b"") for part in parts)
+    try:
+        return start["status"], json.loads(body or b"null")
+    except ValueError:
+        return start["status"], body.decode(errors="replace")

@@ -1,0 +1,93 @@
+"""The schedule without faults: whatever is due happens, the oldest first."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from quicksand.system.clock import TICK
+from quicksand.system.errors import ViolationError
+from quicksand.system.steps import Call, Deliver, Fire, LateRequest, LateResponse, Retry, Run, Step, effects
+from quicksand.system.world import World
+
+MAX_STEPS = 200  # for each piece of work that waits when settling begins
+MAX_JOB_RUNS = 60  # of one job in one `advance`, besides those at other work's times
+RETRY_SHARE = 0.2  # of the time that has been advanced: the least backoff, so that days take few attempts
+
+
+async def settle(world: World) -> None:
+    """Run all that is due, and all that follows from it. Raises `ViolationError` if that does not end."""
+    waiting = len(world.broker.waiting) + sum(len(state.effects) + len(state.timers) for state in world.states.values())
+    began, retried = world.clock.now, dict[str, int]()
+    for _ in range(MAX_STEPS * max(1, waiting)):
+        step = next(_due(world, retried), None) or next(_due_jobs(world, began), None)
+        if step is None:
+            return
+        before = len(world.states[step.service].parked) if isinstance(step, Retry) else 0
+        await step.run(world)
+        if isinstance(step, Retry) and len(world.states[step.service].parked) >= before:
+            retried[step.service] = len(world.broker.acknowledged)
+    raise ViolationError(
+        "The services never come to rest", [f"{each.service} {each.text}" for each in world.journal[-4:]]
+    )
+
+
+async def advance(world: World, span: timedelta) -> None:
+    """Let the time pass, and settle whenever something becomes due."""
+    start = world.clock.now
+    await settle(world)
+    while (now := world.clock.now) < start + span:
+        retries = (max(at, now + (now - start) * RETRY_SHARE) for at in retry_times(world))
+        runs = (world.ran_at.get(key, now) + max(interval, span / MAX_JOB_RUNS) for key, interval in _jobs(world))
+        world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs])))
+        await settle(world)
+
+
+def deadlines(world: World) -> Iterator[datetime]:
+    """The future times of timers, of effects' deadlines, and in the rows of services that have periodic jobs."""
+    for name in _running(world):
+        state = world.states[name]
+        times = [timer.due_at for timer in state.timers if not timer.error]
+        times += [effect.give_up_at for effect in state.effects if effect.give_up_at]
+        times += world.row_times[name]
+        yield from (at for at in times if at > world.clock.now)
+
+
+def retry_times(world: World) -> Iterator[datetime]:
+    """When the effects, timers and events that have failed are tried again."""
+    for name in _running(world):
+        state = world.states[name]
+        yield from (effect.due_at for effect in effects(world, name).values())
+        yield from (timer.due_at for timer in state.timers if timer.error)
+        yield from filter(None, [state.retry_at])
+
+
+def _due(world: World, retried: dict[str, int]) -> Iterator[Step]:
+    """`retried` has the number of deliveries at each service's last retry that has failed."""
+    running, now = _running(world), world.clock.now
+    yield from (Deliver(each.service, each.label) for each in world.broker.heads() if each.service in running)
+    yield from (LateResponse(*key) for key in world.responses if key[0] in running)
+    for name in running:
+        yield from (Call(name, label) for label, effect in effects(world, name).items() if effect.due_at <= now)
+    for name in running:
+        state = world.states[name]
+        yield from (
+            Fire(name, world.names.label(each.kind, each.aggregate_id)) for each in state.timers if each.due_at <= now
+        )
+        if state.retry_at and state.retry_at <= now and retried.get(name) != len(world.broker.acknowledged):
+            yield Retry(name)
+    yield from (LateRequest(*key) for key in world.delayed)
+
+
+def _due_jobs(world: World, at: datetime) -> Iterator[Step]:
+    return (
+        Run(*key) for key, interval in _jobs(world) if key not in world.ran_at or world.ran_at[key] + interval <= at
+    )
+
+
+def _jobs(world: World) -> Iterator[tuple[tuple[str, str], timedelta]]:
+    for service in _running(world):
+        for name, loop in world.instances[service].jobs.items():
+            yield (service, name), max(TICK, timedelta(seconds=loop.interval_seconds))
+
+
+def _running(world: World) -> list[str]:
+    return [name for name in world.instances if name not in world.paused]

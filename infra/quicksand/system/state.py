@@ -1,0 +1,103 @@
+"""What a service's database holds between two steps, and the one statement that reads it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from pydantic import BaseModel
+
+from chassis.messaging.publishing.message import Stored
+
+Rows = dict[str, dict[str, Any]]  # by primary key
+
+# It also does the relay's part: events count as published once they are returned.
+READ = """
+    WITH published AS (
+        UPDATE outbox SET published_at = now() WHERE published_at IS NULL
+        RETURNING seq, json_build_array(id, shard, type, subject, sequence, CAST(data AS text), correlation_id,
+                                        causation_id, traceparent, created_at, NULL, 0) AS stored)
+    SELECT json_build_object(
+        'published', ARRAY(SELECT stored FROM published ORDER BY seq),
+        'effects', ARRAY(SELECT to_json(found) FROM (
+            SELECT seq, kind, subject, greatest(due_at, leased_until) AS due_at, give_up_at, outcome AS error
+            FROM effects WHERE open ORDER BY seq) AS found),
+        'parked', ARRAY(SELECT to_json(found) FROM (
+            SELECT source, type, subject, state, reason, retry_at FROM parked ORDER BY position) AS found),
+        'timers', {timers},
+        'tables', jsonb_build_object(){tables})
+"""
+TIMERS = """ARRAY(SELECT to_json(found) FROM (
+    SELECT kind, aggregate_id, next_attempt_at AS due_at, error FROM timers ORDER BY 3, 1, 2) AS found)"""
+ROWS = """ || jsonb_build_object($name${name}$name$, (
+    SELECT coalesce(jsonb_object_agg(concat_ws(' ', {key}), to_jsonb(_row)), '{{}}') FROM {name} AS _row))"""
+
+
+@dataclass(frozen=True)
+class Table:
+    name: str  # quoted where SQL needs that, as are `key` and `columns`
+    key: Sequence[str]
+    columns: Sequence[str]  # without generated ones
+    times: Sequence[str]  # the names of its columns of type timestamptz
+
+
+@dataclass(frozen=True)
+class OpenEffect:
+    seq: int
+    kind: str
+    subject: UUID
+    due_at: datetime  # the end of its backoff or its lease
+    give_up_at: datetime | None
+    error: str | None
+
+
+@dataclass(frozen=True)
+class ParkedItem:
+    source: str
+    type: str
+    subject: UUID | None
+    state: str
+    reason: str
+    retry_at: datetime | None
+
+
+@dataclass(frozen=True)
+class SetTimer:
+    kind: str
+    aggregate_id: UUID
+    due_at: datetime
+    error: str | None
+
+
+class State(BaseModel):
+    published: list[Stored] = []  # since the last reading
+    effects: list[OpenEffect] = []
+    parked: list[ParkedItem] = []
+    timers: list[SetTimer] = []
+    tables: dict[str, Rows] = {}  # the service's own
+
+    def next_effects(self) -> Iterator[OpenEffect]:
+        """The first effect of each subject, unless a parked one blocks it."""
+        blocked = {item.subject for item in self.parked if item.source == "effect"}
+        for effect in self.effects:
+            if effect.subject not in blocked:
+                blocked.add(effect.subject)
+                yield effect
+
+    @property
+    def retry_at(self) -> datetime | None:
+        """When the next failed event is retried."""
+        return min((item.retry_at for item in self.parked if item.retry_at), default=None)
+
+    def times(self, tables: Mapping[str, Table]) -> Iterator[datetime]:
+        """All times in the service's rows. A periodic job may wait for one of them."""
+        for name, rows in self.tables.items():
+            values = (row[column] for column in tables[name].times for row in rows.values())
+            yield from (datetime.fromisoformat(value) for value in values if value and value[4] == "-")  # not infinity
+
+
+def statement(watched: Mapping[str, Table], *, has_timers: bool) -> str:
+    """The SQL that returns a `State` as JSON."""
+    tables = (ROWS.format(name=table.name, key=", ".join(table.key or ["_row"])) for table in watched.values())
+    return READ.format(timers=TIMERS if has_timers else "json_build_array()", tables="".join(tables))

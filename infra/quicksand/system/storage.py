@@ -1,0 +1,148 @@
+"""A service's temporary database: migrated once, with a virtual `now()`, and reset before each history."""
+
+import asyncio
+import re
+import secrets
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from datetime import datetime
+from urllib.parse import unquote, urlsplit
+
+import asyncpg
+from pydantic import SecretStr
+
+from chassis.data import Database, DatabaseSettings
+from chassis.schema.migrations import upgrade
+from chassis.schema.tables import TABLES as CHASSIS_SQL
+from quicksand.base.errors import StackError
+from quicksand.clients.database import Connection
+from quicksand.system import state
+from quicksand.system.clock import EPOCH
+from quicksand.system.state import State, Table
+
+MAX_WATCHED_ROWS = 200  # a table that starts with more is reference data, and would slow down every step
+RESETS_PER_TRUNCATE = 50  # DELETE is much faster, but leaves dead rows
+CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", CHASSIS_SQL), "timers", "alembic_version"}
+
+# Functions in the schema `virtual` hide those of `pg_catalog`. Defaults bind to them when the migrations run.
+SETTINGS = ("search_path = public, virtual, pg_catalog", "synchronous_commit = off", "timezone = 'UTC'", "jit = off")
+CLOCK_FUNCTIONS = ("now", "transaction_timestamp", "statement_timestamp", "clock_timestamp")
+CLOCK_FUNCTION = """
+    CREATE FUNCTION virtual.{name}() RETURNS timestamptz STABLE LANGUAGE plpgsql
+    AS $$ BEGIN RETURN to_timestamp(pg_sequence_last_value('virtual.clock') / 1000.0); END $$
+"""
+TABLES = """
+    SELECT CAST(CAST(pg_class.oid AS regclass) AS text) AS name,
+           array_agg(quote_ident(attname) ORDER BY attnum) FILTER (WHERE attnum = ANY(indkey)) AS key,
+           array_agg(quote_ident(attname)) FILTER (WHERE attgenerated = '') AS columns,
+           array_agg(attname) FILTER (WHERE atttypid = CAST('timestamptz' AS regtype)) AS times
+    FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped
+         LEFT JOIN pg_index ON indrelid = pg_class.oid AND indisprimary
+    WHERE relkind IN ('r', 'p') AND NOT relispartition
+      AND CAST(CAST(relnamespace AS regnamespace) AS text) !~ '^(pg_|information_schema$|virtual$)'
+    GROUP BY 1 ORDER BY 1
+"""
+SEQUENCES = """
+    SELECT format('SELECT setval(%L, %s, %L)', format('%I.%I', schemaname, sequencename),
+                  coalesce(last_value, start_value), last_value IS NOT NULL)
+    FROM pg_sequences WHERE schemaname <> 'virtual'
+"""
+DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(in|out)box_[0-9]{8}$'"
+
+
+class Storage:
+    """`connection` is separate from the service's own pools."""
+
+    def __init__(self, settings: DatabaseSettings, connection: Connection) -> None:
+        self.settings = settings
+        self.connection = connection
+        self.watched: dict[str, Table] = {}
+        self._now: datetime | None = None
+        self._resets = 0
+
+    async def migrate(self, service: str) -> None:
+        functions = (CLOCK_FUNCTION.format(name=name) for name in CLOCK_FUNCTIONS)
+        await self.connection.execute(";".join(["CREATE SCHEMA virtual", "CREATE SEQUENCE virtual.clock", *functions]))
+        await self.set_time(EPOCH)
+        await asyncio.to_thread(upgrade, service, Database(self.settings))
+        if days := await self.connection.fetchval(DAYS):  # partitions for real dates, which only cost planning time
+            await self.connection.execute(f"DROP TABLE {days}")
+
+    async def set_time(self, now: datetime) -> None:
+        if now != self._now:
+            await self.connection.execute("SELECT setval('virtual.clock', $1)", round(now.timestamp() * 1000))
+            self._now = now
+
+    async def keep_baseline(self) -> None:
+        """Remember the rows and sequences as they are now, for `reset`."""
+        tables = [Table(row[0], *(names or () for names in row[1:])) for row in await self.connection.fetch(TABLES)]
+        inserts = []
+        for number, table in enumerate(tables):
+            columns, copy = ", ".join(table.columns), f"virtual.baseline_{number}"
+            if rows := await self.connection.fetchval(f"SELECT count(*) FROM {table.name}"):  # noqa: S608  quoted
+                await self.connection.execute(f"CREATE TABLE {copy} AS SELECT {columns} FROM {table.name}")  # noqa: S608  quoted
+                inserts.append(f"INSERT INTO {table.name} ({columns}) OVERRIDING SYSTEM VALUE TABLE {copy}")
+            if table.name not in CHASSIS_TABLES and rows <= MAX_WATCHED_ROWS:
+                self.watched[table.name] = table
+        names = [table.name for table in tables]
+        self._delete = _at_once([f"DELETE FROM {name}" for name in names])  # noqa: S608  quoted
+        self._truncate = f"TRUNCATE {', '.join(names)}"
+        self._refill = ";".join([_at_once(inserts), *(row[0] for row in await self.connection.fetch(SEQUENCES))])
+        self._read = state.statement(self.watched, has_timers="timers" in names)
+
+    async def reset(self) -> None:
+        self._resets += 1
+        async with self.connection.transaction():
+            with suppress(asyncpg.InsufficientPrivilegeError):
+                async with self.connection.transaction():
+                    await self.connection.execute("SET LOCAL session_replication_role = replica")  # no triggers
+            empty = self._delete if self._resets % RESETS_PER_TRUNCATE else self._truncate
+            await self.connection.execute(f"{empty}; {self._refill}")
+        await self.set_time(EPOCH)
+
+    async def read(self) -> State:
+        """The current state. Each event of the outbox is returned once."""
+        return State.model_validate_json(await self.connection.fetchval(self._read))
+
+
+@asynccontextmanager
+async def created(address: str, service: str) -> AsyncIterator[Storage]:
+    """A new, empty database on the server at this URL. It is dropped afterwards. Raises `StackError`."""
+    name = f"system_{service}_{secrets.token_hex(4)}"
+    try:
+        url = urlsplit(address)
+        settings = DatabaseSettings(
+            hosts=f"{unquote(url.hostname or '')}:{url.port or 5432}",
+            name=name,
+            user=unquote(url.username or "postgres"),
+            password=SecretStr(unquote(url.password or "")),
+        )
+        async with _connected(settings, "postgres") as server:
+            await server.execute(f"CREATE DATABASE {name}")
+            await server.execute(";".join(f"ALTER DATABASE {name} SET {setting}" for setting in SETTINGS))
+    except (ValueError, OSError, asyncpg.PostgresError) as error:
+        raise StackError(
+            f"no database can be created ({type(error).__name__}): set TEST_DATABASE_URL to"
+            " postgresql://user:password@host:port, with a user who may create databases"
+        ) from None
+    try:
+        async with _connected(settings, name) as connection:
+            yield Storage(settings, connection)
+    finally:
+        async with _connected(settings, "postgres") as server:
+            await server.execute(f"DROP DATABASE {name} WITH (FORCE)")
+
+
+@asynccontextmanager
+async def _connected(settings: DatabaseSettings, database: str) -> AsyncIterator[Connection]:
+    [(host, port)], password = settings.nodes, settings.password.get_secret_value()
+    connection = await asyncpg.connect(host=host, port=port, user=settings.user, password=password, database=database)
+    try:
+        yield connection
+    finally:
+        connection.terminate()
+
+
+def _at_once(statements: list[str]) -> str:
+    """One statement, so that foreign keys are checked after all of them."""
+    return f"WITH {', '.join(f'_{number} AS ({each})' for number, each in enumerate(statements))} SELECT"

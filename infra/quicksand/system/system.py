@@ -1,0 +1,184 @@
+"""The in-process system as tests and actions use it."""
+
+import json
+from collections.abc import AsyncIterator, Iterator, Mapping
+from contextlib import asynccontextmanager, contextmanager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import partial
+from typing import Any, TypeVar
+
+import asyncpg
+from pydantic_core import to_jsonable_python
+
+from chassis.data.ids import uuid7
+from chassis.http.peers import Peer
+from chassis.messaging import Envelope, Event
+from chassis.messaging.payloads import dump
+from chassis.webhooks import sign
+from quicksand.base.errors import StackError
+from quicksand.system import invariants, logs, requests, settling, story, transitions
+from quicksand.system.composition import SECRET
+from quicksand.system.host import Host
+from quicksand.system.requests import Request
+from quicksand.system.world import World
+
+T = TypeVar("T")
+
+
+class System:
+    """All services of the project. Nothing happens in them but for requests, `settle` and `advance`."""
+
+    webhook_secret = SECRET
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+        self.sent: list[tuple[Request, Any]] = []  # the requests that have succeeded, with their responses
+
+    @property
+    def now(self) -> datetime:
+        return self.world.clock.now
+
+    @property
+    def events(self) -> list[Envelope]:
+        """All events so far, in the order of their commits."""
+        return list(self.world.broker.published)
+
+    @property
+    def story(self) -> str:
+        """Every step so far, with what it has changed."""
+        return "\n".join(story.steps([entry for entry in self.world.journal if not entry.is_idle]))
+
+    def user(self, name: str, scope: str = "") -> "User":
+        """A client with a token of this subject. The user "admin" has the scope `admin`."""
+        return User(self, name, self.world.host.secrets.token(name, scope or ("admin" if name == "admin" else "")))
+
+    async def webhook(self, path: str, body: object, headers: Mapping[str, str] | None = None) -> Any:
+        """POST a webhook. Without `headers` it is signed by Standard Webhooks. Raises as a user's request does."""
+        content = _content(body)
+        signed = sign(SECRET, str(uuid7()), self.now.timestamp(), content) if headers is None else headers
+        return await self.send(
+            Request("outside", "POST", path, {"content-type": "application/json", **signed}, content)
+        )
+
+    async def send(self, request: Request) -> Any:
+        document = await requests.send(self.world, request)
+        self.sent.append((request, document))
+        return document
+
+    def publish(self, event: Event) -> None:
+        """Publish an event for its owner, such as an external service. Raises `StackError` if none consumes it."""
+        contracts = (instance.contract for instance in self.world.instances.values())
+        owners = [each.owner(each.homes[event.type]) for each in contracts if event.type in each.homes]
+        if not owners:
+            raise StackError(f"no service consumes {event.type}: add it to a contract's `consumes`")
+        envelope = Envelope(
+            id=uuid7(),
+            source=owners[0],
+            type=event.type,
+            subject=event.subject,
+            time=self.now,
+            data=json.loads(dump(event)),
+            correlationid=uuid7(),
+            partition=0,
+            sequence=len(self.events) + 1,
+        )
+        names, saga = self.world.names, self.world.names.saga
+        self.world.broker.publish(envelope, names.label(event.type, event.subject))
+        names.saga = saga
+
+    async def settle(self) -> None:
+        """Deliver, call and fire all that is due, until nothing is. A backoff needs `advance`."""
+        await settling.settle(self.world)
+
+    async def advance(self, *, days: float = 0, hours: float = 0, minutes: float = 0, seconds: float = 0) -> None:
+        """Let so much time pass, and settle whenever something becomes due. Raises `ValueError` if it is negative."""
+        if (span := timedelta(days=days, hours=hours, minutes=minutes, seconds=seconds)) < timedelta():
+            raise ValueError("time cannot go back: give `advance` a positive duration")
+        await settling.advance(self.world, span)
+
+    @contextmanager
+    def paused(self, service: str) -> Iterator[None]:
+        """Inside, the service does nothing. Its events wait in their queues."""
+        self.world.paused.append(self._known(service))
+        try:
+            yield
+        finally:
+            self.world.paused.remove(service)
+
+    def use(self, fake: T) -> T:
+        """Send a client's calls to this object of a subclass, from now on. Raises `StackError` if it fits no client."""
+        self.world.host.fakes.add(fake)
+        return fake
+
+    def fake(self, kind: type[T]) -> T:
+        """The fake of this class. Raises `StackError` if there is none."""
+        found: T | None = self.world.host.fakes.find(kind)
+        if found is None:
+            raise StackError(f"there is no fake {kind.__name__}: define it in a fakes.py, or give one to `system.use`")
+        return found
+
+    async def fetch(self, service: str, sql: str, *arguments: object) -> list[asyncpg.Record]:
+        """Run one statement in the service's database. Its parameters are `$1`, `$2` and so on."""
+        storage = self.world.instances[self._known(service)].storage
+        await storage.set_time(self.now)
+        rows = await storage.connection.fetch(sql, *arguments)
+        if not sql.lstrip().upper().startswith("SELECT"):
+            await self.world.read(service)
+        return rows
+
+    async def verify(self) -> None:
+        """Settle, then check the generic invariants and `services/*/checks`. Raises `ViolationError`."""
+        await self.settle()
+        invariants.check_safety(self.world)
+        invariants.check_progress(self.world)
+        await invariants.check_services(self.world)
+
+    def _known(self, service: str) -> str:
+        if service not in self.world.instances:
+            raise StackError(f"there is no service '{service}': choose from {', '.join(self.world.instances)}")
+        return service
+
+
+@dataclass(frozen=True)
+class User:
+    """Each method returns the response's JSON, and raises `ResponseError` if its status is not 2xx."""
+
+    system: System
+    name: str
+    token: str
+
+    async def get(self, path: str) -> Any:
+        return await self.request("GET", path)
+
+    async def post(self, path: str, body: object = None) -> Any:
+        return await self.request("POST", path, body)
+
+    async def request(
+        self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None
+    ) -> Any:
+        """Any method. The request has a new idempotency key, unless `headers` has one. `bytes` are sent as they are."""
+        sent = {
+            "authorization": f"Bearer {self.token}",
+            "content-type": "application/json",
+            "idempotency-key": str(uuid7()),
+        }
+        sent |= {name.lower(): value for name, value in (headers or {}).items()}
+        return await self.system.send(Request(self.name, method.upper(), path, sent, _content(body)))
+
+
+@asynccontextmanager
+async def started(host: Host) -> AsyncIterator[System]:
+    """The system as it is after its first start. One can run at a time."""
+    world, before = World(host), Peer.transport
+    with world.clock.installed(), logs.captured(world.note_error), transitions.recorded(world.note_transition):
+        await world.reset()
+        Peer.transport = partial(requests.ask_peer, world)
+        try:
+            yield System(world)
+        finally:
+            Peer.transport = before
+
+
+def _content(body: object) -> bytes:
+    return body if isinstance(body, bytes) else b"" if body is None else json.dumps(to_jsonable_python(body)).encode()

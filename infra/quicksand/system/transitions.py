@@ -1,0 +1,50 @@
+"""Records which entries of the services' transition tables are looked up."""
+
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from typing import NamedTuple
+
+from chassis.data import StateMachine, Verdict
+from quicksand.base.services import SERVICES
+
+Key = tuple[str | None, type]
+
+
+class Transition(NamedTuple):
+    model: type[StateMachine]
+    state: str | None
+    event: type
+    result: str | Verdict
+
+
+class _Recording(dict[Key, str | Verdict]):
+    def __init__(self, model: type[StateMachine], report: Callable[[Transition], None]) -> None:
+        super().__init__(model.transitions)
+        self._model, self._report = model, report
+
+    def __getitem__(self, key: Key) -> str | Verdict:
+        result = super().__getitem__(key)
+        self._report(Transition(self._model, *key, result))
+        return result
+
+
+def declared() -> list[Transition]:
+    """All entries, but for those that a table declares impossible."""
+    entries = (Transition(model, *key, result) for model in _models() for key, result in model.transitions.items())
+    return [entry for entry in entries if entry.result is not Verdict.PARK]
+
+
+@contextmanager
+def recorded(report: Callable[[Transition], None]) -> Iterator[None]:
+    with ExitStack() as stack:
+        for model in _models():
+            stack.callback(setattr, model, "transitions", model.transitions)
+            model.transitions = _Recording(model, report)
+        yield
+
+
+def _models(base: type[StateMachine] = StateMachine) -> Iterator[type[StateMachine]]:
+    for model in base.__subclasses__():
+        if "transitions" in vars(model) and model.__module__.partition(".")[0] in SERVICES:
+            yield model
+        yield from _models(model)

@@ -1,0 +1,112 @@
+"""The state of one history, and the frame in which each of its steps runs."""
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from datetime import datetime
+from typing import Any
+
+from chassis.data import Verdict
+from chassis.effects.results import Result
+from chassis.messaging import Envelope
+from chassis.messaging.publishing.message import Message
+from chassis.runtime import BaseProcessSettings
+from quicksand.base.errors import StackError
+from quicksand.system.broker import Broker
+from quicksand.system.clock import TICK, Clock
+from quicksand.system.errors import ViolationError
+from quicksand.system.host import Host
+from quicksand.system.journal import Entry, Note, differences
+from quicksand.system.names import SAGA, Names
+from quicksand.system.state import State
+from quicksand.system.transitions import Transition
+
+Key = tuple[str, str]  # a service, and the label of an effect or the name of a job
+
+
+class World:
+    step_seconds = 30.0  # of real time
+
+    def __init__(self, host: Host) -> None:
+        self.host = host
+        self.instances = host.instances
+        self.clock = Clock()
+        self.names = Names()
+        settings = (instance.shared.get(BaseProcessSettings) for instance in host.instances.values())
+        by_partition = any(getattr(each, "partitioning", "hash") != "hash" for each in settings)
+        self.broker = Broker((each.contract for each in host.instances.values()), by_partition=by_partition)
+        self.states: dict[str, State] = {}
+        self.row_times: dict[str, list[datetime]] = {}  # in the rows of each service that has periodic jobs
+        self.paused: list[str] = []
+        self.responses: dict[Key, Result] = {}  # that are not written yet
+        self.delayed: dict[Key, Callable[[], Awaitable[Any]]] = {}  # requests that have timed out, and may still arrive
+        self.ran_at = {(name, job): self.clock.now for name, each in host.instances.items() for job in each.jobs}
+        self.failed_jobs: dict[Key, str] = {}  # with the error of the last run
+        self.server_errors: list[Entry] = []
+        self.journal: list[Entry] = []
+        self.reached: set[Transition] = set()
+        self._entry: Entry | None = None
+        self._turn = asyncio.Lock()
+
+    async def reset(self) -> None:
+        self.host.fakes.reset()
+        for name, instance in self.instances.items():
+            await instance.storage.reset()
+            await self.read(name)
+
+    async def read(self, service: str) -> None:
+        """Catch up with a change of the service's database that no step has made."""
+        self._take(service, await self.instances[service].storage.read())
+
+    @asynccontextmanager
+    async def step(self, service: str, text: str) -> AsyncIterator[Entry]:
+        """Run code of a service, one tick later. Then record its changes, and publish its events.
+
+        Raises `StackError` if it has needed a fake that is missing, and `ViolationError` if it does not end.
+        """
+        async with self._turn:
+            storage, outer = self.instances[service].storage, self.names.saga
+            self.clock.move_to(self.clock.now + TICK)
+            await storage.set_time(self.clock.now)
+            entry = self._entry = Entry(self.clock.now, service, text)
+            self.journal.append(entry)
+            self.names.saga = outer or "".join(SAGA.findall(text)[:1])
+            try:
+                async with self._confined(entry):
+                    yield entry
+                before, after = self.states[service], await storage.read()
+                entry.notes += differences(before, after, storage.watched, self.names)
+                entry.notes = [Note(note.fact, self.names.within(note.detail)) for note in entry.notes]
+                self._take(service, after)
+            finally:
+                self._entry, self.names.saga = None, outer
+
+    def note_transition(self, transition: Transition) -> None:
+        self.reached.add(transition)
+        if transition.result in (Verdict.IGNORE, Verdict.RECORD):
+            self._note(Note(f"ignores {transition.event.__name__} in state {transition.state}"))
+
+    def note_error(self, error: str) -> None:
+        self._note(Note("raises", f" {error}"))
+
+    def _note(self, note: Note) -> None:
+        if self._entry and note not in self._entry.notes:  # a batch that is divided runs its handlers again
+            self._entry.notes.append(note)
+
+    @asynccontextmanager
+    async def _confined(self, entry: Entry) -> AsyncIterator[None]:
+        try:
+            async with asyncio.timeout(self.step_seconds):
+                with self.host.offline(entry.service):
+                    yield
+        except TimeoutError:
+            raise ViolationError(f"A step of {entry.service} does not end", [entry.text]) from None
+        missing, self.host.fakes.missing = self.host.fakes.missing, ""
+        if missing:
+            raise StackError(missing)
+
+    def _take(self, service: str, state: State) -> None:
+        instance, self.states[service] = self.instances[service], state
+        self.row_times[service] = sorted(state.times(instance.storage.watched)) if instance.jobs else []
+        for row in state.published:
+            self.broker.publish(Envelope.parse(Message(service, [row]).body), self.names.label(row.type, row.subject))

@@ -1,0 +1,110 @@
+"""What customers and the provider can do in `quicksand explore`, and what must hold when all orders have ended."""
+
+from collections.abc import Iterable
+
+from provider import charges
+from provider.cards import SlowRefund
+from quicksand.explore import action
+from quicksand.system import System
+from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
+
+EMAIL = "ann@shop.example"
+REFUNDS = {"slow": SlowRefund(), "fails once": SlowRefund(fails=True)}
+PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
+UNBALANCED = """
+    SELECT sku, available, reserved, sold FROM stock
+    WHERE reserved <> 0 OR available + sold <> stocked OR sold <> (
+        SELECT coalesce(sum(CAST(item ->> 'quantity' AS int)), 0) FROM orders, jsonb_array_elements(items) AS item
+        WHERE status = 'confirmed' AND item ->> 'sku' = sku)
+"""
+
+
+async def prepare(system: System) -> None:
+    """So few tickets that orders compete for them."""
+    await system.user("admin").request("PUT", "/products/ticket", {"name": "Ticket", "price_cents": 500, "stocked": 4})
+
+
+@action(
+    card=["tok_ok", "tok_ok", "tok_3ds", "tok_3ds", "tok_declined"],
+    quantity=[1, 1, 2],
+    refund=["at once", *REFUNDS],
+    email=[EMAIL, EMAIL, EMAIL, UNKNOWN_RECIPIENT],
+)
+async def place(system: System, card: str, quantity: int = 1, refund: str = "at once", email: str = EMAIL) -> str:
+    body = {"payment_token": card, "items": [{"sku": "ticket", "quantity": quantity}], "email": email}
+    order: str = (await system.user("ann").post("/orders", body))["id"]
+    if refund in REFUNDS:
+        system.fake(FakeProvider).slow_refunds[order] = REFUNDS[refund]
+    return order
+
+
+@action(after=place)
+async def cancel(system: System, order: str) -> None:
+    assert (await system.user("ann").post(f"/orders/{order}/cancel"))["status"] == "cancelled"
+
+
+def _waits_for_customer(system: System, order: str) -> bool:
+    charge = system.fake(FakeProvider).charges.get(order)
+    return charge is not None and charge.status == "requires_action"
+
+
+@action(after=place, when=_waits_for_customer, confirms=[True, True, False])
+async def decide_at_bank(system: System, order: str, *, confirms: bool) -> None:
+    system.fake(FakeProvider).apply(order, charges.confirm if confirms else charges.reject)
+
+
+@action(after=place, when=lambda system, order: order in system.fake(FakeProvider).charges)
+async def webhook(system: System, order: str) -> None:
+    await system.webhook(
+        "/payments/webhooks", {"type": "charge.updated", "data": {"key": order}, "timestamp": system.now}
+    )
+
+
+async def check_money(system: System) -> Iterable[str]:
+    """The provider does not keep exactly the money of the confirmed orders."""
+    provider, orders = system.fake(FakeProvider), await _statuses(system, "order")
+    rows = await system.fetch("order", "SELECT id::text, total_cents FROM orders WHERE status = 'confirmed'")
+    due = {row["id"]: row["total_cents"] for row in rows}
+    return [
+        f"order {key} is {orders.get(key, 'unknown')}, and {provider.kept_cents(key)} cents are kept"
+        for key in {**orders, **provider.charges}
+        if provider.kept_cents(key) != due.get(key, 0)
+    ]
+
+
+async def check_charges(system: System) -> Iterable[str]:
+    """A customer can still confirm the charge of an order that has ended."""
+    return [order for order in await _statuses(system, "order") if _waits_for_customer(system, order)]
+
+
+async def check_payments(system: System) -> Iterable[str]:
+    """An order and its payment have not ended alike."""
+    orders, payments = await _statuses(system, "order"), await _statuses(system, "payment")
+    wrong = (id_ for id_, status in orders.items() if payments.get(id_) not in PAYMENTS.get(status, ()))
+    return [f"order {id_} is {orders[id_]}, and its payment is {payments.get(id_)}" for id_ in wrong]
+
+
+async def check_stock(system: System) -> Iterable[object]:
+    """The stock does not match the confirmed orders."""
+    return await system.fetch("order", UNBALANCED)
+
+
+async def check_emails(system: System) -> Iterable[str]:
+    """The emails do not match what has happened to an order."""
+    orders, payments = await _statuses(system, "order"), await _statuses(system, "payment")
+    due = {(id_, f"order_{status}") for id_, status in orders.items()}
+    due |= {(str(event.subject), "order_confirmed") for event in system.events if event.type == "order.confirmed.v1"}
+    due |= {(id_, "payment_refunded") for id_, status in payments.items() if status == "refunded"}
+    sent = b"".join(mail.message for mail in system.fake(FakeMailer).sent)
+    rows = await system.fetch("notification", "SELECT id::text, order_id::text, kind, status, email FROM notifications")
+    done = {
+        (order, kind)
+        for id_, order, kind, status, email in rows
+        if (status == "failed" if email == UNKNOWN_RECIPIENT else status == "sent" and id_.encode() in sent)
+    }
+    return [f"{kind} of {order} is {'missing' if (order, kind) in due else 'wrong'}" for order, kind in due ^ done]
+
+
+async def _statuses(system: System, service: str) -> dict[str, str]:
+    rows = await system.fetch(service, f"SELECT id::text, status FROM {service}s")  # noqa: S608  a constant
+    return {row["id"]: row["status"] for row in rows}
