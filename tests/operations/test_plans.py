@@ -33,6 +33,7 @@ READ_ALL = {
     "LIST": "a person lists what is parked",
     "UP_TO": "a person replays what is parked",
     "PUBLISHED": "a person republishes a time",
+    "OTHER_WRITERS": "once before a rebuild",
     "MAKE_DUE": "once, when a dependency has recovered",
     "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",

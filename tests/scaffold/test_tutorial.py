@@ -142,6 +142,12 @@ async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_t
     assert re.search(rf"shipping never received order.confirmed.v1:\n.* of order {lost}\n", said), said
 
 
+async def test_a_backfill_ships_the_lost_order_while_orders_flow(checkout: Path, reader: dict[str, str]) -> None:
+    async with open_shop():
+        await asyncio.to_thread(run, checkout, ".venv/bin/quicksand", "backfill", "shipping", variables=reader)
+    run(checkout, "make", "verify", variables=reader)
+
+
 async def test_the_last_step_takes_it_away_while_orders_flow(checkout: Path, reader: dict[str, str]) -> None:
     async with open_shop():
         await asyncio.to_thread(does_what_the_page_says, checkout, reader, -1)

@@ -32,6 +32,11 @@ async def test_parked_events_can_be_listed(swarm: Stack) -> None:
     assert (done.status, done.said.strip()) == (0, "0 parked")
 
 
+async def test_a_subscriber_can_be_backfilled(swarm: Stack) -> None:
+    done = await run(swarm, "quicksand backfill notification")
+    assert (done.status, done.said.splitlines()[-1]) == (0, "notification consumes again")
+
+
 @pytest.mark.long
 async def test_an_edge_has_a_route_only_while_it_has_an_instance(swarm: Stack) -> None:
     assert swarm.unrouted == []

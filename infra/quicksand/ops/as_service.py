@@ -3,7 +3,9 @@
 import argparse
 import os
 import runpy
+import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 
 from chassis import cli
@@ -23,33 +25,59 @@ def main() -> None:
     run_as(_arguments().service, "chassis")
 
 
-def run_as(service: str, module: str, *command: str) -> None:
+def run_as(service: str, module: str, *command: str, more_variables: Callable[[], dict[str, str]] = dict) -> None:
     """Run a module with this process' arguments and the service's settings, on any runtime.
 
     `command` is what precedes these arguments in the container `tools`. Raises `SystemExit` if it ran in a container.
+    `more_variables` is called where `output_as` works.
     """
     typed = [*command, *sys.argv[1:]]
     with sentences():
         if service not in SERVICES:
             raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
         if os.environ.get("RUNTIME") == "remote":  # in the container
-            os.environ["QS_SECRETS_DIR"] = str(Path(os.environ["QUICKSAND_SECRETS"]) / service)
-            os.environ.update(SERVICES[service].variables(**ADDRESSES))
-            os.environ.update(own_servers.variables(service))
+            os.environ.update(more_variables() | _remote_variables(service))
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
             words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
             sys.exit(docker.show(*words, *typed, environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
             sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *typed]))
         elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`
-            if not (ready := [one for one in stack.containers.values() if one.service == service and one.ready]):
-                raise StackError(f"no instance of {service} is ready: see quicksand status")
-            sys.exit(docker.show(*ready[0].engine, "exec", ready[0].id, "python", "-m", module, *sys.argv[1:]))
+            more = more_variables()
+            words = _exec(stack, service, *(f"--env={name}" for name in more))
+            sys.exit(docker.show(*words, module, *sys.argv[1:], environment=os.environ | more))
         else:
-            os.environ.update(stack.variables(service))
+            os.environ.update(more_variables() | stack.variables(service))
     if not hasattr(sys.modules.get(module), "__path__"):
         sys.modules.pop(module, None)  # runpy warns of a plain module that is imported already
     runpy.run_module(module, run_name="__main__", alter_sys=True)
+
+
+def output_as(service: str, *module_and_arguments: str) -> str:
+    """What a module prints with the service's settings: natively, on Swarm, or in `tools`. Raises `StackError`."""
+    if os.environ.get("RUNTIME") == "remote":
+        variables = _remote_variables(service)
+    elif isinstance(stack := runtimes.running(), ContainerStack):
+        return docker.run(*_exec(stack, service), *module_and_arguments)
+    else:
+        variables = stack.variables(service)
+    words = [sys.executable, "-m", *module_and_arguments]
+    done = subprocess.run(words, env=os.environ | variables, capture_output=True, encoding="utf-8", check=False)  # noqa: S603  our own modules
+    if done.returncode:
+        raise StackError(f"{service}: {done.stderr.strip()}")
+    return done.stdout
+
+
+def _remote_variables(service: str) -> dict[str, str]:
+    secrets = str(Path(os.environ["QUICKSAND_SECRETS"]) / service)
+    return {"QS_SECRETS_DIR": secrets, **SERVICES[service].variables(**ADDRESSES), **own_servers.variables(service)}
+
+
+def _exec(stack: ContainerStack, service: str, *options: str) -> list[str]:
+    """Docker's arguments for `python -m` in a ready instance."""
+    if not (ready := [one for one in stack.containers.values() if one.service == service and one.ready]):
+        raise StackError(f"no instance of {service} is ready: see quicksand status")
+    return [*ready[0].engine, "exec", *options, ready[0].id, "python", "-m"]
 
 
 def _arguments() -> argparse.Namespace:

@@ -28,6 +28,7 @@ BACKWARD = """
     FROM (SELECT *, lag(sequence) OVER (PARTITION BY source, subject ORDER BY position) AS before FROM inbox) AS row
     WHERE sequence < before
 """
+LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # by `quicksand backfill --late`
 REPEATED = f"SELECT coalesce(sum(seen - 1), 0) FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
 # The events that one event has caused have the time of one transaction. Only an effect adds later ones.
 APPLIED_TWICE = """
@@ -83,6 +84,8 @@ async def check_sequence(snapshot: Snapshot) -> Result:
         "backwards": result.blame(f"an event of {PROJECT.a_subject} was handled before an earlier one", unexplained),
         "explained": sum(map(len, backward.values())) - len(unexplained),
     }
+    if late := sum(row[0] for [row] in (await from_each(snapshot.databases, LATE)).values()):
+        result.counts["accepted late"] = late
     return result
 
 

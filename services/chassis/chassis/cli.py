@@ -3,20 +3,21 @@
 import argparse
 import asyncio
 import importlib
+import sys
 from collections.abc import Sequence
-from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, text
 
+from chassis.backfill.options import parse_time
 from chassis.data import Database
 from chassis.data.connect import ConnectError
 from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_AWAY
 from chassis.messaging.parked import replaying
-from chassis.messaging.publishing import backfill, dropping
+from chassis.messaging.publishing import dropping, republishing
 from chassis.messaging.publishing.barrier import StandbyTimeoutError
 from chassis.messaging.publishing.outbox import Declared
 from chassis.service import ServiceSettings
@@ -47,16 +48,9 @@ def add_commands(commands: Any) -> None:
     )
     outbox.add_argument("--type", help="drop: all rejected events of this type")
     outbox.add_argument("--to", help="the subscriber that receives them again")
-    outbox.add_argument("--since", type=_time, help="the first event's time, as 2026-01-31T12:00:00Z")
+    outbox.add_argument("--since", type=parse_time, help="the first event's time, as 2026-01-31T12:00:00Z")
     for parser in (parking, outbox):
         parser.add_argument("--dry-run", action="store_true", help="show what would be done, without doing it")
-
-
-def _time(value: str) -> datetime:
-    time = datetime.fromisoformat(value)
-    if time.tzinfo is None:
-        raise argparse.ArgumentTypeError("the time zone is missing, as in 2026-01-31T12:00:00Z")
-    return time
 
 
 def run(arguments: argparse.Namespace) -> None:
@@ -147,12 +141,12 @@ async def _drop(arguments: argparse.Namespace, database: Database) -> None:
 async def _republish(arguments: argparse.Namespace, settings: ServiceSettings, database: Database) -> None:
     ours: Contract = importlib.import_module(f"{arguments.service}.events").CONTRACT
     theirs: Contract = importlib.import_module(f"{arguments.to}.events").CONTRACT
-    rows: Sequence[Row[Any]] = await backfill.published_since(database, ours, theirs, arguments.since)
+    rows: Sequence[Row[Any]] = await republishing.published_since(database, ours, theirs, arguments.since)
     if not arguments.dry_run:
         publisher = Publisher(settings.broker, ours.vhost)
         await publisher.open()
         try:
-            await backfill.republish(rows, publisher, ours.service, theirs)
+            await republishing.republish(rows, publisher, ours.service, theirs)
         except BROKER_AWAY as error:
             raise SystemExit(
                 f"not all events were republished ({error}): repeat the command, duplicates are ignored"
@@ -160,4 +154,9 @@ async def _republish(arguments: argparse.Namespace, settings: ServiceSettings, d
         finally:
             await publisher.close()
     done = "would be republished" if arguments.dry_run else "republished"
-    print(f"{len(rows)} events {done} to {theirs.service}")
+    print(f"{len(rows)} events {done} to {theirs.service}", flush=True)
+    print(
+        f"{theirs.service} ignores those that it has handled before, and may get the others after later events of their"
+        f" subjects. For a new subscriber or an emptied read model, use quicksand backfill {theirs.service}",
+        file=sys.stderr,
+    )

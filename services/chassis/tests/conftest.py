@@ -85,8 +85,8 @@ def _create_tables(connection: Connection) -> None:
 def create_database() -> Callable[[str], Awaitable[DatabaseSettings]]:
     """Makes a database with the same tables on the server of this address."""
 
-    async def create(address: str) -> DatabaseSettings:
-        settings = settings_at(address, "test_chassis")
+    async def create(address: str, name: str = "test_chassis") -> DatabaseSettings:
+        settings = settings_at(address, name)
         await _recreate(settings)
         database = Database(settings)
         async with database.engines["primary"].begin() as connection:

@@ -23,9 +23,9 @@ from chassis.http.commands import Command, transact
 from chassis.http.idempotency import Key, once
 from chassis.messaging import Consumer
 from chassis.messaging.consuming.handling import handle
-from chassis.messaging.publishing.backfill import published_since
 from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.relay import Relay
+from chassis.messaging.publishing.republishing import published_since
 from chassis.webhooks import Delivery, inbox
 from quicksand.runtimes.native.temporary import temporary_postgres
 

@@ -25,7 +25,7 @@ LAYERS = (
     {"schema", "reads"},
     {"messaging"},
     {"effects", "http", "timers"},
-    {"cache", "service", "testing", "webhooks"},
+    {"backfill", "cache", "service", "testing", "webhooks"},
     {"overload", "cli", "fixtures"},
     {"check"},
     {"__main__"},

@@ -1,4 +1,4 @@
-"""Events that the broker has lost: those that a relay republishes, and those that a person has to."""
+"""Events that a subscriber lacks: those that a relay or a backfill brings, and those that a person must republish."""
 
 from collections.abc import Collection
 from datetime import UTC, datetime
@@ -24,11 +24,16 @@ PUBLISHED = """
 """
 RECEIVED = "SELECT id FROM inbox WHERE subject = ANY($1) UNION SELECT id FROM parked"
 SUBSCRIBED = "SELECT min(applied_at) FROM applied_migrations"
+BACKFILLS = "SELECT name, since FROM members WHERE split_part(name, ' ', 1) = 'backfill'"
 
 
 async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tuple[str, str]]) -> list[Finding]:
-    """Recoveries, and missing events of these subjects. `empty`: the queues that had no message a moment ago."""
+    """Backfills, recoveries, and missing events of these subjects. `empty`: the queues that just had no message."""
     found = []
+    for service in SERVICES:
+        for command, since in await node[service].fetch(BACKFILLS):
+            what = f"is paused for a backfill since {_shown(since)}. Unless that runs: quicksand {command} {service}"
+            found.append(broken(service, what, "PartitionWithoutHolder"))
     for publisher in SERVICES:
         if recovery := await node[publisher].fetchrow(RECOVERY):
             progress = (

@@ -55,6 +55,7 @@ class Changes(FormerChanges):
     """
 
     closed = False
+    is_replay = False  # whether a rebuild repeats the handler; its events, effects and timers are then not written
     needs_own_transaction = False  # whether `NeedsOwnTransactionError` was raised, which the command may have caught
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
@@ -151,7 +152,8 @@ class Changes(FormerChanges):
         `undo` is called if a savepoint around this call is rolled back. Else `validate` is, when the handler has ended.
         """
         self._require_open()
-        self._deferred[hook] = None
+        if not self.is_replay:
+            self._deferred[hook] = None
         self._undo.append(undo)
         if validate:
             self._validations[validate] = None

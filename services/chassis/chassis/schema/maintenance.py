@@ -63,7 +63,8 @@ class Maintenance(Looping):
     away_seconds = 7.0  # longer than a planned switchover (2 s) with a sample before and after it
     frozen_seconds = 7.0  # a running process never takes this long between the messages "parse" and "execute"
 
-    def __init__(self) -> None:
+    def __init__(self, retention_days: int = OUTBOX_RETENTION_DAYS) -> None:
+        self._retention_days = retention_days
         self._answered = -math.inf
         self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
@@ -104,6 +105,8 @@ class Maintenance(Looping):
 
     async def _maintain(self) -> None:
         """Every instance does this: each statement is idempotent, in its own transaction."""
-        await keep_days(self._database, outbox=OUTBOX_RETENTION_DAYS, inbox=INBOX_RETENTION_DAYS)
+        await keep_days(
+            self._database, outbox=self._retention_days, inbox=max(INBOX_RETENTION_DAYS, self._retention_days)
+        )
         for statement, days in DROPPED_AFTER_DAYS.items():
             await delete_all(self._database, statement, days)

@@ -12,9 +12,10 @@ from chassis.schema.days import DAYS_AHEAD
 from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 
 PARTITIONS = 4  # at first; quicksand partitions changes their number
-# From publishing and from handling. The function `drop_day` has the same numbers: a change needs a migration.
+# The least retention, from publishing and from handling. The function `drop_day` has the same numbers.
 OUTBOX_RETENTION_DAYS = 7
 INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
+MAX_RETENTION_DAYS = 90  # each day is a partition, which a lookup by subject locks and reads
 
 DAYS = f"unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(-1, {DAYS_AHEAD - 1}) AS n"
 

@@ -27,6 +27,7 @@ from chassis.data.systemic import systemic
 from chassis.messaging import Contract, Partitions
 from chassis.messaging.part import Publishing
 from chassis.messaging.partitions.partitioning import PartitionCount, strategy_of
+from chassis.messaging.partitions.pause import AwaitBackfill
 from chassis.runtime import BaseProcessSettings, Looping, NotYetError, Part, SettingsError, Shared, Stage, crash_points
 from chassis.runtime.health import Health
 from chassis.runtime.loop import jittered
@@ -94,6 +95,7 @@ class Service:
             Indexes(contract.service),
             Publishing(),
             PartitionCount(),
+            *([AwaitBackfill()] if settings.await_backfill else []),
             *([Harm()] if settings.environment == "development" else []),
         )
         self.parts: Sequence[Part] = sorted((*core, *parts), key=lambda part: part.stage)
@@ -111,7 +113,7 @@ class Service:
         for each in (settings.database, settings.broker, settings.token):
             shared.put(each)
         shared.put(Partitions(PARTITIONS, strategy_of(settings.partitioning)))
-        for one in (contract, database, Reads(database), health, Maintenance()):
+        for one in (contract, database, Reads(database), health, Maintenance(settings.event_retention_days)):
             shared.put(one)
         return shared
 

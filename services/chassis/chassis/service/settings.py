@@ -10,6 +10,7 @@ from chassis.messaging import BrokerSettings
 from chassis.messaging.partitions.partitioning import STRATEGIES, strategy_of
 from chassis.runtime import BaseProcessSettings
 from chassis.runtime.crash_points import Fault
+from chassis.schema.tables import MAX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
 
 class ServiceSettings(BaseProcessSettings):
@@ -23,6 +24,15 @@ class ServiceSettings(BaseProcessSettings):
     partitioning: str = Field(
         default="hash",
         description=f"partitioning strategy: {', '.join(STRATEGIES)}, or your own `package.module:function`",
+    )
+    event_retention_days: int = Field(
+        default=OUTBOX_RETENTION_DAYS,
+        ge=OUTBOX_RETENTION_DAYS,
+        le=MAX_RETENTION_DAYS,
+        description="how long the outbox keeps events for a backfill, 7 to 90; above 30 it also extends the inbox",
+    )
+    await_backfill: bool = Field(
+        default=False, description="a new service consumes nothing until `quicksand backfill` has run"
     )
     otlp_endpoint: str = Field(
         default="", description="URL of the OTLP/HTTP collector for traces; empty: tracing is off"

@@ -114,6 +114,6 @@ def check_origin(contract: Contract, vhost: str, message: DeliveredMessage, enve
         raise MalformedEventError(f"{envelope.type} is published in vhost {home}, but came through {vhost}")
     if (user := message.header.properties.user_id) != owner:
         raise MalformedEventError(f"it was published by user {user or 'unknown'}, not by {owner}")
-    # A backfill puts the subscriber before the key. A dead letter comes through another exchange, with a different key.
+    # Republishing puts the subscriber before the key. A dead letter comes through another exchange, with another key.
     if message.exchange == EXCHANGE and not f".{message.routing_key}".endswith(f".{envelope.routing_key}"):
         raise MalformedEventError(f"it was routed as {message.routing_key}, but says {envelope.routing_key}")

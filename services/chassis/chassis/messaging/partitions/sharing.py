@@ -25,6 +25,7 @@ from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Contract
 from chassis.messaging.partitions import ownership
 from chassis.messaging.partitions.ownership import HEARTBEAT_SECONDS, LEASE_SECONDS, Held, Lease, View
+from chassis.messaging.partitions.pause import is_backfill
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
@@ -124,7 +125,7 @@ class Sharing:
             self._beat_at = began
         elif was_alone:
             self._beating.wake()
-        if self._alone or self._name not in view.live:
+        if self._alone or self._name not in view.live or any(map(is_backfill, view.live)):
             return
         holders = {partition: lease.holder for partition, lease in view.leases.items() if lease.holder in view.live}
         shares = fair_shares(view.active, view.available, holders)

@@ -1,8 +1,8 @@
-"""Republishes past events to one subscriber: a new one, or one whose queue was lost.
+"""Republishes past events to one subscriber whose queue was lost. They may arrive after later events.
 
 Events are routed to the subscriber's own binding (`<service>.p03.#`), so that no other service receives them again. Its
-inbox ignores events that it has already handled, because an inbox keeps its rows for longer than an outbox. A start
-time before the outbox's oldest complete day is refused, because the events would be incomplete.
+inbox ignores events that it has already handled, so a start time is accepted only within the least retention, for
+which every outbox and inbox is complete.
 """
 
 import asyncio
@@ -20,15 +20,13 @@ from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.messaging.publishing.message import Message
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 
-BATCH = 500
-
 PUBLISHED = text("""
     SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
            traceparent, created_at, seq
     FROM outbox WHERE published_at IS NOT NULL AND created_at >= :since AND type = ANY(CAST(:types AS text[]))
     ORDER BY seq
 """)
-# The oldest day that maintenance has not dropped. An outbox's days are in UTC.
+# The oldest day that maintenance never drops. An outbox's days are in UTC.
 EARLIEST = text("SELECT CAST(current_date - CAST(:days AS int) AS timestamp) AT TIME ZONE 'UTC'")
 # To decode the events of several days may take longer than a transaction may be idle.
 NO_IDLE_TIMEOUT = text("SELECT set_config('idle_in_transaction_session_timeout', '0', true)")
@@ -47,8 +45,8 @@ async def published_since(
         earliest: datetime = (await connection.execute(EARLIEST, {"days": OUTBOX_RETENTION_DAYS})).scalar_one()
         if since < earliest:
             raise TooOldError(
-                f"--since: an outbox keeps {OUTBOX_RETENTION_DAYS} days, so that it has all events only from"
-                f" {earliest.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ} on; choose that time or a later one"
+                f"--since: only the last {OUTBOX_RETENTION_DAYS} days can be republished, from"
+                f" {earliest.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ} on; choose that time or a later one, or use backfill"
             )
         await connection.execute(NO_IDLE_TIMEOUT)
         rows: Sequence[Row[Any]] = (await connection.execute(PUBLISHED, {"since": since, "types": types})).all()

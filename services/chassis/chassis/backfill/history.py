@@ -1,0 +1,92 @@
+"""Reads the publishers' outboxes as one stream, in constant memory."""
+
+from collections import deque
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Row, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from chassis.data import Database
+from chassis.messaging.consuming.processing import BATCH
+from chassis.messaging.events import Contract
+from chassis.messaging.publishing.barrier import pass_barrier
+from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
+
+# Only `seq` has a subject's sequence, and it has no index. A held cursor sorts once, and keeps no snapshot and no lock.
+# Unpublished events are included, because the relay flags an event after its subscribers may have handled it.
+DECLARE = """
+    DECLARE history SCROLL CURSOR WITH HOLD FOR
+    SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
+           correlation_id, causation_id, traceparent, created_at
+    FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) ORDER BY seq
+"""
+# The partitions tell what was dropped. The setting does not: it may have been raised since.
+COMPLETE_SINCE = text("""
+    SELECT CAST(max(current_date - age) + 1 AS timestamp) AT TIME ZONE 'UTC'
+    FROM generate_series(CAST(:days AS int) + 1,
+                         current_date - (SELECT CAST(min(applied_at) AS date) FROM applied_migrations)) AS age
+    WHERE to_regclass(:parent || to_char(current_date - age, '_YYYYMMDD')) IS NULL
+""")
+LEAST_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}
+
+
+async def complete_since(database: Database, table: str) -> datetime | None:
+    """The time from which on the outbox or inbox has all events; `None` if it has never dropped a day."""
+    [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": LEAST_DAYS[table]})
+    since: datetime | None = row[0]
+    return since
+
+
+def first_id(time: datetime | None) -> UUID:
+    """The least UUIDv7 of this time."""
+    return UUID(int=int(time.timestamp() * 1000) << 80 if time else 0)
+
+
+class History:
+    """The events that were committed when it was opened. It can be read several times."""
+
+    def __init__(self, cursors: Sequence[AsyncConnection]) -> None:
+        self._cursors = cursors
+
+    async def batches(self) -> AsyncIterator[list[Row[Any]]]:
+        """Each publisher's events in sequence, and those of several merged by the time in their ids."""
+        ahead = {}
+        for cursor in self._cursors:
+            await cursor.exec_driver_sql("MOVE ABSOLUTE 0 IN history")
+            ahead[cursor] = await _fetch(cursor)
+        batch = []
+        while left := [cursor for cursor, rows in ahead.items() if rows]:
+            cursor = min(left, key=lambda each: ahead[each][0].id)
+            batch.append(ahead[cursor].popleft())
+            if not ahead[cursor]:
+                ahead[cursor] = await _fetch(cursor)
+            if len(batch) == BATCH or not any(ahead.values()):
+                yield batch
+                batch = []
+
+
+async def _fetch(cursor: AsyncConnection) -> deque[Row[Any]]:
+    return deque(await cursor.exec_driver_sql(f"FETCH {BATCH} FROM history"))
+
+
+@asynccontextmanager
+async def opened(
+    subscriber: Contract, publishers: Mapping[str, Database], since: datetime | None
+) -> AsyncIterator[History]:
+    """The events that the subscriber consumes. No failover can undo them. Raises `StandbyTimeoutError`."""
+    async with AsyncExitStack() as stack:
+        cursors = []
+        for source, database in publishers.items():
+            connection = await stack.enter_async_context(database.engines["primary"].connect())
+            stack.push_async_callback(connection.invalidate)  # the cursor ends with its session
+            types = [type_ for type_, vhost in subscriber.homes.items() if subscriber.owner(vhost) == source]
+            await connection.execute(text(DECLARE), {"source": source, "first": first_id(since), "types": types})
+            await connection.commit()  # it sorts, which may take longer than the barrier waits
+            async with connection.begin():
+                await pass_barrier(connection)
+            cursors.append(await connection.execution_options(isolation_level="AUTOCOMMIT"))
+        yield History(cursors)

@@ -1,0 +1,233 @@
+"""The steps of a backfill: check, pause, survey, (empty and replay,) handle the missing events, end the pause."""
+
+import time
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping
+from typing import Any
+
+from sqlalchemy import Row, text
+
+from chassis.backfill import history, rebuild
+from chassis.backfill.history import History
+from chassis.backfill.options import BackfillError, Options, format_time
+from chassis.backfill.survey import MARK_LATE, Compared, Comparison, Survey
+from chassis.data import Changes, Database
+from chassis.effects.requests import Requests
+from chassis.messaging.consuming.handling import Consumer
+from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.events import Envelope, MalformedEventError
+from chassis.messaging.parked.parking import Parked, park
+from chassis.messaging.partitions import pause
+from chassis.messaging.partitions.ownership import Held
+from chassis.messaging.partitions.pause import BACKFILL, Pause
+from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.outbox import Declared, emitted
+from chassis.timers.scheduling import Schedule
+
+AWAIT_CONSUMERS = "LOCK TABLE inbox IN SHARE MODE"
+COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uuid[]))")
+
+
+class Backfill:
+    """One run of the command. `publishers` are the databases of those that have an outbox. `say` gets each line."""
+
+    progress_seconds = 2.0
+
+    def __init__(
+        self,
+        database: Database,
+        consumer: Consumer,
+        publishers: Mapping[str, Database],
+        options: Options,
+        say: Callable[[str], None],
+    ) -> None:
+        self._database, self._consumer, self._publishers = database, consumer, publishers
+        self._options, self._say = options, say
+        self._service = consumer.contract.service
+        since = f" --since {format_time(options.since)}" if options.since else ""
+        self._name = f"{BACKFILL} --rebuild{since}" if options.rebuild else BACKFILL
+        self._outputs: Counter[str] = Counter()
+        self.has_paused = False  # whether this run may have left the consumers paused
+        database.shared[Declared] = Declared(consumer.contract)
+        database.listeners.append(self._count_outputs)
+
+    async def run(self) -> int:
+        """Returns the number of past events that are parked afterwards.
+
+        Raises `BackfillError`, `LostPartitionError` and the database's errors. From the first change on, the consumers
+        then stay paused.
+        """
+        async with self._database.transaction("partitions") as transaction:
+            before = await pause.current(transaction)
+        self._check_holder(before)
+        await self._check_retention()
+        must_empty = self._options.rebuild and not (before and before.held.holder == self._name)
+        tables = await self._check_rebuild() if must_empty else []
+        paused = None if self._options.dry_run else await self.pause()
+        async with history.opened(self._consumer.contract, self._publishers, self._options.since) as events:
+            try:
+                await self._check_retention()  # a day may have been dropped meanwhile
+                survey = await self._survey(events)
+                if paused is None:
+                    return 0
+                paused = await self._prepare(paused, survey, tables)
+            except BackfillError:
+                if paused and not before:
+                    await self._release(paused)
+                raise
+            self._database.shared[Held] = paused.held
+            if self._options.rebuild:
+                await self._replay(events, survey.counts.total(), paused)
+            parked = await self._handle(events, survey.counts.total())
+        await self._release(paused)
+        return parked
+
+    async def pause(self) -> Pause:
+        """Pause the consumers, or take an unfinished backfill over. Returns when their transactions have ended."""
+        async for attempt in self._database.retrying():
+            with attempt:
+                async with self._database.transaction("partitions") as transaction:
+                    self._check_holder(before := await pause.current(transaction))
+                    paused = await pause.take(transaction, before.held.holder if before else BACKFILL)
+                    self.has_paused = True
+                async with self._database.transaction("partitions") as transaction:
+                    await transaction.execute(text(AWAIT_CONSUMERS))
+        self._say(f"{self._service} is paused: new events wait in its queues")
+        return paused
+
+    async def cancel(self) -> None:
+        """End the pause. A backfill that still runs fails at its next transaction."""
+        async with self._database.transaction("partitions") as transaction:
+            if not (paused := await pause.current(transaction)):
+                raise BackfillError(f"{self._service} is not paused, so there is nothing to cancel")
+            await pause.release(transaction, paused)
+        self._say(f"{self._service} consumes again; its data may be incomplete until a {paused.held.holder} has ended")
+
+    async def _release(self, paused: Pause) -> None:
+        async with self._database.transaction("partitions") as transaction:
+            await pause.release(transaction, paused)
+        self.has_paused = False
+        self._say(f"{self._service} consumes again")
+
+    def _check_holder(self, paused: Pause | None) -> None:
+        if paused and paused.held.holder not in (BACKFILL, self._name):
+            raise BackfillError(f"a {paused.held.holder} is unfinished: resume it with these options, or use --cancel")
+
+    async def _check_retention(self) -> None:
+        limits = [
+            (await history.complete_since(database, "outbox"), f"{source} has deleted its events")
+            for source, database in self._publishers.items()
+        ]
+        if not self._options.rebuild:
+            forgotten = f"{self._service} no longer knows which events it has handled"
+            limits.append((await history.complete_since(self._database, "inbox"), forgotten))
+        since = self._options.since
+        if exceeded := [(start, reason) for start, reason in limits if start and (not since or since < start)]:
+            start, reason = max(exceeded)
+            raise BackfillError(
+                f"history is missing: {reason} from before {format_time(start)}. Accept that with --since"
+                f" {format_time(start)}, or let the publisher emit its current state (docs/how-to/backfill.md)"
+            )
+
+    async def _check_rebuild(self) -> list[str]:
+        """The tables to empty."""
+        contract, options = self._consumer.contract, self._options
+        tables = await rebuild.tables_of(self._database, options.keep)
+        external = sorted({*map(contract.owner, contract.consumes)} - self._publishers.keys())
+        others = [*await rebuild.other_writers(self._database), *(f"events of {name}" for name in external)]
+        if others and not options.force:
+            raise BackfillError(
+                f"{self._service} is not only a read model: a rebuild loses what its {', '.join(others)} have written."
+                " Add --force if they write none of the emptied tables"
+            )
+        self._say(f"a rebuild deletes all rows of: {', '.join(tables)}")
+        if not (options.yes or options.dry_run):
+            raise BackfillError("nothing was changed: confirm with --yes, and spare a table with --keep TABLE")
+        return tables
+
+    def _check_overtaken(self, event: Row[Any] | None) -> None:
+        if event and not (self._options.late or self._options.rebuild):
+            raise BackfillError(
+                f"{self._service} lacks {event.type} of {event.subject}, but has handled a later event of that subject:"
+                " use --rebuild for a read model, or --late if the handlers accept events in any sequence"
+            )
+
+    async def _survey(self, events: History) -> Survey:
+        survey = Survey()
+        async for batch in self._pass(events, "counting"):
+            survey.add(batch)
+        self._say(str(survey))
+        self._check_overtaken(survey.first_overtaken)
+        return survey
+
+    async def _prepare(self, paused: Pause, survey: Survey, tables: list[str]) -> Pause:
+        """The holder's name changes in the transaction that empties the tables, so that they are emptied once."""
+        async with self._database.transaction("parking") as transaction:
+            await pause.require(transaction, paused)
+            await survey.withdraw(transaction, survey.parked if tables else survey.blocked)
+            if not tables:
+                return paused
+            await rebuild.empty(transaction, tables)
+            await pause.release(transaction, paused)
+            return await pause.take(transaction, self._name)
+
+    async def _replay(self, events: History, total: int, paused: Pause) -> None:
+        """Restore what the subscriber had, before any missing event: the effects of those may depend on it.
+
+        An overtaken event is replayed, too, because the later one may have had its effects in its place.
+        """
+        remembered = history.first_id(await history.complete_since(self._database, "inbox"))
+        count = 0
+        async for batch in self._pass(events, "replaying", total):
+            due = await self._envelopes(
+                event
+                for event, found in batch
+                if found.state == "overtaken"
+                or (found.handled_at and found.handled_at < paused.since)
+                or (found.state == "missing" and event.id < remembered)
+            )
+            await rebuild.replay(self._database, self._consumer, due, paused.since, self._options.skip)
+            count += sum(each.id not in self._options.skip for each in due)
+        self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
+
+    async def _handle(self, events: History, total: int) -> int:
+        processor, count, parked = Processor(self._consumer, self._database), 0, 0
+        async for batch in self._pass(events, "backfilling", total):
+            self._check_overtaken(next((event for event, found in batch if found.state == "overtaken"), None))
+            due = await self._envelopes(event for event, found in batch if found.state in ("missing", "overtaken"))
+            await processor.process(due)
+            count += len(due)
+            ids = {"ids": [event.id for event, _ in batch]}
+            if self._options.late:
+                await self._database.fetch(MARK_LATE, ids)
+            parked += (await self._database.fetch(COUNT_PARKED, ids))[0][0]
+        self._say(f"{count} events backfilled; they caused: {self._take_outputs()}")
+        return parked
+
+    async def _pass(self, events: History, activity: str, total: int | None = None) -> AsyncIterator[Compared]:
+        comparison, done, said_at = Comparison(self._database), 0, time.monotonic()
+        async for batch in events.batches():
+            yield await comparison.compare(batch)
+            done += len(batch)
+            if time.monotonic() - said_at >= self.progress_seconds:
+                self._say(f"{activity}: {done}" + (f" of {total}" if total else ""))
+                said_at = time.monotonic()
+
+    async def _envelopes(self, events: Iterable[Row[Any]]) -> list[Envelope]:
+        """These events as the broker would deliver them. One that cannot be parsed is parked, as a consumer does."""
+        envelopes = []
+        for event in events:
+            body = Message(event.source, [event]).body
+            try:
+                envelopes.append(Envelope.parse(body))
+            except MalformedEventError as error:
+                async with self._database.transaction("parking") as transaction:
+                    await park(transaction, Parked(event.id, event.source, event.type, None, body), str(error))
+        return envelopes
+
+    def _count_outputs(self, changes: Changes) -> None:
+        timers = sum(map(bool, changes.state(Schedule).all.values()))
+        self._outputs.update(events=len(emitted(changes)), effects=len(changes.state(Requests).all), timers=timers)
+
+    def _take_outputs(self) -> str:
+        return ", ".join(f"{self._outputs.pop(kind, 0)} {kind}" for kind in ("events", "effects", "timers"))

@@ -1,0 +1,114 @@
+"""Compares past events with the subscriber's inbox."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any, Literal, NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Row, text
+
+from chassis.data import Database, Transaction
+from chassis.messaging.consuming.suspects import LETHAL
+from chassis.messaging.parked.replaying import lift
+
+# `OFFSET 0` keeps each lookup on its index.
+RECEIVED = text("""
+    SELECT (SELECT handled_at FROM inbox WHERE inbox.id = event.id) AS handled_at,
+           EXISTS (SELECT FROM parked WHERE parked.id = event.id OFFSET 0) AS parked,
+           EXISTS (SELECT FROM quarantine WHERE quarantine.subject = event.subject OFFSET 0) AS quarantined
+    FROM unnest(CAST(:ids AS uuid[]), CAST(:subjects AS uuid[])) WITH ORDINALITY AS event (id, subject, n) ORDER BY n
+""")
+# A parked event has overtaken nothing, because it has not taken effect.
+LATEST = text("""
+    SELECT source, subject, (
+        SELECT coalesce(max(sequence), 0) FROM inbox WHERE (subject, source) = (stream.subject, stream.source)
+          AND NOT EXISTS (SELECT FROM parked WHERE parked.id = inbox.id OFFSET 0)) AS sequence
+    FROM unnest(CAST(:sources AS text[]), CAST(:subjects AS uuid[])) AS stream (source, subject)
+""")
+WITHDRAW = text("""
+    WITH taken AS (DELETE FROM parked WHERE id = ANY(CAST(:ids AS uuid[])) AND reason <> :lethal RETURNING id)
+    DELETE FROM inbox WHERE id = ANY(ARRAY(TABLE taken))
+""")
+# An inbox's sequence counts per source. So this keeps an accepted exception apart from a fault.
+MARK_LATE = text("""
+    UPDATE inbox SET source = 'late:' || source
+    WHERE id = ANY(CAST(:ids AS uuid[])) AND EXISTS (
+        SELECT FROM inbox AS later WHERE later.subject = inbox.subject AND later.source = inbox.source
+          AND later.sequence > inbox.sequence AND later.position < inbox.position OFFSET 0)
+""")
+
+
+class Found(NamedTuple):
+    """What the subscriber has of an event. An `overtaken` one is missing, and a later one of its subject is handled."""
+
+    state: Literal["missing", "handled", "parked", "overtaken"]
+    handled_at: datetime | None
+    quarantined: bool
+
+
+Compared = list[tuple[Row[Any], Found]]
+
+
+class Comparison:
+    """One pass over the history.
+
+    It caches each subject's latest sequence, whose lookup reads all its events. The pass itself overtakes nothing.
+    """
+
+    cached_subjects = 2000
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._latest: dict[tuple[str, UUID], int] = {}
+
+    async def compare(self, events: Sequence[Row[Any]]) -> Compared:
+        keys = {"ids": [event.id for event in events], "subjects": [event.subject for event in events]}
+        pairs = list(zip(events, await self._database.fetch(RECEIVED, keys), strict=True))
+        if len(self._latest) > self.cached_subjects:
+            self._latest.clear()
+        streams = {(event.source, event.subject) for event, row in pairs if not row.handled_at}
+        if unknown := streams.difference(self._latest):
+            sources, subjects = zip(*unknown, strict=True)
+            rows = await self._database.fetch(LATEST, {"sources": sources, "subjects": subjects})
+            self._latest |= {(row.source, row.subject): row.sequence for row in rows}
+        return [(event, self._found(event, row)) for event, row in pairs]
+
+    def _found(self, event: Row[Any], row: Row[Any]) -> Found:
+        if row.parked:
+            return Found("parked", None, row.quarantined)
+        if row.handled_at:
+            return Found("handled", row.handled_at, row.quarantined)
+        overtaken = event.sequence < self._latest[event.source, event.subject]
+        return Found("overtaken" if overtaken else "missing", None, row.quarantined)
+
+
+class Survey:
+    """The number of events in each state. `blocked` are the quarantined subjects that lack an event."""
+
+    def __init__(self) -> None:
+        self.counts: Counter[str] = Counter()
+        self.first_overtaken: Row[Any] | None = None
+        self.parked: defaultdict[UUID, list[UUID]] = defaultdict(list)  # by subject
+        self.blocked: set[UUID] = set()
+
+    def add(self, compared: Compared) -> None:
+        for event, found in compared:
+            self.counts[found.state] += 1
+            if found.state == "overtaken" and self.first_overtaken is None:
+                self.first_overtaken = event
+            if found.state == "parked":
+                self.parked[event.subject].append(event.id)
+            elif found.state != "handled" and found.quarantined:
+                self.blocked.add(event.subject)
+
+    async def withdraw(self, transaction: Transaction, subjects: Collection[UUID]) -> None:
+        """Forget these subjects' parked events, so that the history brings them again after the earlier ones."""
+        ids = [id_ for subject in subjects for id_ in self.parked.get(subject, ())]
+        await transaction.access.fetch(WITHDRAW, {"ids": ids, "lethal": LETHAL})
+        await lift(transaction, subjects)
+
+    def __str__(self) -> str:
+        """As the command prints it."""
+        states = ", ".join(f"{self.counts[state]} {state}" for state in ("missing", "handled", "parked", "overtaken"))
+        return f"{self.counts.total()} past events: {states}"

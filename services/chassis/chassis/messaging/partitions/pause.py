@@ -1,0 +1,89 @@
+"""Pauses a service's consumers for a backfill, which takes the leases of all partitions.
+
+Its membership never expires, so the pause outlasts a crash: live events must not overtake the rest of the history.
+The leases fence the instances, and also an earlier backfill that still runs.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from sqlalchemy import text
+
+from chassis.data import Database, Transaction
+from chassis.messaging.partitions.ownership import Held, LostPartitionError
+from chassis.runtime import Part, Shared, Stage
+from chassis.telemetry import get_logger
+
+BACKFILL = "backfill"  # the holder's name; that of a rebuild goes on with its options
+
+LOCK_LEASES = text("""
+    SELECT number, holder, generation, since FROM partitions LEFT JOIN members ON name = holder
+    ORDER BY number FOR NO KEY UPDATE OF partitions
+""")
+TAKE_ALL = text("""
+    WITH joined AS (
+        INSERT INTO members (name, available, since, expires_at) VALUES (:name, false, clock_timestamp(), '9999-01-01')
+        ON CONFLICT (name) DO UPDATE SET available = false RETURNING since
+    )
+    UPDATE partitions SET holder = :name, generation = generation + 1 FROM joined RETURNING number, generation, since
+""")
+RELEASE = text("""
+    WITH gone AS (DELETE FROM members WHERE name = :name) UPDATE partitions SET holder = NULL WHERE holder = :name
+""")
+
+
+@dataclass(frozen=True)
+class Pause:
+    """The leases of a backfill, and since when a holder of this name has had them."""
+
+    held: Held
+    since: datetime
+
+
+def is_backfill(holder: str | None) -> bool:
+    return holder is not None and holder.partition(" ")[0] == BACKFILL
+
+
+async def current(transaction: Transaction) -> Pause | None:
+    """The pause that is in force. Locks the leases."""
+    rows = [row for row in await transaction.access.fetch(LOCK_LEASES, {}) if row.since and is_backfill(row.holder)]
+    if not rows:
+        return None
+    held = Held(rows[0].holder)
+    held.update((row.number, row.generation) for row in rows)
+    return Pause(held, rows[0].since)
+
+
+async def take(transaction: Transaction, name: str) -> Pause:
+    """Take all leases. Consumers' transactions that have already checked theirs may still commit."""
+    rows = await transaction.access.fetch(TAKE_ALL, {"name": name})
+    held = Held(name)
+    held.update((row.number, row.generation) for row in rows)
+    return Pause(held, rows[0].since)
+
+
+async def require(transaction: Transaction, pause: Pause) -> None:
+    """Lock the leases. Raises `LostPartitionError` if this pause was taken over or ended."""
+    if await current(transaction) != pause:
+        raise LostPartitionError("another command has taken the backfill over, or has cancelled it")
+
+
+async def release(transaction: Transaction, pause: Pause) -> None:
+    """Let the instances consume again. Raises as `require` does."""
+    await require(transaction, pause)
+    await transaction.access.fetch(RELEASE, {"name": pause.held.holder})
+
+
+class AwaitBackfill(Part):
+    """Pauses a service that has never consumed."""
+
+    stage = Stage.TRAFFIC
+
+    def join(self, shared: Shared) -> None:
+        self._database = shared.get(Database)
+
+    async def open(self) -> None:
+        async with self._database.transaction("partitions") as transaction:
+            if not any(row.generation for row in await transaction.access.fetch(LOCK_LEASES, {})):
+                await take(transaction, BACKFILL)
+                get_logger().warning("consuming nothing until quicksand backfill has run")
