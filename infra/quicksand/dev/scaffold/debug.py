@@ -24,6 +24,8 @@ from quicksand.stack import Stack, StackError
 
 POLL_SECONDS = 0.3  # between looks at the files
 STOP_SECONDS = 10.0  # a service that stands at a breakpoint does not end by itself
+# A process at a breakpoint sends no heartbeat, and the broker would redeliver its events.
+FOR_BREAKPOINTS = {"QS_BREAKPOINTS": "true", "QS_BROKER_HEARTBEAT_SECONDS": "3600"}
 
 _say = partial(print, flush=True)
 
@@ -32,7 +34,7 @@ def debug(stack: Stack, name: str) -> None:
     """Run until Ctrl-C or SIGTERM, then start the stack's own instances again. Raises `StackError`."""
     if name not in SERVICES:
         raise StackError(f"there is no service '{name}': choose one of {', '.join(SERVICES)}")
-    variables = _variables(stack, name)
+    variables = _variables(stack, name) | FOR_BREAKPOINTS
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with suppress(KeyboardInterrupt), ExitStack() as afterwards:
         for instance in stack.instances(name):

@@ -31,7 +31,7 @@ from chassis.data.driver.reports import execute_report
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.settings import DatabaseSettings
 from chassis.resilience.timer import FairTimer
-from chassis.runtime import NotOfferedError, TlsError, tls
+from chassis.runtime import NotOfferedError, TlsError, breakpoints, tls
 from chassis.runtime.settings import authenticated
 
 Node = tuple[str, int]  # a host, or a Unix socket's directory, and its port
@@ -54,6 +54,7 @@ KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.ite
 # `reports` exempts the queries that read whole tables.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
 SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
+AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
 # PgBouncer has one SQLSTATE for all its refusals. These are their words, and what Postgres would have raised.
 POOLER_REFUSALS = {
     "authentication failed": asyncpg.InvalidPasswordError,
@@ -179,8 +180,9 @@ class Connector:
             raise
 
     async def _log_in(self, node: Node, password: str, *, pooler: bool) -> "asyncpg.Connection[Any]":
+        parameters = PLANNER | AT_BREAKPOINTS if breakpoints.expected() else PLANNER
         try:
-            connection = await self._connect(node, password, {} if pooler else PLANNER)
+            connection = await self._connect(node, password, {} if pooler else parameters)
         except ConnectionError as error:
             if "rejected SSL upgrade" in str(error):  # the driver has no class for it
                 raise NotOfferedError from error

@@ -29,6 +29,7 @@ from chassis.messaging.part import Publishing
 from chassis.messaging.partitions.partitioning import PartitionCount, strategy_of
 from chassis.messaging.partitions.pause import AwaitBackfill
 from chassis.runtime import BaseProcessSettings, Looping, NotYetError, Part, SettingsError, Shared, Stage, crash_points
+from chassis.runtime.breakpoints import PausingLoop
 from chassis.runtime.health import Health
 from chassis.runtime.loop import jittered
 from chassis.runtime.metrics import measure_lag
@@ -125,7 +126,9 @@ class Service:
         configure(self._name, self._settings.log_level, tracing.name_trace)
         tracing.start(self._name, self._settings.otlp_endpoint)
         log_export.start(self._name, self._settings.otlp_logs_endpoint)
-        with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
+        with asyncio.Runner(
+            loop_factory=PausingLoop if self._settings.breakpoints else uvloop.new_event_loop
+        ) as runner:
             runner.run(self._serve())
 
     async def _serve(self) -> None:

@@ -41,6 +41,15 @@ class ServiceSettings(BaseProcessSettings):
         default="", description="URL of an OTLP/HTTP collector that gets every log line, too; empty: none"
     )
     fault: str | None = Field(None, validation_alias="FAULT", description="a crash point; rejected in production")
+    breakpoints: bool = Field(
+        default=False, description="timeouts pause at a breakpoint; set by `quicksand debug`, rejected in production"
+    )
+
+    @model_validator(mode="after")
+    def check_breakpoints(self) -> Self:
+        if self.breakpoints and self.environment == "production":
+            raise ValueError("QS_BREAKPOINTS must not be set in production")
+        return self
 
     @model_validator(mode="after")
     def check_fault(self) -> Self:
