@@ -8,6 +8,7 @@ import argparse
 import importlib.util
 
 from chassis import cli
+from chassis.schema.drift import import_models
 from chassis.schema.migrations import migrate
 
 
@@ -45,6 +46,7 @@ def main() -> None:
     elif arguments.command == "check":
         from chassis.check import command  # noqa: PLC0415  a service starts sooner without it
 
+        import_models(arguments.service)
         raise SystemExit(command.run(arguments.service, arguments.definitions))
     else:
         cli.run(arguments)

@@ -9,7 +9,7 @@ from sqlalchemy.exc import ProgrammingError
 
 from chassis.data import Database, DatabaseSettings
 from chassis.messaging.parked.parking import BEHIND
-from chassis.schema import chassis_migrations
+from chassis.schema import branches, chassis_migrations
 from chassis.schema.chassis_migrations import Migration
 from chassis.schema.migrations import MigrationPendingError, NotMigratedError, check_migrated, upgrade
 from chassis.testing.databases import _recreate, settings_at
@@ -41,7 +41,9 @@ async def deployment(database_address: str, monkeypatch: pytest.MonkeyPatch) -> 
     deployment = Deployment(settings_at(database_address, "test_own_migrations"))
     monkeypatch.setattr(chassis_migrations, "known", lambda: deployment.code)
     await _recreate(deployment.settings)
-    await deployment.migrate()
+    with monkeypatch.context() as older:
+        older.setattr(branches, "record", lambda *_: None)
+        await deployment.migrate()
     async with connected(deployment.settings) as sql:
         await sql.execute("DROP TABLE chassis_migrations")
     yield deployment

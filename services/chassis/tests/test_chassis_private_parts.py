@@ -129,6 +129,11 @@ def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:
     assert steps[0].to_revisions == ("0001",)
 
 
+def test_alembic_loads_every_file_by_load_revisions() -> None:
+    """`schema/migrations.py` looks for two with the same revision."""
+    assert "0001" in {script.revision for script in _scripts("order")._load_revisions()}
+
+
 def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:
     """`data/orm/plain.py` writes only these."""
     thing = Thing(id=uuid7(), partition=0, version=0, label="old")

@@ -14,7 +14,7 @@ from chassis.data.connect import DENIALS, PLANNER, Connector, Node, role_of
 from chassis.data.consistency import written
 from chassis.data.database import POOLS
 from chassis.data.errors import DRIVER_ERRORS
-from chassis.schema import chassis_migrations, migrations
+from chassis.schema import branches, chassis_migrations, drift, migrations
 
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
@@ -233,8 +233,12 @@ class _Check:
     async def _schema(self, session: Session) -> Finding:
         applied = await _applied(session, migrations.APPLIED.text)
         of_chassis = dict(await _applied(session, chassis_migrations.APPLIED.text))
+        files = dict(await _applied(session, branches.FILES.text))
+        catalog = dict(await _applied(session, drift.CATALOG.text))
         try:
+            migrations.refuse_other_branch(self._service, dict(applied), files)
             waiting = migrations.waits_for(self._service, applied, of_chassis)
+            migrations.refuse_drift(self._service, dict(applied), files, catalog)
         except migrations.NotMigratedError as error:
             return Finding(ok=False, sentence=str(error))
         state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"

@@ -4,18 +4,15 @@ The migrations are rendered as SQL, without a database, and their `CREATE INDEX`
 catalogue. So nothing has to be declared twice. Primary keys and unique constraints are not compared.
 """
 
-import io
 import re
 from dataclasses import dataclass
 
-from alembic.migration import MigrationContext
-from alembic.operations import Operations
 from sqlalchemy import text
 
 from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
 from chassis.schema import chassis_migrations, metrics
-from chassis.schema.migrations import _scripts
+from chassis.schema.migrations import _scripts, as_sql
 from chassis.telemetry import get_logger
 
 IGNORED = re.compile(r"--[^\n]*|(\$\w*\$).*?\1", re.DOTALL)  # comments, and the bodies of functions
@@ -45,18 +42,9 @@ class Index:
 
 def rendered(service: str) -> tuple[str, str]:
     """The SQL of all migrations, and the name of the service's last one. Raises whatever a migration raises."""
-    sql = io.StringIO()
-    context = MigrationContext.configure(
-        dialect_name="postgresql",
-        dialect_opts={"paramstyle": "named"},  # the default would double every %
-        opts={"as_sql": True, "output_buffer": sql},
-    )
     migrations = list(_scripts(service).walk_revisions())
-    with Operations.context(context):
-        for migration in reversed(migrations):
-            migration.module.upgrade()
-    sql.writelines(each.sql for each in chassis_migrations.known())
-    return sql.getvalue(), migrations[0].revision
+    sql = as_sql(reversed(migrations)) + "".join(each.sql for each in chassis_migrations.known())
+    return sql, migrations[0].revision
 
 
 def left_by(sql: str) -> list[Index]:

@@ -9,12 +9,17 @@ The same job applies the chassis' own migrations (`chassis.schema.chassis_migrat
 
 import asyncio
 import importlib
+import io
+import sys
+from collections.abc import Collection, Iterable
+from contextlib import redirect_stdout
 from typing import Any
 
 from alembic.config import Config
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
-from alembic.script import ScriptDirectory
+from alembic.script import Script, ScriptDirectory
+from alembic.script.revision import RevisionMap
 from sqlalchemy import TextClause, text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
@@ -24,7 +29,7 @@ from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import chassis_migrations, first_format
+from chassis.schema import branches, chassis_migrations, drift, first_format
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
@@ -94,7 +99,26 @@ def _scripts(service: str) -> ScriptDirectory:
     for option in ("script_location", "version_locations"):
         config.set_main_option(option, f"{service}:migrations")  # not a path, because Alembic interpolates %
     config.set_main_option("path_separator", "newline")
-    return ScriptDirectory.from_config(config)
+    scripts = ScriptDirectory.from_config(config)
+    files = list(scripts._load_revisions())  # noqa: SLF001  the public methods keep one file of each revision
+    if problem := branches.duplicate(files):
+        raise NotMigratedError(problem)
+    scripts.revision_map = RevisionMap(lambda: files)
+    return scripts
+
+
+def as_sql(scripts: Iterable[Script]) -> str:
+    """The SQL of these migrations, without a database. Raises whatever a migration raises."""
+    sql = io.StringIO()
+    context = MigrationContext.configure(
+        dialect_name="postgresql",
+        dialect_opts={"paramstyle": "named"},  # the default would double every %
+        opts={"as_sql": True, "output_buffer": sql},
+    )
+    with Operations.context(context), redirect_stdout(sys.stderr):  # a job's output is its result
+        for script in scripts:
+            script.module.upgrade()
+    return sql.getvalue()
 
 
 def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 0) -> None:
@@ -123,6 +147,8 @@ def database_of(service: str) -> str:
 
 def upgrade(service: str, database: Database, *, while_serving: bool = False) -> str | None:
     """Apply the service's migrations to this database, and close it. Returns the one that `while_serving` forbids."""
+    if while_serving:
+        drift.import_models(service)
     try:
         return asyncio.run(_upgrade(service, database, while_serving=while_serving))
     except DBAPIError as error:
@@ -160,6 +186,10 @@ def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | Non
     applied = [(row.revision, row.compatible_from) for row in connection.execute(APPLIED)]
     of_chassis = chassis_migrations.applied_in(connection)
     _refuse_newer_chassis(service, of_chassis)
+    files = dict(connection.execute(branches.FILES).all())
+    refuse_other_branch(service, dict(applied), files)
+    if while_serving:  # before an instance is stopped for a successor that cannot start
+        refuse_drift(service, dict(applied), files, dict(connection.execute(drift.CATALOG).all()))
     if while_serving and applied and (left := chassis_migrations.needs_downtime(of_chassis)):
         return f"chassis/{left}"
     if list(code)[-1] in dict(applied):
@@ -180,6 +210,7 @@ def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | Non
     for revision, compatible_from in code.items():
         connection.execute(WRITE_DOWN, {"revision": revision, "compatible_from": compatible_from})
     chassis_migrations.apply(connection)
+    branches.record(connection, (each for each in scripts.walk_revisions() if each.revision not in dict(applied)))
     return None
 
 
@@ -203,6 +234,26 @@ def _revisions(scripts: ScriptDirectory) -> dict[str, str]:
         each.revision: getattr(each.module, "compatible_from", each.revision)
         for each in reversed(list(scripts.walk_revisions()))
     }
+
+
+def refuse_other_branch(service: str, applied: Collection[str], files: branches.Files) -> None:
+    """Raise `NotMigratedError` if one of the code's migrations would be skipped."""
+    if problem := branches.conflict(service, _scripts(service).walk_revisions(), applied, files):
+        raise NotMigratedError(problem)
+
+
+def refuse_drift(service: str, applied: Collection[str], files: branches.Files, catalog: drift.Catalog) -> None:
+    """Raise `NotMigratedError` if the imported models need what the database lacks, and no pending migration adds."""
+    code = {each.revision: each for each in _scripts(service).walk_revisions()}
+    if not applied or any(each not in code for each in applied):  # for a newer schema, `compatible_from` decides
+        return
+    try:
+        pending = as_sql(each for each in reversed(code.values()) if each.revision not in applied)
+    except Exception:  # noqa: BLE001  it needs a database; the service checks again when it starts
+        return
+    # Without `files`, an earlier release has applied all migrations. It allowed an unused model without a table.
+    if problem := drift.find(service, catalog, pending, tables=bool(files)):
+        raise NotMigratedError(problem)
 
 
 def _refuse_part(service: str, connection: Any) -> None:
@@ -257,15 +308,19 @@ async def check_migrated(database: Database, service: str) -> None:
         async with asyncio.timeout(CHECK_SECONDS):
             applied = await _applied(database, service, APPLIED)
             of_chassis = dict(await _applied(database, service, chassis_migrations.APPLIED))
+            files = dict(await _applied(database, service, branches.FILES))
+            catalog = dict(await _applied(database, service, drift.CATALOG))
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
     except TimeoutError:
         silent = TimeoutError(f"the database of '{service}' has not responded within {CHECK_SECONDS:.0f} s")
         raise NoDatabaseError(silent, "database_password") from None
+    refuse_other_branch(service, dict(applied), files)
     if wanted := waits_for(service, applied, of_chassis):
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
+    refuse_drift(service, dict(applied), files, catalog)
 
 
 def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:

@@ -1,0 +1,63 @@
+"""Finds migrations that Alembic would skip after a merge or a change of branch, because it knows only their numbers.
+
+`applied_migrations` records each file's name and checksum. A file is the applied migration if either is the same, so
+it may be renamed or reformatted. Migrations that were applied without this record are not compared.
+"""
+
+import hashlib
+from collections.abc import Collection, Iterable, Mapping
+from pathlib import Path
+
+from alembic.script import Script
+from alembic.util import to_tuple
+from sqlalchemy import Connection, text
+
+# As JSON, because a database lacks the columns until its migration job has run.
+FILES = text("""
+    SELECT revision, ARRAY[fields ->> 'file', fields ->> 'checksum']
+    FROM public.applied_migrations AS applied, to_jsonb(applied) AS fields WHERE fields ->> 'file' IS NOT NULL
+""")
+RECORD = text("UPDATE applied_migrations SET file = :file, checksum = :checksum WHERE revision = :revision")
+RENUMBER = "give the one that is not deployed the next free number, and set its `down_revision` to the last migration"
+
+Files = Mapping[str, list[str]]  # name and checksum, by revision
+
+
+def duplicate(scripts: Iterable[Script]) -> str | None:
+    """An error message if two files have the same revision."""
+    first: dict[str, Script] = {}
+    for script in sorted(scripts, key=_name):
+        if (other := first.setdefault(script.revision, script)) is not script:
+            return f"{_name(other)} and {_name(script)} are both migration {script.revision}: {RENUMBER}"
+    return None
+
+
+def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], files: Files) -> str | None:
+    """An error message if one of the code's migrations would count as applied, and is not."""
+    for script in (each for each in scripts if each.revision in files):
+        name, checksum = files[script.revision]
+        if name != _name(script) and checksum != _checksum(script):
+            return (
+                f"migration {script.revision} of '{service}' is {name} in the database, but {_name(script)} in this"
+                f" code: keep both files, {RENUMBER}"
+            )
+        if skipped := [each for each in to_tuple(script.down_revision, default=()) if each not in applied]:
+            return (
+                f"the database of '{service}' has migration {script.revision}, but not {skipped[0]}, which this code"
+                f" puts before it: change their `down_revision` so that {skipped[0]} comes last"
+            )
+    return None
+
+
+def record(connection: Connection, scripts: Iterable[Script]) -> None:
+    """Record the files of migrations that this transaction has applied."""
+    for script in scripts:
+        connection.execute(RECORD, {"revision": script.revision, "file": _name(script), "checksum": _checksum(script)})
+
+
+def _name(script: Script) -> str:
+    return Path(script.path).name
+
+
+def _checksum(script: Script) -> str:
+    return hashlib.sha256(Path(script.path).read_bytes().replace(b"\r\n", b"\n")).hexdigest()

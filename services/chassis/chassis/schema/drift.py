@@ -1,0 +1,69 @@
+"""Finds a forgotten migration: the tables and columns that a service's models have, and its database lacks.
+
+Only names are compared. What the database has beyond the models is no drift, so older code runs on a newer schema.
+"""
+
+import importlib
+import re
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import redirect_stdout, suppress
+
+from sqlalchemy import Table, text
+
+from chassis.data.orm.registries import registry_of
+
+# Each table and view by its qualified name, and by its plain one if the search path finds it.
+CATALOG = text("""
+    SELECT name, ARRAY(SELECT CAST(attname AS text) FROM pg_attribute WHERE attrelid = pg_class.oid)
+    FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace, unnest(ARRAY[
+        nspname || '.' || relname, CASE WHEN pg_table_is_visible(pg_class.oid) THEN CAST(relname AS text) END]) AS name
+    WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND name IS NOT NULL
+""")
+# SQL with these words can add a column without naming it.
+INDIRECT = re.compile(r"\b(?:CALL|DO|INHERITS|LIKE|RENAME\s+TO|SELECT|SET\s+SCHEMA)\b", re.IGNORECASE)
+MAX_NAMED = 3
+
+Catalog = Mapping[str, Sequence[str]]
+
+
+def import_models(service: str) -> None:
+    """For a process that does not run the service. If the import fails, the service's own start does the check."""
+    with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # a job's output is its result
+        importlib.import_module(f"{service}.models")
+
+
+def find(service: str, catalog: Catalog, pending_sql: str = "", *, tables: bool = True) -> str | None:
+    """An error message if the imported models need what neither the database has, nor `pending_sql` may add.
+
+    Without `tables`, only the columns of existing tables count.
+    """
+    if INDIRECT.search(pending_sql):
+        return None
+    missing = [
+        f"the column {table.fullname}.{column}" if column else f"the table {table.fullname}"
+        for table, column in _missing(service, catalog)
+        if (column or tables)
+        and not re.search(rf"(?<!\w){re.escape(column or table.name)}(?!\w)", pending_sql, re.IGNORECASE)
+    ]
+    if not missing:
+        return None
+    named = ", ".join(missing[:MAX_NAMED]) + (f" and {len(missing) - MAX_NAMED} more" if missing[MAX_NAMED:] else "")
+    return (
+        f"the database of '{service}' lacks {named}, which its models have:"
+        f' run quicksand new-migration {service} "what has changed"'
+    )
+
+
+def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None]]:
+    registry = registry_of(importlib.import_module(service).__path__[0])
+    # A library may declare tables that this service does not use, as the chassis does with `timers`.
+    own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] == service}
+    own_names = {table.fullname for table in own if isinstance(table, Table)}
+    for name, table in sorted(registry.metadata.tables.items()):
+        if name in catalog:
+            yield from ((table, column.name) for column in table.columns if column.name not in catalog[name])
+            continue
+        is_own = own_names & {name, *(key.target_fullname.rpartition(".")[0] for key in table.foreign_keys)}
+        if is_own and "TEMP" not in " ".join(table._prefixes).upper():  # noqa: SLF001  no public way
+            yield table, None

@@ -1,0 +1,148 @@
+"""Code does not start, and its migration job changes nothing, if a migration was forgotten or would be skipped."""
+
+import asyncio
+import importlib
+import sys
+
+import pytest
+import sqlalchemy as sa
+from sqlalchemy.orm import registry
+
+from chassis.data import Database
+from chassis.schema import drift
+from chassis.schema.migrations import NotMigratedError, check_migrated, upgrade
+from chassis.testing.databases import create, settings_at
+
+MIGRATION = """
+from alembic import op
+from chassis.schema import create_chassis_tables
+revision, down_revision, compatible_from = {!r}, {!r}, {!r}
+def upgrade():
+    if down_revision is None:
+        create_chassis_tables()
+    op.execute({!r})
+"""
+
+
+class Lodge:
+    """A service whose code changes, and its database."""
+
+    def __init__(self, folder, address):
+        self.folder, self.settings = folder, settings_at(address, "test_lodge")
+        self.registry, self.classes = registry(), []
+
+    def migration(self, name, sql, after="0001", compatible_from="0001"):
+        file = self.folder / f"{name}.py"
+        file.write_text(MIGRATION.format(name[:4], after, compatible_from, sql))
+        return file
+
+    def model(self, name, *columns, module="lodge.models", **options):
+        more = (sa.Column(column, sa.Text) for column in columns)
+        table = sa.Table(name, self.registry.metadata, sa.Column("id", sa.Integer, primary_key=True), *more, **options)
+        self.classes.append(type(name, (), {"__module__": module}))
+        self.registry.map_imperatively(self.classes[-1], table)
+
+    async def migrate(self, *, while_serving=True):
+        return await asyncio.to_thread(upgrade, "lodge", Database(self.settings), while_serving=while_serving)
+
+    async def start(self):
+        await check_migrated(self.database, "lodge")
+
+    async def deploys(self):
+        assert await self.migrate() is None
+        await self.start()
+
+    async def is_rejected(self, message):
+        for step in (self.migrate, self.start):
+            with pytest.raises(NotMigratedError, match=message) as raised:
+                await step()
+            assert raised.type is NotMigratedError, "it does not wait"
+
+
+@pytest.fixture
+async def lodge(tmp_path, monkeypatch, database_address):
+    lodge = Lodge(tmp_path / "lodge" / "migrations", database_address)
+    lodge.folder.mkdir(parents=True)
+    (tmp_path / "lodge" / "__init__.py").touch()
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr("sys.dont_write_bytecode", True)
+    monkeypatch.setattr(drift, "registry_of", lambda _: lodge.registry)
+    lodge.migration("0001_first", "CREATE TABLE rooms (id int PRIMARY KEY, name text, note text)", after=None)
+    lodge.database = await create(database_address, "lodge")
+    yield lodge
+    await lodge.database.close()
+    sys.modules.pop("lodge")
+
+
+async def test_a_forgotten_migration_is_named_until_it_is_written(lodge):
+    lodge.model("rooms", "name", "view")
+    lodge.model("guests")
+    sa.Table("stays", lodge.registry.metadata, sa.Column("room", sa.ForeignKey("rooms.id")))
+    await lodge.is_rejected("the table guests, the column rooms.view, the table stays, .* new-migration lodge")
+    lodge.migration("0002_view", "ALTER TABLE rooms ADD view text")
+    lodge.migration("0003_guests", "CREATE TABLE guests (id int)", after="0002")
+    lodge.migration("0004_stays", "CREATE TABLE stays (room int)", after="0003")
+    await lodge.deploys()
+
+
+async def test_no_downtime_is_asked_for_code_that_could_not_start_after_it(lodge):
+    lodge.migration("0002_no_note", "ALTER TABLE rooms DROP note", compatible_from="0002")
+    assert await lodge.migrate() == "0002"
+    lodge.model("rooms", "view")
+    with pytest.raises(NotMigratedError, match=r"rooms\.view"):
+        await lodge.migrate()
+
+
+async def test_what_works_is_no_drift(lodge, capsys):
+    (lodge.folder.parent / "models.py").write_text("print('loading')\nraise SystemExit('wrong settings')")
+    importlib.invalidate_caches()
+    lodge.migration("0002_view", 'CREATE SCHEMA annex CREATE VIEW "Free" AS SELECT * FROM public.rooms')
+    lodge.migration("0003_built", "DO $$ BEGIN EXECUTE 'ALTER TABLE rooms ADD be' || 'ds text'; END $$", after="0002")
+    lodge.model("rooms", "xmin", "beds")
+    lodge.model("Free", "name", schema="annex")
+    lodge.model("scratch", prefixes=["TEMPORARY"])
+    lodge.model("timers", module="chassis.timers.table")
+    await lodge.deploys()
+    assert capsys.readouterr().out == ""
+
+
+async def test_older_code_starts_on_a_schema_that_is_declared_compatible(lodge):
+    newer = lodge.migration("0002_no_note", "ALTER TABLE rooms DROP note, ADD beds text")
+    await lodge.deploys()
+    newer.unlink()
+    lodge.model("rooms", "note")
+    await lodge.deploys()
+
+
+async def test_the_database_of_an_earlier_release_may_lack_a_table_but_no_column(lodge):
+    await lodge.database.fetch(sa.text("ALTER TABLE applied_migrations DROP file, DROP checksum"))
+    await lodge.database.fetch(sa.text("DELETE FROM chassis_migrations WHERE name = '0005_migration_files'"))
+    lodge.model("unused")
+    await lodge.deploys()
+    lodge.model("rooms", "view")
+    await lodge.is_rejected("lacks the column rooms.view, which")
+
+
+async def test_the_same_number_from_another_branch_is_rejected_until_it_comes_last(lodge):
+    one = lodge.migration("0002_one", "CREATE TABLE one ()")
+    await lodge.deploys()
+    two = lodge.migration("0002_two", "CREATE TABLE two ()")
+    await lodge.is_rejected("0002_one.py and 0002_two.py are both migration 0002: give")
+    one.unlink()
+    await lodge.is_rejected("is 0002_one.py in the database, but 0002_two.py in this code")
+    two.unlink()
+    lodge.migration("0003_two", "CREATE TABLE two ()")
+    lodge.migration("0002_one", "CREATE TABLE one ()", after="0003")
+    await lodge.is_rejected("has migration 0002, but not 0003")
+    lodge.migration("0002_one", "CREATE TABLE one ()")
+    lodge.migration("0003_two", "CREATE TABLE two ()", after="0002")
+    await lodge.deploys()
+    assert await lodge.database.fetch(sa.text("SELECT 1 FROM one, two")) == []
+
+
+async def test_an_applied_migration_may_be_renamed_or_reformatted(lodge):
+    file = lodge.folder / "0001_first.py"
+    renamed = file.rename(file.with_name("0001_rooms.py"))
+    await lodge.deploys()
+    renamed.rename(file).write_text(file.read_text() + "# a comment\n")
+    await lodge.deploys()
