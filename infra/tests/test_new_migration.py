@@ -179,7 +179,7 @@ def test_a_column_leaves_in_two_steps_and_only_when_it_is_named(draft):
     [
         (rooms(note=sa.Column(sa.Integer)), "the type of rooms.note is not changed"),
         (rooms(note=sa.Column(sa.String, nullable=False)), "rooms.note stays nullable"),
-        (rooms(note=sa.Column(sa.String(10))), "the type of rooms.note is not changed"),
+        (rooms(name=sa.Column(sa.String, primary_key=True)), "the primary key of rooms is (id), not (id, name)"),
         (rooms(sa.UniqueConstraint("name")), "a new constraint of rooms is left out"),
         (sa.MetaData(), "--drop rooms"),
     ],
@@ -201,6 +201,7 @@ def test_what_would_lock_a_table_or_lose_data_is_left_out_with_a_note(draft, mod
         (rooms(view=sa.Column(sa.Enum("a"))), {}, "rooms.view needs a unique name"),
         (rooms(a=sa.Column(sa.Enum(View)), b=sa.Column(sa.Enum("a", name="view"))), {}, "rooms.b needs a unique name"),
         (rooms(beds=sa.Column(sa.Integer, server_default="two")), {}, "a migration of inn fails, so none was written"),
+        (rooms(), {"rename": ["rooms.note"]}, "--rename rooms.note: write TABLE.OLD=NEW"),
         (rooms(), {"what": " ?"}, "say what changes"),
     ],
 )
@@ -208,3 +209,63 @@ def test_a_mistake_is_named_and_nothing_is_written(draft, tmp_path, models, opti
     with pytest.raises(StackError, match=error):
         draft(models, **options)
     assert len([*tmp_path.glob("inn/migrations/0*")]) == 1
+
+
+def test_a_type_is_widened_only_without_a_rewrite(draft, database_address):
+    draft(rooms(note=sa.Column(sa.String(20)), price=sa.Column(sa.Numeric(10, 0))))
+    file, notes = draft(rooms(note=sa.Column(sa.Text), price=sa.Column(sa.Numeric(12))))
+    assert (file.read_text().count(" TYPE "), notes, migrations.revisions("inn")["0003"]) == (2, [], "0001")
+    file, [note] = draft(rooms(price=sa.Column(sa.Numeric(12, 2))))
+    assert file is None
+    assert note.startswith("manual step: the type of rooms.price is not changed from NUMERIC(12, 0) to NUMERIC(12, 2)")
+    with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
+        assert runner.run(value_of(database_address, "SELECT pg_relation_filenode(tableoid) = tableoid FROM rooms"))
+
+
+@pytest.fixture
+def by_hand(draft, tmp_path):
+    """Adds a statement to the first migration."""
+    file = tmp_path / "inn" / "migrations" / "0001_first.py"
+    return lambda sql: file.write_text(f"{file.read_text()}    op.execute({sql!r})\n")
+
+
+def test_widening_a_column_of_a_view_is_a_manual_step(draft, by_hand):
+    by_hand("CREATE VIEW notes AS SELECT note FROM rooms")
+    assert draft(rooms(note=sa.Column(sa.Text)))[1][0].startswith("manual step: the type of rooms.note")
+
+
+async def test_a_text_enum_gets_a_longer_member_and_keeps_the_old_ones(draft, database_address):
+    for members in (["small", "large"], ["small", "it's :very large"]):
+        models = rooms()
+        sa.Table("beds", models, sa.Column("size", sa.Enum(*members, native_enum=False, create_constraint=True)))
+        await asyncio.to_thread(draft, models)
+    await value_of(database_address, "INSERT INTO beds VALUES ('large'), ('it''s :very large')")
+    with pytest.raises(asyncpg.CheckViolationError):
+        await value_of(database_address, "INSERT INTO beds VALUES ('tiny')")
+
+
+def test_the_statements_of_manual_steps_bring_the_checks_to_the_models(draft, by_hand):
+    by_hand("ALTER TABLE rooms ADD CHECK (note IN ('a', 'b')), ADD CONSTRAINT low CHECK (id < 9)")
+    checks = [sa.CheckConstraint("name != ''"), sa.CheckConstraint(sa.column("id") < 99, name="low")]
+    name = sa.Column(sa.String, sa.CheckConstraint("name NOT LIKE 'x%'"), nullable=False)
+    models = rooms(*checks, name=name, note=sa.Column(sa.Enum("a", "b", "c", native_enum=False)))
+    file, notes = draft(models)
+    assert (file, len(notes)) == (None, 3)
+    for note in notes:
+        by_hand(note[note.index("ALTER TABLE") :])
+    assert draft(models) == (None, [])
+
+
+async def test_a_likely_rename_is_rejected_and_each_way_out_works(draft, database_address):
+    models = rooms(name=None, title=sa.Column(sa.String), floor=sa.Column(sa.Integer))
+    with pytest.raises(StackError, match=r'(?s)mapped_column\("name"\).*--rename rooms.name=title.*--new rooms.title'):
+        await asyncio.to_thread(draft, models, drop=["rooms.name"])
+    file, _ = await asyncio.to_thread(draft, models, "new", new=["rooms.title"])
+    file.unlink()
+    await asyncio.to_thread(draft, models, rename=["rooms.name=title"])
+    suites = models.tables["rooms"].to_metadata(sa.MetaData(), name="suites").metadata
+    with pytest.raises(StackError, match="--rename rooms=suites"):
+        await asyncio.to_thread(draft, suites)
+    await asyncio.to_thread(draft, suites, rename=["rooms=suites"])
+    assert await value_of(database_address, "SELECT title FROM suites") == "blue"
+    assert [*migrations.revisions("inn").values()] == ["0001", "0002", "0003"]

@@ -24,9 +24,11 @@ OF_CHASSIS = {f"chassis {migration.name}": migration.sql for migration in chassi
 # What reads or writes a whole table while it is locked.
 SLOW = {
     r"CREATE (UNIQUE )?INDEX (?!IF NOT EXISTS)": "make it CONCURRENTLY before the job, and write IF NOT EXISTS here",
-    r"ALTER TABLE .*\bTYPE\b": "add a column of the new type instead",
+    r"ALTER TABLE .*\bTYPE\b(?!.*/\* no rewrite \*/)": "add a column of the new type instead",
     r"ALTER TABLE .*\bSET NOT NULL": "add a CHECK that is NOT VALID, and validate it in a later migration",
-    r"ALTER TABLE .*\bADD (CONSTRAINT|CHECK|FOREIGN KEY|UNIQUE|PRIMARY KEY)(?!.*NOT VALID)": "make it NOT VALID",
+    r"ALTER TABLE .*\bADD (CONSTRAINT|CHECK|FOREIGN KEY|UNIQUE|PRIMARY KEY)(?!.*(NOT VALID|USING INDEX))": (
+        "make it NOT VALID"
+    ),
     r"ALTER TABLE .*\bADD COLUMN .*(GENERATED|SERIAL|DEFAULT \w+\()": "fill the column in the application",
     r"(VACUUM FULL|CLUSTER|LOCK TABLE)\b": "leave it out",
 }

@@ -4,8 +4,8 @@ Models declare columns. Indexes, constraints and exact types may stand in migrat
 """
 
 import json
-import math
 import re
+import warnings
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from enum import Enum
@@ -18,14 +18,24 @@ from alembic.operations import ops
 from sqlalchemy.dialects import postgresql
 
 from quicksand.base.errors import StackError
-from quicksand.dev.scaffold import enums
+from quicksand.dev.scaffold import column_types, constraints, enums, renames
+from quicksand.dev.scaffold.constraints import MANUAL
 
 DIALECT: Any = postgresql.dialect(paramstyle="named")  # type: ignore[no-untyped-call]  # SQLAlchemy's own
-UNCHECKED = (
+UNCHECKED = MANUAL + (
     "a new constraint of {0} is left out, because checking it locks the table: add it as NOT VALID, or declare a unique"
     " index"
 )
 UNUSED = "{0} is in no model, and stays. If nothing uses it any more: --drop {0}"
+
+
+@dataclass(frozen=True)
+class Intent:
+    """What the models cannot tell: the options `--drop`, `--rename` and `--new`."""
+
+    drop: Collection[str] = ()
+    rename: Collection[str] = ()
+    new: Collection[str] = ()
 
 
 @dataclass
@@ -38,27 +48,37 @@ class Differences:
 
     @classmethod
     def find(
-        cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], *, drop: Collection[str]
+        cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], intent: Intent
     ) -> "Differences":
-        """Compare, without the `ignored` tables. Only the tables and columns that `drop` names are dropped.
+        """Compare, without the `ignored` tables. The caller rolls the connection's transaction back.
 
-        Raises `StackError` for a new column that existing rows or older code cannot fill, or a wrong name in `drop`.
+        Raises `StackError` for a new column that existing rows or older code cannot fill, a likely rename, or a wrong
+        name in the intent.
         """
+        renamed = renames.apply(connection, models, ignored, intent.rename)
         options = {
             "include_name": lambda name, kind, _: kind != "table" or name not in ignored,
-            "compare_type": lambda *asked: not _holds(*asked[-2:]),
+            "compare_type": lambda *asked: not column_types.holds(*asked[-2:]),
         }
-        found = produce_migrations(MigrationContext.configure(connection, opts=options), models).upgrade_ops
+        with warnings.catch_warnings():  # SQLAlchemy warns when it reflects a CHECK that is NOT VALID
+            warnings.filterwarnings("ignore", "Can't validate argument 'dialect_options'")
+            found = produce_migrations(MigrationContext.configure(connection, opts=options), models).upgrade_ops
         assert found is not None
         every = [each for group in found.ops for each in getattr(group, "ops", [group])]
         every.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
+        renames.reject_likely(every, intent.new)
         _reject_changed_indexes(every)
         new = {each.table_name for each in every if isinstance(each, ops.CreateTableOp)}
-        differences = cls(*enums.changes(connection, models))
+        differences = cls(renamed, contracts=bool(renamed))
+        for operations, notes in (enums.changes(connection, models), constraints.changes(connection, models, ignored)):
+            differences.operations += operations
+            differences.notes += notes
         differences.operations += [*_new_sequences(connection, models), *_new_defaults(connection, models, ignored)]
         for operation in every:
-            differences._judge(operation, new, drop=drop)
-        if wrong := sorted({*drop} - {*map(_dropped, differences.operations)}):
+            if isinstance(operation, ops.AlterColumnOp) and operation.modify_type is not None:
+                differences._retype(connection, operation)
+            differences._judge(operation, new, drop=intent.drop)
+        if wrong := sorted({*intent.drop} - {*map(_dropped, differences.operations)}):
             raise StackError(f"--drop {wrong[0]}: name a TABLE or TABLE.COLUMN that exists, and is in no model")
         return differences
 
@@ -70,8 +90,6 @@ class Differences:
                 self._index(operation, is_new=operation.table_name in new_tables)
             case ops.AddColumnOp():
                 self.operations.append(ops.AddColumnOp(operation.table_name, _addable(operation)))
-                if operation.column.constraints:
-                    self.notes.append(UNCHECKED.format(operation.table_name))
             case ops.AlterColumnOp():
                 self._alter(operation)
             case ops.DropTableOp() | ops.DropColumnOp() if _dropped(operation) in drop:
@@ -107,16 +125,26 @@ class Differences:
             advice = "run this before the migration"
         self.notes.append(f"if {table} is large, {advice}: {sql.replace(' INDEX ', ' INDEX CONCURRENTLY ', 1)}")
 
+    def _retype(self, connection: sa.Connection, operation: ops.AlterColumnOp) -> None:
+        table, column = operation.table_name, operation.column_name
+        types: tuple[Any, Any] = operation.existing_type, operation.modify_type
+        if statement := column_types.widening(connection, table, column, *types):
+            self.operations.append(ops.ExecuteSQLOp(statement))
+            return
+        old, new = (each.compile(dialect=DIALECT) for each in types)
+        self.notes.append(
+            f"{MANUAL}the type of {table}.{column} is not changed from {old} to {new}, because that locks the table."
+            " If it is small, write a migration with op.alter_column. Else add a new column, and copy the values"
+        )
+
     def _alter(self, operation: ops.AlterColumnOp) -> None:
         name = f"{operation.table_name}.{operation.column_name}"
-        if operation.modify_type is not None:
-            self.notes.append(f"the type of {name} is not changed, because that locks the table: add a new column")
         if operation.modify_nullable:
             self._allow_null(operation.table_name, operation.column_name)
         elif operation.modify_nullable is not None:
             self.notes.append(
-                f"{name} stays nullable, because checking it locks the table: add a CHECK as NOT VALID, and validate"
-                " it in a later migration"
+                f"{MANUAL}{name} stays nullable, because checking it locks the table: add a CHECK as NOT VALID, and"
+                " validate it in a later migration"
             )
 
     def _retire(self, table: str, column: sa.Column[Any]) -> None:
@@ -169,31 +197,6 @@ def _constant(name: str, column: sa.Column[Any]) -> str:
     if isinstance(value, list | tuple | bytes | Enum):
         raise StackError(f"the default of {name} cannot be written as SQL here: give the column a server_default")
     return str(value)
-
-
-def stored_as(declared: Any) -> Any:
-    """The type that a service's own `TypeDecorator` stores; any other type as it is."""
-    is_own = isinstance(declared, sa.TypeDecorator) and not type(declared).__module__.startswith("sqlalchemy.")
-    return stored_as(declared.impl_instance) if is_own else declared
-
-
-def _holds(stored: Any, declared: Any) -> bool:
-    """Whether the column holds the model's values. A plain `int` may be any integer type, and a `str` any text."""
-    declared = stored_as(declared)
-    if (enum := enums.native(declared)) is not None:
-        return getattr(enums.native(stored), "name", None) == enum.name
-    if isinstance(stored, sa.Enum) and isinstance(declared, sa.Enum):
-        return {*declared.enums} <= {*stored.enums}
-    for limit in ("length", "precision", "scale"):
-        if (getattr(declared, limit, None) or 0) > (getattr(stored, limit, None) or math.inf):
-            return False
-    if isinstance(declared, sa.BigInteger):
-        return isinstance(stored, sa.BigInteger)
-    try:
-        kinds = {str if isinstance(each, sa.Enum) else each.python_type for each in (stored, declared)}
-    except NotImplementedError:
-        return True
-    return len(kinds - {object}) <= 1
 
 
 def _new_sequences(connection: sa.Connection, models: sa.MetaData) -> Iterator[ops.MigrateOperation]:

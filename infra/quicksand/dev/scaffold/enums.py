@@ -37,13 +37,13 @@ def changes(connection: sa.Connection, models: sa.MetaData) -> tuple[list[ops.Mi
     for name, values in _declared(models).items():
         quoted = connection.dialect.identifier_preparer.quote(name)
         if name not in stored:
-            statements.append(f"CREATE TYPE {quoted} AS ENUM ({_literals(values)})")
+            statements.append(f"CREATE TYPE {quoted} AS ENUM ({literals(values)})")
             continue
         for position, value in enumerate(values):
             if value not in stored[name]:
                 later = [each for each in values[position:] if each in stored[name]]
-                place = f" BEFORE {_literals(later[:1])}" if later else ""  # Postgres sorts by position
-                statements.append(f"ALTER TYPE {quoted} ADD VALUE {_literals([value])}{place}")
+                place = f" BEFORE {literals(later[:1])}" if later else ""  # Postgres sorts by position
+                statements.append(f"ALTER TYPE {quoted} ADD VALUE {literals([value])}{place}")
                 notes.append(NEW_VALUE.format(value, name))
         notes += [OLD_VALUE.format(value, name) for value in stored[name] if value not in values]
     return [ops.ExecuteSQLOp(each.replace(":", r"\:")) for each in statements], notes  # a colon begins a parameter
@@ -58,5 +58,5 @@ def _declared(models: sa.MetaData) -> dict[str, list[str]]:
     return found
 
 
-def _literals(values: Iterable[str]) -> str:
+def literals(values: Iterable[str]) -> str:
     return ", ".join("'" + value.replace("'", "''") + "'" for value in values)

@@ -29,7 +29,9 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.services import SERVICES
 from quicksand.dev.scaffold import enums
-from quicksand.dev.scaffold.differences import DIALECT, Differences, stored_as
+from quicksand.dev.scaffold.column_types import stored_as
+from quicksand.dev.scaffold.constraints import MANUAL
+from quicksand.dev.scaffold.differences import DIALECT, Differences, Intent
 from quicksand.runtimes.native.temporary import temporary_postgres
 
 NOT_IMPORTED = ("app", "__main__", "migrations")  # they run something, or have no model
@@ -65,17 +67,17 @@ def models_of(service: str) -> sa.MetaData:
 
 
 def write(
-    service: str, what: str, models: sa.MetaData, address: str, *, drop: Collection[str] = ()
+    service: str, what: str, models: sa.MetaData, address: str, **intent: Collection[str]
 ) -> tuple[Path | None, list[str]]:
     """Write the migration. Returns its file, or `None` if the tables fit the models, and notes for its author.
 
     It is applied once, on trial. `address` is a PostgreSQL in which the database `test_<service>` is made anew. Raises
-    `StackError`, and then nothing is written.
+    `StackError`, and then nothing is written. The keywords are the fields of `Intent`.
     """
     what = " ".join(what.split())
     if not (slug := "_".join(re.findall(r"[a-z0-9]+", what.lower()))[:40].strip("_")) or len(what) > MAX_DESCRIPTION:
         raise StackError(f'say what changes in up to {MAX_DESCRIPTION} characters, such as "express shipments"')
-    found = asyncio.run(_compare(service, models, address, drop=drop))
+    found = asyncio.run(_compare(service, models, address, Intent(**intent)))
     if not found.operations:
         return None, found.notes
     revisions = migrations.revisions(service)
@@ -94,16 +96,16 @@ def write(
     file.write_text(_tidied(source, file), encoding="utf-8")
     with ExitStack() as on_failure:
         on_failure.callback(file.unlink)
-        if asyncio.run(_compare(service, models, address, drop=())).operations:
+        if asyncio.run(_compare(service, models, address, Intent())).operations:
             raise StackError("the generated migration does not bring the tables to the models: write it by hand")
         on_failure.pop_all()
     return file, found.notes
 
 
-async def _compare(service: str, models: sa.MetaData, address: str, *, drop: Collection[str]) -> Differences:
+async def _compare(service: str, models: sa.MetaData, address: str, intent: Intent) -> Differences:
     def compare(connection: sa.Connection) -> Differences:
         ignored = {*CHASSIS_TABLES, *connection.scalars(PARTITIONS)}
-        return Differences.find(connection, models, ignored, drop=drop)
+        return Differences.find(connection, models, ignored, intent)
 
     try:
         database = await databases.create(address, service)
@@ -152,19 +154,31 @@ def main() -> None:
     parser.add_argument("service")
     parser.add_argument("what", help='what changes, such as "express shipments"')
     parser.add_argument("--drop", action="append", default=[], metavar="NAME", help="a TABLE or TABLE.COLUMN to drop")
+    parser.add_argument(
+        "--rename", action="append", default=[], metavar="OLD=NEW", help="rename a TABLE or TABLE.COLUMN, with downtime"
+    )
+    parser.add_argument(
+        "--new", action="append", default=[], metavar="NAME", help="a TABLE or TABLE.COLUMN that is not a renamed one"
+    )
     arguments = parser.parse_args()
+    intent = {"drop": arguments.drop, "rename": arguments.rename, "new": arguments.new}
     if arguments.service not in SERVICES:
         sys.exit(f"there is no service '{arguments.service}': choose one of {', '.join(SERVICES)}")
     models = models_of(arguments.service)
     given = os.environ.get("TEST_DATABASE_URL")
     try:
         with nullcontext(given) if given else temporary_postgres() as address:
-            file, notes = write(arguments.service, arguments.what, models, address, drop=arguments.drop)
+            file, notes = write(arguments.service, arguments.what, models, address, **intent)
     except StackError as error:
         sys.exit(str(error))
-    print(f"wrote {os.path.relpath(file, CHECKOUT)}: read it, then quicksand up" if file else "no migration is needed")
+    if file:
+        print(f"wrote {os.path.relpath(file, CHECKOUT)}: read it, then quicksand up")
+    elif any(note.startswith(MANUAL) for note in notes):
+        print("no migration was written, but the tables differ from the models")
+    else:
+        print("no migration is needed")
     for note in notes:
-        print(f"note: {note}")
+        print(note if note.startswith(MANUAL) else f"note: {note}")
 
 
 if __name__ == "__main__":

@@ -1,0 +1,74 @@
+"""Compares a column's type with its model's. A plain `int`, `str` or `Decimal` leaves the size to the migrations."""
+
+import math
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import JSONB
+
+from quicksand.dev.scaffold import enums
+
+# Postgres does not change the type of a column that a view, trigger, policy or generated column uses.
+PINNED = sa.text("""
+    SELECT count(*) > 0 FROM pg_depend JOIN pg_attribute ON (attrelid, attnum) = (refobjid, refobjsubid)
+    WHERE attrelid = to_regclass(quote_ident(:table)) AND attname = :column
+      AND deptype = 'n' AND classid <> CAST('pg_constraint' AS regclass)
+""")
+
+
+def stored_as(declared: Any) -> Any:
+    """The type that a service's own `TypeDecorator` stores; any other type as it is."""
+    is_own = isinstance(declared, sa.TypeDecorator) and not type(declared).__module__.startswith("sqlalchemy.")
+    return stored_as(declared.impl_instance) if is_own else declared
+
+
+def holds(stored: Any, declared: Any) -> bool:
+    """Whether the column holds the model's values."""
+    declared = stored_as(declared)
+    if (enum := enums.native(declared)) is not None:
+        return getattr(enums.native(stored), "name", None) == enum.name
+    if isinstance(stored, sa.Enum) and isinstance(declared, sa.Enum):
+        return {*declared.enums} <= {*stored.enums}
+    if isinstance(stored, sa.ARRAY) and isinstance(declared, sa.ARRAY):
+        return holds(stored.item_type, declared.item_type)
+    for exact in (sa.BigInteger, JSONB):
+        if isinstance(declared, exact):
+            return isinstance(stored, exact)
+    return same_kind(stored, declared) and _within_limits(stored, declared)
+
+
+def same_kind(stored: Any, declared: Any) -> bool:
+    """Whether both have the same type in Python, as far as that is known."""
+    try:
+        kinds = {str if isinstance(each, sa.Enum) else each.python_type for each in (stored, stored_as(declared))}
+    except NotImplementedError:
+        return True
+    return len(kinds - {object}) <= 1
+
+
+def _within_limits(stored: Any, declared: Any) -> bool:
+    if isinstance(declared, sa.Text):
+        return getattr(stored, "length", None) is None
+    if isinstance(declared, sa.DateTime) and declared.timezone != getattr(stored, "timezone", declared.timezone):
+        return False
+    if len({_scale(stored), _scale(declared)} - {None}) > 1:
+        return False
+    limits = ("length", "precision")
+    return all((getattr(declared, each, None) or 0) <= (getattr(stored, each, None) or math.inf) for each in limits)
+
+
+def _scale(type_: Any) -> int | None:
+    return (type_.scale or 0) if isinstance(type_, sa.Numeric) and type_.precision else None
+
+
+def widening(connection: sa.Connection, table: str, column: str, stored: Any, declared: Any) -> str | None:
+    """The statement that gives a column the larger type, if Postgres does that without rewriting the table."""
+    declared, quote = stored_as(declared), connection.dialect.identifier_preparer.quote
+    sql = declared.compile(dialect=connection.dialect)
+    is_longer = isinstance(stored, sa.VARCHAR) and sql.startswith(("TEXT", "VARCHAR")) and "[" not in sql
+    is_wider = _scale(stored) is not None and _scale(stored) == _scale(declared)
+    if not (is_longer or is_wider) or getattr(stored, "collation", None) != getattr(declared, "collation", None):
+        return None
+    if connection.scalar(PINNED, {"table": table, "column": column}):
+        return None
+    return f"ALTER TABLE {quote(table)} ALTER {quote(column)} TYPE {sql} /* no rewrite */"

@@ -1,0 +1,104 @@
+"""Primary keys and CHECK constraints of existing tables, which Alembic's autogenerate does not compare."""
+
+import re
+from collections.abc import Collection, Iterator
+from typing import Any
+
+import sqlalchemy as sa
+from alembic.operations import ops
+
+from quicksand.dev.scaffold import enums
+from quicksand.dev.scaffold.column_types import stored_as
+
+MANUAL = "manual step: "
+CHECKS = sa.text("""
+    SELECT conname AS name, pg_get_expr(conbin, conrelid, true) AS condition
+    FROM pg_constraint WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table)) ORDER BY conname
+""")
+CASTS = re.compile(r"::(?:text|character varying)(?:\[\])?")  # they change when Postgres parses a condition again
+LITERAL = r"'(?:[^']|'')*'"
+PROBE = "chassis_probe"
+
+
+def changes(
+    connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
+) -> tuple[list[ops.MigrateOperation], list[str]]:
+    """The operations that allow new members of enums, and notes for the migration's author."""
+    operations: list[ops.MigrateOperation] = []
+    notes: list[str] = []
+    for (_, name), key in sorted(sa.inspect(connection).get_multi_pk_constraint().items()):
+        if name not in models.tables or name in ignored:
+            continue
+        table = _Table(connection, models.tables[name])
+        notes += [*table.changed_key(key["constrained_columns"]), *table.new_checks()]
+        for column, members, statement in table.new_members():
+            if stored_as(column.type).create_constraint:
+                operations.append(ops.ExecuteSQLOp(statement.replace(":", r"\:")))  # a colon begins a parameter
+                notes.append(f"older code cannot read {members} from {column}: write it only after this deployment")
+            else:  # a migration's own constraint may be narrow on purpose
+                notes.append(f"{MANUAL}a check of {column} rejects {members}. Put into a migration: {statement}")
+    return operations, notes
+
+
+class _Table:
+    def __init__(self, connection: sa.Connection, model: sa.Table) -> None:
+        self._connection = connection
+        self._model = model
+        self._preparer = connection.dialect.identifier_preparer
+        self._stored = self._checks()
+
+    def changed_key(self, stored: list[str]) -> Iterator[str]:
+        declared = [column.name for column in self._model.primary_key]
+        if stored and declared and {*stored} != {*declared}:
+            yield (
+                f"{MANUAL}the primary key of {self._model} is ({', '.join(stored)}), not ({', '.join(declared)})."
+                " Create a unique index CONCURRENTLY. Then, in a migration without compatible_from, drop the old key,"
+                " and ADD PRIMARY KEY USING INDEX"
+            )
+
+    def new_checks(self) -> Iterator[str]:
+        declared = {each for owner in (self._model, *self._model.columns) for each in owner.constraints}
+        # Those that an enum's type has made are compared by their members.
+        checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
+        options = {"literal_binds": True, "include_table": False}
+        for check in sorted(checks, key=lambda each: str(each.sqltext)):
+            condition = str(check.sqltext.compile(dialect=self._connection.dialect, compile_kwargs=options))
+            if self._normalized(condition) not in self._stored.values():
+                statement = self._statement(check.name if isinstance(check.name, str) else None, condition)
+                yield (
+                    f"{MANUAL}{self._model} lacks a check. Once its rows and the running code satisfy it, put into a"
+                    f" migration, and validate it in a later one: {statement}"
+                )
+
+    def new_members(self) -> Iterator[tuple[sa.Column[Any], str, str]]:
+        """For each `CHECK (column IN (..))` that lacks members of a text enum: those, and what allows them."""
+        for column in self._model.columns:
+            if not isinstance(enum := stored_as(column.type), sa.Enum) or enum.native_enum:
+                continue
+            is_list = rf'"?{re.escape(column.name)}"? = (?:{LITERAL}|ANY \(ARRAY\[{LITERAL}(?:, {LITERAL})*\]\))'
+            for name, condition in self._stored.items():
+                allowed = [each[1:-1].replace("''", "'") for each in re.findall(LITERAL, condition)]
+                if re.fullmatch(is_list, condition) and (new := [each for each in enum.enums if each not in allowed]):
+                    wider = f"{self._preparer.quote(column.name)} IN ({enums.literals([*allowed, *new])})"
+                    yield column, enums.literals(new), self._statement(name, wider)
+
+    def _checks(self) -> dict[str, str]:
+        rows = self._connection.execute(CHECKS, {"table": self._model.name})
+        return {row.name: CASTS.sub("", row.condition) for row in rows}
+
+    def _normalized(self, condition: str) -> str | None:
+        """The condition as Postgres prints it, or `None` if it needs something new, such as a column."""
+        savepoint = self._connection.begin_nested()
+        try:
+            self._connection.exec_driver_sql(self._statement(PROBE, condition))
+            return self._checks()[PROBE]
+        except sa.exc.DBAPIError:
+            return None
+        finally:
+            savepoint.rollback()
+
+    def _statement(self, name: str | None, condition: str) -> str:
+        constraint = f" CONSTRAINT {self._preparer.quote(name)}" if name else ""
+        drop = f" DROP{constraint}," if name in self._stored else ""
+        table = self._preparer.format_table(self._model)
+        return f"ALTER TABLE {table}{drop} ADD{constraint} CHECK ({condition}) NOT VALID"

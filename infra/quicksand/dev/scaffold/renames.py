@@ -1,0 +1,69 @@
+"""Renamed tables and columns. Alembic's autogenerate takes them for an old one to drop, and a new, empty one."""
+
+from collections.abc import Collection, Iterator
+from difflib import SequenceMatcher
+from itertools import product
+
+import sqlalchemy as sa
+from alembic.operations import ops
+
+from quicksand.base.errors import StackError
+from quicksand.dev.scaffold.column_types import same_kind
+
+SIMILAR = 0.7  # of two names, or of two tables' lists of columns
+
+
+def apply(
+    connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], renames: Collection[str]
+) -> list[ops.MigrateOperation]:
+    """Rename in the connection's transaction, so that the comparison finds only the rest. Raises `StackError`."""
+    quote = connection.dialect.identifier_preparer.quote
+    declared = {*models.tables, *(f"{name}.{each.name}" for name, table in models.tables.items() for each in table.c)}
+    operations: list[ops.MigrateOperation] = []
+    for rename in sorted(renames, key=lambda each: "." in each):  # a column is named by its table's new name
+        old, _, new = rename.partition("=")
+        table, _, column = old.partition(".")
+        stored = {*_stored(connection, ignored)}
+        if old not in stored - declared or (f"{table}.{new}" if column else new) not in declared - stored:
+            raise StackError(
+                f"--rename {rename}: write TABLE.OLD=NEW for a column, or OLD=NEW for a table, where only the"
+                " migrations have the old name, and only the models have the new one"
+            )
+        statement = f"ALTER TABLE {quote(table)} RENAME {f'COLUMN {quote(column)} ' if column else ''}TO {quote(new)}"
+        connection.exec_driver_sql(statement)
+        operations.append(ops.ExecuteSQLOp(statement))
+    return operations
+
+
+def _stored(connection: sa.Connection, ignored: Collection[str]) -> Iterator[str]:
+    for (_, table), columns in sa.inspect(connection).get_multi_columns().items():
+        if table not in ignored:
+            yield from (table, *(f"{table}.{column['name']}" for column in columns))
+
+
+def reject_likely(operations: Collection[ops.MigrateOperation], new: Collection[str]) -> None:
+    """Raise `StackError` if something is added that resembles what has left the models, unless it is named as `new`."""
+    if likely := [each for each in _likely(operations) if each[2] not in new]:
+        _, old, added = max(likely)
+        table, _, column = old.partition(".")
+        keep = f'mapped_column("{column}")' if column else f'__tablename__ = "{table}"'
+        raise StackError(
+            f"{old} seems to be renamed to {added}, which would start empty, so nothing was written. Choose one:\n"
+            f"  keep the data, without downtime: leave the name in the database, with {keep}\n"
+            f"  keep the data, and stop older instances first: --rename {old}={added.rpartition('.')[2]}\n"
+            f"  it is no rename: --new {added}"
+        )
+
+
+def _likely(operations: Collection[ops.MigrateOperation]) -> Iterator[tuple[float, str, str]]:
+    """The similarity, the old name and the new one."""
+    for old, new in product(operations, repeat=2):
+        if isinstance(old, ops.DropColumnOp) and isinstance(new, ops.AddColumnOp) and old.table_name == new.table_name:
+            similarity = SequenceMatcher(a=old.column_name, b=new.column.name).ratio()
+            is_part = old.column_name in new.column.name.split("_") or new.column.name in old.column_name.split("_")
+            if similarity >= SIMILAR or is_part or same_kind(old.to_column().type, new.column.type):
+                yield similarity, f"{old.table_name}.{old.column_name}", f"{new.table_name}.{new.column.name}"
+        elif isinstance(old, ops.DropTableOp) and isinstance(new, ops.CreateTableOp):
+            before, after = (sorted(column.name for column in each.to_table().columns) for each in (old, new))
+            if (similarity := SequenceMatcher(a=before, b=after).ratio()) >= SIMILAR:
+                yield similarity, old.table_name, new.table_name
