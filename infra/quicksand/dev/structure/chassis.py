@@ -25,7 +25,7 @@ LAYERS = (
     {"schema", "reads"},
     {"messaging"},
     {"effects", "http", "timers"},
-    {"backfill", "cache", "service", "testing", "webhooks"},
+    {"backfill", "cache", "cron", "service", "testing", "webhooks"},
     {"overload", "cli", "fixtures"},
     {"check"},
     {"__main__"},

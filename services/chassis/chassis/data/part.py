@@ -9,10 +9,10 @@ from chassis.runtime import Loop, Looping, Part, Shared, Stage
 
 
 class Every(Looping):
-    """Calls `work(database)` every `seconds`, on every instance of the service.
+    """Calls `work(database)` at the start and then every `seconds`, on every instance of the service.
 
     If it returns `True`, there is more to do, and it is called again at once. An exception is logged, and the call is
-    repeated after a jittered exponential backoff.
+    repeated after a jittered exponential backoff. For work that must run once, at a time of day, use `chassis.cron`.
     """
 
     stage = Stage.SCHEDULE

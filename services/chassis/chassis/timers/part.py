@@ -1,6 +1,6 @@
 """The part that has a service's timer handlers, and calls them."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Collection
 from functools import partial
 from typing import Any, Generic, TypeVar
 
@@ -31,14 +31,37 @@ class Kinds(set[str]):
     """The kinds of all `Timers` of a service. A stored timer's kind tells the model of its row."""
 
 
-class Timers(Looping, Generic[AggregateT]):
+class TimerPart(Looping):
+    """A part that works on some kinds of the table `timers`. It checks the table, and exports what is overdue."""
+
+    stage = Stage.SCHEDULE
+
+    def _join(self, shared: Shared, own: Collection[str], loop: Loop) -> None:
+        self._database = shared.get(Database)
+        kinds = shared.find(Kinds) or Kinds()
+        if twice := sorted(kinds.intersection(own)):
+            part = type(self).__name__
+            raise SystemExit(f"the timer kind '{twice[0]}' is in two `{part}`: give each timer its own kind")
+        shared.put(Kinds({*kinds, *own}))
+        self.loops = [loop, Loop("timers sample", self._sample, SAMPLE_SECONDS)]
+
+    async def open(self) -> None:
+        """Raises `SystemExit` if the table is missing."""
+        [[exists]] = await self._database.fetch(EXISTS, {"table": StoredTimer.__tablename__})
+        if not exists:
+            raise SystemExit("this service has timers, but no table for them: quicksand new-migration SERVICE timers")
+
+    async def _sample(self) -> None:
+        rows = await self._database.poll(OVERDUE, ages=bool)
+        metrics.TIMERS_OVERDUE.set(rows[0][0] if rows else 0)
+
+
+class Timers(TimerPart, Generic[AggregateT]):
     """The timer handlers for the rows of one model. A timer fires within about a second after it is due.
 
     A handler that raises, or takes longer than `timeout_seconds`, is retried until it succeeds or its timer is
     cancelled. While it runs, this model's other timers wait.
     """
-
-    stage = Stage.SCHEDULE
 
     def __init__(self, aggregate: type[AggregateT], *, timeout_seconds: float = 1.0) -> None:
         self._handlers: dict[str, tuple[type[Timer], Handler[Any, AggregateT]]] = {}
@@ -61,22 +84,5 @@ class Timers(Looping, Generic[AggregateT]):
         return register
 
     def join(self, shared: Shared) -> None:
-        self._database = shared.get(Database)
-        kinds = shared.find(Kinds) or Kinds()
-        if twice := sorted(kinds & self._handlers.keys()):
-            raise SystemExit(f"the timer kind '{twice[0]}' is in two `Timers`: give each timer its own kind")
-        shared.put(Kinds({*kinds, *self._handlers}))
-        self.loops = [
-            Loop("timers", partial(self.firing.step, self._database), POLL_SECONDS),
-            Loop("timers sample", self._sample, SAMPLE_SECONDS),
-        ]
-
-    async def open(self) -> None:
-        """Raises `SystemExit` if the table is missing."""
-        [[exists]] = await self._database.fetch(EXISTS, {"table": StoredTimer.__tablename__})
-        if not exists:
-            raise SystemExit("this service has timers, but no table for them: quicksand new-migration SERVICE timers")
-
-    async def _sample(self) -> None:
-        rows = await self._database.poll(OVERDUE, ages=bool)
-        metrics.TIMERS_OVERDUE.set(rows[0][0] if rows else 0)
+        step = partial(self.firing.step, shared.get(Database))
+        self._join(shared, self._handlers.keys(), Loop("timers", step, POLL_SECONDS))

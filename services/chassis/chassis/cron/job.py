@@ -1,0 +1,123 @@
+"""Runs one job. Its next run is a row of `timers`, which is locked and advanced in the transaction of the job's work.
+
+The row's `next_attempt_at` says when to run. Its `due_at`, which alerts and `verify` read, is the time of the first
+failure, and else `NEVER`. So neither a long run nor the row of a job that has left the code counts as overdue.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from pydantic import BaseModel
+from sqlalchemy import text
+
+from chassis.cron.schedule import Schedule
+from chassis.data import Database, Transaction
+from chassis.messaging.parked.parking import described
+from chassis.runtime.loop import failing_on_foreign_cancellation
+from chassis.telemetry import bound, get_logger
+
+Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
+Missed = Literal["latest", "all"]
+
+NO_ROW = "'00000000-0000-0000-0000-000000000000'"
+NEVER = "'9999-01-01Z'"  # Postgres before 17 cannot subtract 'infinity'
+THIS = f"aggregate_id = {NO_ROW} AND kind = :kind"
+STORED = text(f"""
+    SELECT wanted.kind, now() AS now, next_attempt_at, payload ->> 'schedule' AS schedule
+    FROM unnest(CAST(:kinds AS text[])) AS wanted (kind)
+    LEFT JOIN timers ON aggregate_id = {NO_ROW} AND timers.kind = wanted.kind
+    ORDER BY error IS NOT NULL, next_attempt_at
+""")  # noqa: S608  constants of this module
+CREATE = text(f"""
+    INSERT INTO timers (aggregate_id, kind, payload, correlation_id, due_at, next_attempt_at)
+    VALUES ({NO_ROW}, :kind, CAST(:run AS jsonb), {NO_ROW}, {NEVER}, :due) ON CONFLICT DO NOTHING
+""")  # noqa: S608  likewise
+LOCK = text(f"""
+    SELECT CAST(payload AS text) AS run, next_attempt_at, now() AS now FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED
+""")  # noqa: S608  likewise
+STORE = text(f"""
+    UPDATE timers SET payload = CAST(:run AS jsonb), next_attempt_at = :due, due_at = {NEVER}, error = NULL WHERE {THIS}
+""")  # noqa: S608  likewise
+# The backoff is half of the time since the first failure. Another instance may have done the run meanwhile.
+POSTPONE = text(f"""
+    UPDATE timers SET error = :error, due_at = least(due_at, now()),
+        next_attempt_at = now() + least(greatest((now() - due_at) / 2, INTERVAL '1 second'), INTERVAL '1 minute')
+    WHERE {THIS} AND (SELECT next_attempt_at FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED) <= now()
+""")  # noqa: S608  likewise
+
+
+class Run(BaseModel):
+    """The payload of a job's row. Other releases read it, so changes must be additive."""
+
+    schedule: str
+    due: datetime
+    begun: bool = False  # a batch of it has committed
+
+
+@dataclass(frozen=True)
+class Job:
+    """The arguments of `Cron.job`, and the decorated function."""
+
+    name: str
+    schedule: Schedule
+    work: Work
+    missed: Missed
+    timeout_seconds: float
+
+    @property
+    def kind(self) -> str:
+        return f"cron:{self.name}"
+
+    async def create(self, database: Database, now: datetime) -> None:
+        """Store the first run, unless another instance has."""
+        await database.fetch(CREATE, self._row(self.schedule.after(now)))
+
+    async def reschedule(self, database: Database) -> None:
+        """Move the next run to this code's schedule. A run that is due already stays."""
+        async with database.transaction("timers") as transaction:
+            for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
+                if Run.model_validate_json(stored.run).due > stored.now:
+                    await transaction.access.fetch(STORE, self._row(self.schedule.after(stored.now)))
+
+    async def attempt(self, database: Database) -> bool:
+        """Run the job if it is due, and no other instance runs it. Returns whether work was committed.
+
+        A failure is logged, and postpones the job. Raises only if the table `timers` cannot be used.
+        """
+        try:
+            async with database.transaction("timers") as transaction:
+                due = await self._run(transaction)
+        except Exception as error:  # noqa: BLE001  the service's own code may raise anything
+            get_logger().error("a scheduled job failed, and will be retried", job=self.name, error=described(error))
+            await database.fetch(POSTPONE, {"kind": self.kind, "error": described(error)})
+            return False
+        if due:
+            get_logger().info("a scheduled job ran", job=self.name, due=due.isoformat())
+        return due is not None
+
+    async def _run(self, transaction: Transaction) -> datetime | None:
+        rows = await transaction.access.fetch(LOCK, {"kind": self.kind})
+        if not rows or rows[0].next_attempt_at > rows[0].now:
+            return None
+        run, transaction.now = Run.model_validate_json(rows[0].run), rows[0].now
+        due = run.due if run.begun or self.missed == "all" else self.schedule.latest(run.due, rows[0].now)
+        more = await self._call(due, transaction) is True
+        await transaction.access.fetch(STORE, self._row(due if more else self.schedule.after(due), begun=more))
+        return due
+
+    async def _call(self, due: datetime, transaction: Transaction) -> bool | None:
+        with bound(job=self.name, correlation_id=transaction.cause.correlation_id), failing_on_foreign_cancellation():
+            try:
+                async with asyncio.timeout(self.timeout_seconds) as timeout, transaction.atomic():
+                    return await self.work(due.astimezone(self.schedule.zone), transaction)
+            except TimeoutError as error:
+                if timeout.expired():
+                    raise TimeoutError(f"the job did not end within {self.timeout_seconds:g} s") from error
+                raise
+
+    def _row(self, due: datetime, *, begun: bool = False) -> dict[str, object]:
+        run = Run(schedule=str(self.schedule), due=due, begun=begun)
+        return {"kind": self.kind, "run": run.model_dump_json(), "due": due}

@@ -1,0 +1,45 @@
+"""The due times of a cron expression. `cronsim` follows Debian's cron, also when daylight saving time changes."""
+
+from datetime import UTC, datetime
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+from cronsim import CronSim, CronSimError
+
+
+class Schedule:
+    """Raises `ValueError` for a wrong expression or time zone.
+
+    Its results are in UTC, because Python compares two times of one zone by their wall clock.
+    """
+
+    def __init__(self, expression: str, timezone: str) -> None:
+        self._expression = " ".join(expression.split())
+        try:
+            self.zone = ZoneInfo(timezone)
+        except (ZoneInfoNotFoundError, ValueError, OSError):
+            raise ValueError(f"'{timezone}' is not a time zone: use an IANA name, such as Europe/Berlin") from None
+        try:
+            self.after(datetime.now(UTC))
+        except (CronSimError, StopIteration) as error:
+            raise ValueError(
+                f"'{expression}' is not a cron schedule ({str(error).lower() or 'it is never due'}):"
+                " write minute, hour, day of month, month and day of week, such as '0 3 * * *'"
+            ) from None
+
+    def __str__(self) -> str:
+        return f"{self._expression} {self.zone.key}"
+
+    def after(self, time: datetime) -> datetime:
+        """The first due time after this one."""
+        times = (each.astimezone(UTC) for each in CronSim(self._expression, time.astimezone(self.zone)))
+        return next(each for each in times if each > time)  # in a repeated hour, the first may be in the past
+
+    def latest(self, due: datetime, now: datetime) -> datetime:
+        """The last due time from `due` up to `now`."""
+        # The backward search only saves steps: it can miss a time when the clock has just changed.
+        near = next(CronSim(self._expression, now.astimezone(self.zone), reverse=True), due).astimezone(UTC)
+        if due < near <= now:
+            due = near
+        while (following := self.after(due)) <= now:
+            due = following
+        return due

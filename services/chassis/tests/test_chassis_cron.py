@@ -1,0 +1,193 @@
+"""A scheduled job takes effect once for each due time, by the database's clock."""
+
+import asyncio
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from chassis_kit import Noted, Thing, eventually
+from sqlalchemy import text
+
+from chassis.cron import Cron
+from chassis.cron.schedule import Schedule
+from chassis.data import Database
+from chassis.data.ids import uuid7
+from chassis.messaging import emit
+from chassis.runtime import Shared
+from chassis.testing.databases import create, settings_at
+from chassis.timers.part import OVERDUE
+from chassis.timers.table import StoredTimer
+
+NIGHTLY = "0 3 * * *"
+VIRTUAL_TIME = (
+    "CREATE TABLE clock AS SELECT now() AS at",
+    "CREATE FUNCTION public.now() RETURNS timestamptz LANGUAGE sql STABLE AS 'SELECT at FROM clock'",
+    "ALTER DATABASE test_maker SET search_path = public, pg_catalog",
+)
+
+
+class Site:
+    """A database in January 2030. Each run of a job emits its due time, and then calls `then`."""
+
+    def __init__(self, database):
+        self.database = database
+
+    def instance(self, schedule=NIGHTLY, then=None, cron=None, name="nightly", **options):
+        cron = cron or Cron()
+
+        @cron.job(name, schedule, **options)
+        async def work(due, transaction):
+            thing = transaction.create(Thing(id=uuid7(), partition=0, label=""))
+            emit(transaction, thing, Noted(subject=thing.id, word=f"{due:%d %H:%M}"))
+            await transaction.commit()  # it only flushes
+            return then and await then()
+
+        shared = Shared()
+        shared.put(self.database)
+        cron.join(shared)
+        return cron
+
+    async def at(self, time, *instances):
+        """Set the clock, and let the instances work until they are idle. Returns the runs."""
+        await self.database.fetch(text("UPDATE clock SET at = :at"), {"at": datetime.fromisoformat(f"2030-01-{time}Z")})
+        while any(await asyncio.gather(*(each._step() for each in instances))):
+            pass
+        rows = await self.database.fetch(text("DELETE FROM outbox RETURNING seq, data ->> 'word'"))
+        return [word for _, word in sorted(rows)]
+
+    async def overdue_seconds(self):
+        return (await self.database.fetch(OVERDUE))[0][0]
+
+
+@pytest.fixture(scope="module")
+async def virtual(database_address):
+    database = await create(database_address, "maker")
+    async with database.engines["primary"].begin() as connection:
+        await connection.run_sync(StoredTimer.__table__.create)
+        for statement in VIRTUAL_TIME:
+            await connection.exec_driver_sql(statement)
+    await database.close()
+    database = Database(settings_at(database_address, "test_maker"))
+    yield database
+    await database.close()
+
+
+@pytest.fixture
+async def site(virtual):
+    await virtual.fetch(text("DELETE FROM timers"))
+    return Site(virtual)
+
+
+async def test_a_job_runs_once_for_each_due_time_across_instances_and_restarts(site):
+    for time, runs in {"01 12:00": 0, "02 02:59:59": 0, "02 03:00": 1, "02 03:00:01": 0, "03 03:00": 1}.items():
+        assert await site.at(time, *(site.instance() for _ in range(4))) == [time] * runs
+
+
+async def test_the_schedule_and_the_due_time_are_in_the_time_zone(site):
+    cron = site.instance(cron=Cron(timezone="Asia/Tokyo"))
+    assert await site.at("01 17:59", cron) == []
+    assert await site.at("01 18:00", cron) == ["02 03:00"]
+
+
+@pytest.mark.parametrize(("missed", "days"), [("latest", [4]), ("all", [2, 3, 4])])
+async def test_missed_runs(site, missed, days):
+    await site.at("01 12:00", site.instance())
+    assert await site.at("04 12:00", site.instance(missed=missed)) == [f"0{day} 03:00" for day in days]
+
+
+@pytest.mark.parametrize("error", [LookupError, asyncio.CancelledError, None])
+async def test_a_job_that_fails_or_hangs_is_rolled_back_and_retried_while_others_run(site, error):
+    async def fail():
+        if error:
+            raise error
+        await asyncio.Event().wait()
+
+    cron = site.instance("1 3 * * *", name="other", cron=site.instance(then=fail, timeout_seconds=0.2))
+    await site.at("01 12:00", cron)
+    assert await site.at("02 03:01", cron) == ["02 03:01"]
+    assert await site.at("02 03:02", cron) == []
+    assert await site.overdue_seconds() == 60
+    assert await site.at("02 03:02:29", site.instance()) == []
+    assert await site.at("02 03:02:30", site.instance()) == ["02 03:00"]
+    assert await site.overdue_seconds() == 0
+
+
+async def test_runs_do_not_overlap_and_an_interrupted_one_is_taken_over(site):
+    running = asyncio.Event()
+
+    async def hang():
+        running.set()
+        await asyncio.Event().wait()
+
+    await site.at("01 12:00", site.instance())
+    first = asyncio.create_task(site.at("02 03:00", site.instance(then=hang, timeout_seconds=300)))
+    await running.wait()
+    assert await site.at("02 04:00", site.instance(), site.instance("* * * * *")) == []
+    first.cancel()
+    await asyncio.wait([first])
+    await eventually(lambda: site.database.fetch(text("SELECT 1 FROM timers FOR UPDATE SKIP LOCKED")))
+    assert await site.at("02 04:00", site.instance()) == ["02 03:00"]
+
+
+async def test_a_run_in_batches_keeps_its_due_time_until_it_has_ended(site):
+    cron = site.instance(then=lambda: asyncio.sleep(0, result=True))
+    await site.at("01 12:00", cron)
+    await site.at("02 03:00")
+    assert await cron._step()
+    assert await site.at("04 12:00", site.instance()) == ["02 03:00", "02 03:00", "04 03:00"]
+
+
+async def test_a_new_schedule_counts_from_its_deployment_and_keeps_a_run_that_is_due(site):
+    old, new = site.instance(), site.instance("0 5 * * *")
+    for cron in (old, new, old):
+        assert await site.at("01 12:00", cron) == []
+    assert await site.at("02 04:00", new) == []
+    assert await site.at("02 06:00", site.instance("0 7 * * *")) == ["02 05:00"]
+
+
+async def test_a_job_that_has_left_the_code_is_not_overdue(site):
+    await site.at("01 12:00", site.instance())
+    await site.at("09 12:00")
+    assert await site.overdue_seconds() == 0
+
+
+@pytest.mark.parametrize(
+    ("expression", "day", "expected"),
+    [
+        ("30 2 * * *", "03-31", ["31 03:00+0200", "01 02:30+0200"]),
+        ("30 2 * * *", "10-27", ["27 02:30+0200", "28 02:30+0100"]),
+        ("30 * * * *", "03-31", ["31 01:30+0100", "31 03:30+0200", "31 04:30+0200"]),
+        ("30 * * * *", "10-27", ["27 02:30+0200", "27 02:30+0100", "27 03:30+0100"]),
+    ],
+)
+def test_daylight_saving_time(expression, day, expected):
+    schedule, times = Schedule(expression, "Europe/Berlin"), [datetime.fromisoformat(f"2030-{day}T00:00Z")]
+    for _ in expected:
+        times.append(schedule.after(times[-1]))
+    assert [f"{each.astimezone(schedule.zone):%d %H:%M%z}" for each in times[1:]] == expected
+    now, long_ago = times[1], schedule.after(datetime(2020, 1, 1, tzinfo=UTC))
+    while now < times[-1]:
+        assert schedule.latest(long_ago, now) == max(each for each in times if each <= now)
+        assert schedule.after(now) == min(each for each in times if each > now)
+        now += timedelta(minutes=5)
+
+
+@pytest.mark.parametrize(
+    ("timezone", "schedule", "options", "message"),
+    [
+        ("UTC", "@daily", {}, "wrong number of fields"),
+        ("UTC", "0 24 * * *", {}, "bad hour"),
+        ("UTC", "0 0 */31 * MON#2", {}, "it is never due"),
+        ("Europe", NIGHTLY, {}, "'Europe' is not a time zone"),
+        ("", NIGHTLY, {}, "'' is not a time zone"),
+        ("UTC", NIGHTLY, {"missed": "none"}, "choose 'latest' or 'all'"),
+        ("UTC", NIGHTLY, {"timeout_seconds": 0}, "a positive number"),
+    ],
+)
+def test_a_mistake_is_named(timezone, schedule, options, message):
+    with pytest.raises(ValueError, match=message):
+        Cron(timezone=timezone).job("nightly", schedule, **options)
+
+
+def test_a_name_is_used_once(site):
+    with pytest.raises(ValueError, match="there is a job 'nightly' already"):
+        site.instance(cron=site.instance())
