@@ -269,3 +269,9 @@ async def test_a_likely_rename_is_rejected_and_each_way_out_works(draft, databas
     await asyncio.to_thread(draft, suites, rename=["rooms=suites"])
     assert await value_of(database_address, "SELECT title FROM suites") == "blue"
     assert [*migrations.revisions("inn").values()] == ["0001", "0002", "0003"]
+
+
+def test_a_column_that_a_trigger_fills_is_not_taken_for_a_renamed_one(draft, by_hand):
+    by_hand("CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.note := 'x'; RETURN NEW; END $$")
+    by_hand("CREATE TRIGGER fill BEFORE INSERT ON rooms FOR EACH ROW EXECUTE FUNCTION fill()")
+    assert draft(rooms(note=None, view=sa.Column(sa.String)))[0]

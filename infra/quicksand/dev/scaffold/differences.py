@@ -66,7 +66,7 @@ class Differences:
         assert found is not None
         every = [each for group in found.ops for each in getattr(group, "ops", [group])]
         every.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
-        renames.reject_likely(every, intent.new)
+        renames.reject_likely(connection, every, intent.new)
         _reject_changed_indexes(every)
         new = {each.table_name for each in every if isinstance(each, ops.CreateTableOp)}
         differences = cls(renamed, contracts=bool(renamed))

@@ -11,6 +11,11 @@ from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.column_types import same_kind
 
 SIMILAR = 0.7  # of two names, or of two tables' lists of columns
+# Such columns are often in no model on purpose, so an equal type alone is no sign of a rename.
+SET_BY_TRIGGERS = sa.text(r"""
+    SELECT relname || '.' || (regexp_matches(prosrc, 'NEW\.(\w+)\s*:=', 'gi'))[1]
+    FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid JOIN pg_class ON pg_class.oid = tgrelid
+""")
 
 
 def apply(
@@ -41,9 +46,11 @@ def _stored(connection: sa.Connection, ignored: Collection[str]) -> Iterator[str
             yield from (table, *(f"{table}.{column['name']}" for column in columns))
 
 
-def reject_likely(operations: Collection[ops.MigrateOperation], new: Collection[str]) -> None:
+def reject_likely(
+    connection: sa.Connection, operations: Collection[ops.MigrateOperation], new: Collection[str]
+) -> None:
     """Raise `StackError` if something is added that resembles what has left the models, unless it is named as `new`."""
-    if likely := [each for each in _likely(operations) if each[2] not in new]:
+    if likely := [each for each in _likely(operations, {*connection.scalars(SET_BY_TRIGGERS)}) if each[2] not in new]:
         _, old, added = max(likely)
         table, _, column = old.partition(".")
         keep = f'mapped_column("{column}")' if column else f'__tablename__ = "{table}"'
@@ -55,14 +62,18 @@ def reject_likely(operations: Collection[ops.MigrateOperation], new: Collection[
         )
 
 
-def _likely(operations: Collection[ops.MigrateOperation]) -> Iterator[tuple[float, str, str]]:
+def _likely(
+    operations: Collection[ops.MigrateOperation], set_by_triggers: Collection[str]
+) -> Iterator[tuple[float, str, str]]:
     """The similarity, the old name and the new one."""
     for old, new in product(operations, repeat=2):
         if isinstance(old, ops.DropColumnOp) and isinstance(new, ops.AddColumnOp) and old.table_name == new.table_name:
             similarity = SequenceMatcher(a=old.column_name, b=new.column.name).ratio()
             is_part = old.column_name in new.column.name.split("_") or new.column.name in old.column_name.split("_")
-            if similarity >= SIMILAR or is_part or same_kind(old.to_column().type, new.column.type):
-                yield similarity, f"{old.table_name}.{old.column_name}", f"{new.table_name}.{new.column.name}"
+            name = f"{old.table_name}.{old.column_name}"
+            is_alike = name not in set_by_triggers and same_kind(old.to_column().type, new.column.type)
+            if similarity >= SIMILAR or is_part or is_alike:
+                yield similarity, name, f"{new.table_name}.{new.column.name}"
         elif isinstance(old, ops.DropTableOp) and isinstance(new, ops.CreateTableOp):
             before, after = (sorted(column.name for column in each.to_table().columns) for each in (old, new))
             if (similarity := SequenceMatcher(a=before, b=after).ratio()) >= SIMILAR:
