@@ -49,7 +49,7 @@ class Site:
     async def at(self, time, *instances):
         """Set the clock, and let the instances work until they are idle. Returns the runs."""
         await self.database.fetch(text("UPDATE clock SET at = :at"), {"at": datetime.fromisoformat(f"2030-01-{time}Z")})
-        while any(await asyncio.gather(*(each._step() for each in instances))):
+        while any(await asyncio.gather(*(each.firing.step(self.database) for each in instances))):
             pass
         rows = await self.database.fetch(text("DELETE FROM outbox RETURNING seq, data ->> 'word'"))
         return [word for _, word in sorted(rows)]
@@ -84,7 +84,8 @@ async def test_a_job_runs_once_for_each_due_time_across_instances_and_restarts(s
 
 async def test_the_schedule_and_the_due_time_are_in_the_time_zone(site):
     cron = site.instance(cron=Cron(timezone="Asia/Tokyo"))
-    assert await site.at("01 17:59", cron) == []
+    await site.at("01 17:59")
+    await cron.open()
     assert await site.at("01 18:00", cron) == ["02 03:00"]
 
 
@@ -132,7 +133,7 @@ async def test_a_run_in_batches_keeps_its_due_time_until_it_has_ended(site):
     cron = site.instance(then=lambda: asyncio.sleep(0, result=True))
     await site.at("01 12:00", cron)
     await site.at("02 03:00")
-    assert await cron._step()
+    assert await cron.firing.step(site.database)
     assert await site.at("04 12:00", site.instance()) == ["02 03:00", "02 03:00", "04 03:00"]
 
 

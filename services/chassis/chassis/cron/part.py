@@ -1,10 +1,13 @@
 """The part that has a service's scheduled jobs, and runs those that are due."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import TypeVar, get_args
 
-from chassis.cron.job import STORED, Job, Missed, Work
+from chassis.cron.firing import Firing
+from chassis.cron.job import Job, Missed, Work
 from chassis.cron.schedule import Schedule
+from chassis.data import Database
 from chassis.runtime import Loop, Shared
 from chassis.timers.part import POLL_SECONDS, TimerPart
 
@@ -20,7 +23,7 @@ class Cron(TimerPart):
     def __init__(self, *, timezone: str = "UTC") -> None:
         self._timezone = timezone
         self._jobs: dict[str, Job] = {}
-        self._adopted: set[str] = set()  # once for each start, or two versions would take turns during a rollout
+        self.firing = Firing(self._jobs)
 
     def job(
         self, name: str, schedule: str, *, missed: Missed = "latest", timeout_seconds: float = 30.0
@@ -48,21 +51,10 @@ class Cron(TimerPart):
         return register
 
     def join(self, shared: Shared) -> None:
-        self._join(shared, self._jobs.keys(), Loop("cron", self._step, POLL_SECONDS))
+        step = partial(self.firing.step, shared.get(Database))
+        self._join(shared, self._jobs.keys(), Loop("cron", step, POLL_SECONDS))
 
-    async def _step(self) -> bool:
-        """Give each due job one transaction. Returns whether there may be more."""
-        more = False
-        for stored in await self._database.fetch(STORED, {"kinds": [*self._jobs]}):
-            job = self._jobs[stored.kind]
-            if stored.next_attempt_at is None:
-                await job.create(self._database, stored.now)
-                more = True  # another version may have been faster
-                continue
-            if stored.schedule == str(job.schedule):
-                self._adopted.add(job.kind)
-            if stored.next_attempt_at <= stored.now:
-                more |= await job.attempt(self._database)
-            elif job.kind not in self._adopted:
-                await job.reschedule(self._database)
-        return more
+    async def open(self) -> None:
+        """Schedule the new jobs. Raises `SystemExit` if the table `timers` is missing."""
+        await super().open()
+        await self.firing.create(self._database)
