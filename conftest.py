@@ -12,6 +12,7 @@ import pytest
 
 from outside.collector import Collector
 from outside.measured import measured
+from outside.servers import only_servers
 from quicksand.base.ports import Ports
 from quicksand.dev.stacks import verified_stack
 from quicksand.runtimes.native import NativeStack
@@ -34,15 +35,20 @@ SETTINGS = {
 }
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add `--only-servers`, which is enough for the chassis' tests."""
+    parser.addoption("--only-servers", action="store_true", help="start only the stack's Postgres, RabbitMQ and Redis")
+
+
 @pytest.fixture(scope="session")
-def stack() -> Iterator[NativeStack]:
+def stack(pytestconfig: pytest.Config) -> Iterator[NativeStack]:
     """The running stack, which exports traces to the fixture `collector`. Its teardown verifies the invariants."""
 
     def up(stack: NativeStack, ports: Ports) -> None:
         endpoint = f"http://127.0.0.1:{ports['collector']}"
         stack.up(replicas=2, settings=measured(traced(SETTINGS, endpoint)), patroni=False)
 
-    with verified_stack("tests", up) as stack:
+    with only_servers() if pytestconfig.option.only_servers else verified_stack("tests", up) as stack:
         yield stack
 
 

@@ -29,7 +29,13 @@ markers = ["slow", "timed"]
 parallel = true
 source = ["services"]
 """
-HEAD = "import os, pathlib, signal, time, pytest\ntouch = lambda name: pathlib.Path(name).touch()\n"
+HEAD = """
+import os, pathlib, signal, time, pytest
+from quicksand.base.waiting import until
+def touch(name): pathlib.Path(name).touch()
+def wait(name):
+    if not until(pathlib.Path(name).exists, 120): raise TimeoutError
+"""
 PASSING = "def test_it(): pass\n"
 # Python drops a KeyboardInterrupt that is raised in a finalizer, and imports run many. This test loses some.
 HANGING = """
@@ -73,6 +79,31 @@ def test_one_total_counts_every_lane_and_a_failed_teardown(start):
     status, lines = outcome(start(PASSING, second))
     assert (status, lines[-1]) == (1, "core: 1 passed, 1 failed of 2 tests: FAILED")
     assert "FAILED test_second.py::test_it" in lines
+
+
+def test_a_failures_details_are_printed_while_its_process_still_runs(start, tmp_path):
+    first = "def test_it(request):\n    request.addfinalizer(lambda: wait('seen'))\n    1 / 0\n"
+    with start(first, PASSING) as process:
+        assert any("ZeroDivisionError" in line for line in process.stdout)
+        (tmp_path / "seen").touch()
+        assert not [line for line in process.stdout if "TimeoutError" in line]
+
+
+def test_lanes_divide_the_shared_files_and_a_late_lane_finds_none(start, tmp_path):
+    (tmp_path / "shared").mkdir()
+    for own, other in ("ab", "ba"):  # they pass only side by side
+        tests = f"def test_meets(): os.mkdir('{own}'); wait('{other}')\n{PASSING}"
+        (tmp_path / "shared" / f"test_{own}.py").write_text(HEAD + tests)
+    manifest = MANIFEST.partition("lanes = ")[0] + 'lanes = [[], [], ["test_first.py"]]\nshared = ["shared"]'
+    status, lines = outcome(start("def test_it(): wait('a'); wait('b')", "", manifest=manifest))
+    assert (status, lines[-1]) == (0, "core: 5 passed of 5 tests: ok")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("second", ["import missing", "def test_it(): 1 / 0", "# no test"])
+def test_a_shared_step_can_fail(start, second):
+    manifest = MANIFEST.partition("lanes = ")[0] + 'lanes = [[]]\nshared = ["test_second.py"]'
+    assert outcome(start("", second, manifest=manifest))[0] == 1
 
 
 @pytest.mark.slow

@@ -35,7 +35,7 @@ def costs(copies, orders, prepare=""):
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_ten_times_the_orders_need_no_more_memory(copies, monkeypatch):
     few, many = costs(copies, 1_000, SMALL), costs(copies, 10_000, SMALL)
     assert many["verify"].megabytes < few["verify"].megabytes + GROWTH_MEGABYTES

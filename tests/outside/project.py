@@ -29,7 +29,7 @@ def made(project: Path, *, empty: bool = False) -> Path:
 
 def quicksand(project: Path, *words: str, status: int = 0) -> str:
     """What the project's own command prints, on the native runtime. Fails if its exit status is another one."""
-    variables = {"RUNTIME": "native", "STACK": project.name}
+    variables = {"RUNTIME": "native", "STACK": project.name, "PYTHONDONTWRITEBYTECODE": ""}
     return run(project, ".venv/bin/quicksand", *words, status=status, variables=variables)
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from outside.runner import manifest, progress
+from outside.runner import lanes, manifest, progress, sharing
 
 MARKERS = (("stack", "stack"), ("stack", "servers"), ("database_address", "servers"), ("faults_stack", "faults"))
 # Against a hang, not a measure of speed: several times what the slowest test takes on a slow machine. Fixtures count.
@@ -26,6 +26,22 @@ def pytest_configure(config: pytest.Config) -> None:
         config.option.durations = DURATIONS_SHOWN
     if file := os.environ.pop(progress.VARIABLE, None):
         config.pluginmanager.register(progress.Writer(Path(file)))
+        if claims := os.environ.pop(lanes.CLAIMS, None):
+            config.pluginmanager.register(sharing.Claims(Path(file).with_name(claims), config.rootpath))
+    elif reports:
+        config.pluginmanager.register(_EarlyFailures(config))
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or each command that a test starts compiles the tools again
+
+
+class _EarlyFailures:
+    """Prints a failure at once, in a suite without lanes."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if report.failed:
+            self._config.get_terminal_writer().write(f"\n{progress.failure(report)}\n", flush=True)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -15,8 +15,10 @@ def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfi
 
 
 def test_the_lanes_of_the_core_share_all_test_paths(pytestconfig: pytest.Config) -> None:
-    paths = [path for [step] in lanes.plan(MANIFEST.suites["test"])[0] for path in step.arguments[2:]]
-    assert sorted(paths) == sorted({Path(path).parts[0] for path in pytestconfig.getini("testpaths")})
+    [[on_stack, *shared], *_], _ = lanes.plan(MANIFEST.suites["test"])
+    for steps in ([on_stack], shared):
+        paths = [word for step in steps for word in step.arguments[2:] if not word.startswith("-")]
+        assert sorted(paths) == sorted({Path(path).parts[0] for path in pytestconfig.getini("testpaths")})
 
 
 @pytest.mark.parametrize(

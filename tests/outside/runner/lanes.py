@@ -17,6 +17,7 @@ from outside.runner.manifest import Suite
 
 INTERRUPTED = 130
 REFRESH_SECONDS = 1
+CLAIMS = "TEST_CLAIMS"  # in a shared step: the name of its directory of claims, beside the progress file
 
 
 class Step(NamedTuple):
@@ -29,7 +30,8 @@ class Step(NamedTuple):
 def plan(suite: Suite) -> tuple[list[list[Step]], list[Step]]:
     """The steps of each lane, and those that run alone afterwards."""
     untimed = "not timed" if suite.timed else ""
-    lanes = [[_parse(step, suite.markers, untimed) for step in lane] for lane in suite.lanes]
+    shared = [f"{CLAIMS}=claims-{number} {step}" for number, step in enumerate(suite.shared)]
+    lanes = [[_parse(step, suite.markers, untimed) for step in (*lane, *shared)] for lane in suite.lanes]
     return lanes, [_parse(suite.timed, suite.markers, "timed")] if suite.timed else []
 
 
@@ -99,6 +101,9 @@ class _Run:
                 self._groups.remove(process.pid)
                 log.seek(0)
                 heading = f"pytest {shlex.join(step.arguments)}: exit status {status}"
+                if status:
+                    self._display.update()
+                    self._display.print(heading)
                 self._outputs.append((status != 0, f"{heading}\n{log.read()}"))
 
     def _interrupt(self, number: int) -> None:

@@ -31,6 +31,9 @@ class Suite(BaseModel, extra="forbid", frozen=True):
     # Lanes run side by side, and at most two may run a stack. Each is a sequence of pytest processes, which are written
     # as `[NAME=value ..] [-m MARKERS] [argument ..]`.
     lanes: tuple[tuple[str, ...], ...] = ()
+    # Processes that every lane runs after its own. Each test file goes to the lane that reaches it first, so the lanes
+    # end together. These tests start no stack.
+    shared: tuple[str, ...] = ()
     markers: str = ""  # narrows the selection of every process
     timed: str = ""  # a process for the tests marked `timed`, which runs alone after the lanes
     coverage: bool = False  # whether the lanes are measured when TEST_COVERAGE=1

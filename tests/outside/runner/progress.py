@@ -1,5 +1,6 @@
-"""The progress of several pytest processes. Each appends lines of the form `OUTCOME test` to one file."""
+"""The progress of several pytest processes. Each appends JSON lines to one file."""
 
+import json
 import sys
 import time
 from collections import Counter
@@ -14,6 +15,11 @@ LOG_INTERVAL_SECONDS = 30  # where the output is no terminal
 CLEAR_LINE = "\r\033[K"
 
 
+def failure(report: "pytest.TestReport | pytest.CollectReport") -> str:
+    """The test's name and its traceback. The captured output is left to pytest's summary."""
+    return f"FAILED {report.nodeid}\n{report.longreprtext}"
+
+
 class Writer:
     """A pytest plugin. Each test has one outcome, whether its setup, its call or its teardown fails."""
 
@@ -22,18 +28,26 @@ class Writer:
         self._outcome = "passed"
 
     def pytest_collection_finish(self, session: "pytest.Session") -> None:
-        self._append(f"selected {len(session.items)}")
+        # By arguments and file, so that processes which share their tests count them once.
+        arguments = session.config.invocation_params.args
+        self._append("selected", Counter(f"{arguments} {item.path}" for item in session.items))
+
+    def pytest_collectreport(self, report: "pytest.CollectReport") -> None:
+        if report.failed:
+            self._append("failure", failure(report))
 
     def pytest_runtest_logreport(self, report: "pytest.TestReport") -> None:
+        if report.failed:
+            self._append("failure", failure(report))
         if not report.passed and self._outcome != "failed":
             self._outcome = report.outcome
         if report.when == "teardown":
-            self._append(f"{self._outcome} {report.nodeid}")
+            self._append("outcome", self._outcome)
             self._outcome = "passed"
 
-    def _append(self, line: str) -> None:
-        with self._file.open("a", encoding="utf-8") as file:
-            file.write(f"{line}\n")
+    def _append(self, kind: str, value: object) -> None:
+        with self._file.open("ab", buffering=0) as file:  # one write, so that lines do not interleave
+            file.write(f"{json.dumps([kind, value])}\n".encode())
 
 
 class Display:
@@ -42,23 +56,24 @@ class Display:
     def __init__(self, name: str, file: Path) -> None:
         file.touch()
         self._name, self._file = name, file
-        self._offset = self._selected = 0
+        self._offset = 0
+        self._selected: dict[str, int] = {}
         self._outcomes = Counter(passed=0)
         self._started = self._logged = time.monotonic()
 
     def update(self) -> None:
         with self._file.open("rb") as file:
             file.seek(self._offset)
-            lines = [line for line in file if line.endswith(b"\n")]
+            lines = file.read().split(b"\n")[:-1]  # the last one is empty, or still being written
         for line in lines:
-            self._offset += len(line)
-            outcome, _, rest = line.decode().rstrip().partition(" ")
-            if outcome == "selected":
-                self._selected += int(rest)
-            else:
-                self._outcomes[outcome] += 1
-            if outcome == "failed":
-                self.print(f"FAILED {rest}")
+            self._offset += len(line) + 1
+            match json.loads(line):
+                case "selected", counts:
+                    self._selected |= counts
+                case "outcome", outcome:
+                    self._outcomes[outcome] += 1
+                case "failure", text:
+                    self.print(text.encode(errors="backslashreplace").decode())
         if sys.stdout.isatty():
             self.print(self.total(), end="")
         elif time.monotonic() - self._logged >= LOG_INTERVAL_SECONDS:
@@ -67,7 +82,8 @@ class Display:
 
     def total(self) -> str:
         counts = ", ".join(f"{count} {outcome}" for outcome, count in self._outcomes.items())
-        return f"{self._name}: {counts} of {self._selected} tests in {time.monotonic() - self._started:.0f} s"
+        selected = sum(self._selected.values())
+        return f"{self._name}: {counts} of {selected} tests in {time.monotonic() - self._started:.0f} s"
 
     def print(self, text: str, end: str = "\n") -> None:
         print(CLEAR_LINE + text if sys.stdout.isatty() else text, end=end, flush=True)
