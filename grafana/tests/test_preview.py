@@ -39,7 +39,7 @@ class Canned(Prometheus):
 @pytest.mark.parametrize("board", [board.uid for board in boards()])
 def test_every_dashboard_is_drawn(board: str, tmp_path: Path) -> None:
     sheet = Sheet(document(board), Canned(1.0, 0.0, 1.0), WINDOW)
-    save(sheet.svg, tmp_path / "board.png")
+    save(sheet.svg, tmp_path / "board.png", small=board == "overview")  # compressing takes longer than drawing
     assert (tmp_path / "board.png").stat().st_size > 10_000
     assert sheet.empty == []
 
@@ -47,7 +47,7 @@ def test_every_dashboard_is_drawn(board: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize("nothing", [(), (math.nan, math.nan)])
 def test_a_panel_without_data_is_named(nothing: tuple[float, ...], tmp_path: Path) -> None:
     sheet = Sheet(document("overview"), Canned(*nothing), WINDOW)
-    save(sheet.svg, tmp_path / "board.png")
+    save(sheet.svg, tmp_path / "board.png", small=False)
     assert "Goodput" not in sheet.empty
     assert len(sheet.empty) == len(panels_of(document("overview")))
 

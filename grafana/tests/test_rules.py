@@ -22,20 +22,29 @@ FILES = {  # objectives take long to evaluate: they are tried apart
 }
 
 
-@pytest.fixture(scope="module")
-def written(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Everything that promtool reads."""
-    directory = tmp_path_factory.mktemp("rules")
-    shutil.copytree(rules.DIRECTORY, directory / "rules")
-    for name, files in FILES.items():
-        (directory / f"{name}.yml").write_text(trials(files, "1m" if name == "objectives" else "5s"))
-    return directory
+def write_trials(directory: Path, files: Iterable[str], every: str) -> Iterator[str]:
+    """Writes promtool's unit tests, a file for each alert, and yields their names.
+
+    promtool evaluates all rules at each step of each test. So a file has only its alert and the rules that this reads.
+    """
+    groups = [group for name in files for group in rules.groups(name)]
+    every_rule = [rule for group in groups for rule in group["rules"]]
+    for name in sorted({rule["alert"] for rule in every_rule if "alert" in rule}):
+        alerts = [rule for rule in every_rule if rule.get("alert") == name]
+        needed = with_inputs(alerts, every_rule)
+        kept = [group | {"rules": own} for group in groups if (own := [r for r in group["rules"] if r in needed])]
+        tests = [trial for alert in alerts for trial in trials_of(alert)]
+        document = {"rule_files": [f"{name}.rules"], "evaluation_interval": every, "tests": tests}
+        (directory / f"{name}.rules").write_text(yaml.safe_dump({"groups": kept}))
+        (directory / f"{name}.yml").write_text(yaml.safe_dump(document))
+        yield f"{name}.yml"
 
 
-def trials(files: Iterable[str], every: str) -> str:
-    """promtool's unit tests."""
-    tests = [trial for name in files for rule in rules.read(name) if "alert" in rule for trial in trials_of(rule)]
-    return yaml.safe_dump({"rule_files": [f"rules/{f}" for f in files], "evaluation_interval": every, "tests": tests})
+def with_inputs(chosen: list[dict[str, Any]], every_rule: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """These rules, and those whose series they read, directly or not."""
+    text = " ".join(str(rule["expr"]) for rule in chosen)
+    more = [rule for rule in every_rule if rule.get("record", "ALERTS") in text and rule not in chosen]
+    return with_inputs(chosen + more, every_rule) if more else chosen
 
 
 def trials_of(alert: dict[str, Any]) -> Iterator[dict[str, Any]]:
@@ -72,15 +81,16 @@ def promtool(directory: Path, *words: str) -> str:
     return done.stdout
 
 
-def test_the_rules_are_valid(written: Path) -> None:
-    files = [str(file) for file in sorted((written / "rules").glob("*.yml"))]
-    assert "SUCCESS" in promtool(written, "check", "rules", *files)
+def test_the_rules_are_valid() -> None:
+    files = [str(file) for file in sorted(rules.DIRECTORY.glob("*.yml"))]
+    assert "SUCCESS" in promtool(rules.DIRECTORY, "check", "rules", *files)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("trial", sorted(FILES))
-def test_every_alert_fires_and_stays_silent(written: Path, trial: str) -> None:
-    assert "SUCCESS" in promtool(written, "test", "rules", f"{trial}.yml")
+def test_every_alert_fires_and_stays_silent(tmp_path: Path, trial: str) -> None:
+    files = [*write_trials(tmp_path, FILES[trial], "1m" if trial == "objectives" else "5s")]
+    assert promtool(tmp_path, "test", "rules", *files).count("SUCCESS") == len(files)
 
 
 def test_every_alert_is_tried_in_both_situations() -> None:

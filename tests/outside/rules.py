@@ -9,7 +9,12 @@ from quicksand.base.checkout import INFRA
 DIRECTORY = INFRA / "prometheus" / "rules"
 
 
+def groups(pattern: str) -> list[dict[str, Any]]:
+    """The rule groups in these files."""
+    documents = [yaml.load(file.read_text(), yaml.CSafeLoader) for file in sorted(DIRECTORY.glob(pattern))]
+    return [group for document in documents for group in document["groups"]]
+
+
 def read(pattern: str = "*.yml") -> list[dict[str, Any]]:
     """The rules in these files."""
-    documents = [yaml.safe_load(file.read_text()) for file in sorted(DIRECTORY.glob(pattern))]
-    return [rule for document in documents for group in document["groups"] for rule in group["rules"]]
+    return [rule for group in groups(pattern) for rule in group["rules"]]

@@ -150,9 +150,13 @@ def test_panels_and_alerts_exist(page: Path) -> None:
     assert [name for name in ALERT.findall(page.read_text()) if f"alert: {name}\n" not in RULES] == []
 
 
-def test_files_exist(page: Path) -> None:
+@pytest.fixture(scope="module")
+def paths() -> list[str]:
+    return [f"/{path.relative_to(CHECKOUT)}" for path in FILES]
+
+
+def test_files_exist(page: Path, paths: list[str]) -> None:
     """A file may be named by the end of its path."""
-    paths = [f"/{path.relative_to(CHECKOUT)}" for path in FILES]
     pieces = code(page)
     named = {piece for piece in pieces if FILE.fullmatch(piece)}
     named |= {path for piece in pieces for path in PATH.findall(piece)}

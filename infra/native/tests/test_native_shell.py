@@ -60,6 +60,7 @@ def test_what_is_typed_gets_to_the_program_as_it_is(
 ) -> None:
     variables = dict.fromkeys(TAKERS[target], TYPED)
     words = [] if exported else [f"{name}={value}" for name, value in variables.items()]
+    words += ["--assume-old=dev", "--assume-old=tools"]  # they are installed
     said = json.loads(make(target, f"PY={recorder}", *words, **(variables if exported else {})).splitlines()[-1])
     for name in variables:
         if (target, name) in SEVERAL:

@@ -1,9 +1,11 @@
 """YAML files that people write, validated by a model. A mistake is one sentence with the file and the field."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Hashable, Mapping
+from copy import deepcopy
+from functools import lru_cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 import yaml
 from pydantic import TypeAdapter, ValidationError
@@ -14,6 +16,7 @@ from quicksand.base.errors import StackError
 
 T = TypeVar("T")
 REWORDED = dict.fromkeys(("extra_forbidden", "unexpected_keyword_argument"), "unknown field")
+_adapter = lru_cache(TypeAdapter)  # building one takes far longer than a validation
 
 
 class _Loader(yaml.SafeLoader):
@@ -35,7 +38,7 @@ def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:
     for old, new in (replacements or {}).items():
         content = content.replace(old, new)
     try:
-        return yaml.load(content, _Loader)  # noqa: S506  it is a SafeLoader
+        return deepcopy(_parsed(content))
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
         raise StackError(f"{file}, line {line}, is not YAML: {error.problem}") from None
@@ -43,12 +46,18 @@ def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:
         raise StackError(f"{file} is not YAML: {str(error).splitlines()[0]}") from None
 
 
+@lru_cache(maxsize=256)
+def _parsed(content: str) -> Any:
+    return yaml.load(content, _Loader)  # noqa: S506  it is a SafeLoader
+
+
 def validated(model: type[T], document: object, file: Path, *, within: str = "", **given: str) -> T:
     """The document as this model, with the `given` fields added. `within`: its key in the file. Raises `StackError`."""
     if isinstance(document, dict):
         document = document | given
+    adapter: TypeAdapter[T] = _adapter(cast("Hashable", model))
     try:
-        return TypeAdapter(model).validate_python(document)
+        return adapter.validate_python(document)
     except ValidationError as error:
         path, mistake = _likeliest(error.errors(include_url=False), document)
         field = ".".join(filter(None, [within, *path]))
