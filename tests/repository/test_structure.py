@@ -17,17 +17,35 @@ def test_the_tools_keep_to_their_layers_and_know_no_shop() -> None:
 
 
 def test_in_the_chassis_order_is_only_forbidden_in_identifiers() -> None:
-    source = '"""Queues have no common order."""\norder_id = 1  # keeps its order\nMAX_ORDERS = 2  # of a customer\n'
+    source = '"""Queues have no common order."""\norder = 1  # keeps its order\nMAX_ORDERS = 2  # of a customer\n'
     assert sorted(chassis.domain_words(source)) == [(2, "order"), (3, "ORDERS"), (3, "customer")]
 
 
-@pytest.mark.parametrize("line", ["the order's events", "order_id", "OrderPlaced", "MAX_ORDERS", "/products", "SKU"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "the order's events",
+        "order_id",
+        "OrderPlaced",
+        "MAX_ORDERS",
+        "/products",
+        "up('order')",
+        "import order.app",
+        "SKU",
+    ],
+)
 def test_a_word_of_the_shop_is_found(line: str) -> None:
     assert kit.SHOP.first(line)
 
 
 @pytest.mark.parametrize(
-    "line", ["ORDER BY seq, in order of arrival", "recorder, disorder, OrderedDict, BORDER", "PRODUCTION", "an email"]
+    "line",
+    [
+        "ORDER BY seq, whose order is the commit order.",
+        "recorder, disorder, OrderedDict, BORDER",
+        "PRODUCTION",
+        "an email",
+    ],
 )
 def test_the_same_letters_in_another_sense_are_not(line: str) -> None:
     assert not kit.SHOP.first(line)
@@ -53,7 +71,7 @@ REGION = "# generated: paths\n/orders\n# end of generated\n"
         ({"quicksand/load/a.py": "import booking.models"}, ["import"]),
         ({"quicksand/control_room/a.js": "fetch('/orders')"}, ["word"]),
         ({"quicksand/ops/payment.py": ""}, ["word"]),
-        ({"edge/a.cfg": f"{REGION}backend order"}, ["word"]),
+        ({"edge/a.cfg": f"{REGION}backend payment"}, ["word"]),
     ],
 )
 def test_each_kind_of_violation_is_found(tmp_path: Path, files: dict[str, str], rules: list[str]) -> None:

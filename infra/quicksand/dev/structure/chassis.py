@@ -154,7 +154,7 @@ def _domain_words(files: Mapping[Path, str]) -> Iterator[str]:
 def domain_words(source: str) -> Iterator[tuple[int, str]]:
     """The line and the word. "Order" counts only in identifiers: prose about messaging needs it for a sequence."""
     names = (token for token in tokenize.generate_tokens(io.StringIO(source).readline) if token.type == tokenize.NAME)
-    yield from ((name.start[0], word) for name in names if (word := ORDER.first(name.string)))
+    yield from ((name.start[0], word) for name in names if (word := ORDER.first(repr(name.string))))
     for number, line in enumerate(source.splitlines(), 1):
         if word := DOMAIN.first(line):
             yield number, word

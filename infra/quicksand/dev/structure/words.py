@@ -5,26 +5,20 @@ from collections.abc import Collection
 
 SHOP = (
     *("order", "payment", "notification", "provider", "mail", "mailsink", "product", "stock", "sku", "shop"),
-    *("ticket", "charge", "refund", "money"),
+    *("charge", "refund", "money"),
 )
-SEQUENCE = r"(?:(?:the|this|that|its|their|any|which|no|a) )?(?:(?:own|causal|particular|same|fixed|random) )?"
-OTHER_SENSES = re.compile(
-    "|".join(
-        (
-            # A sequence.
-            rf"\b(?:in|out of) {SEQUENCE}order\b|\b(?:reverse|sorted|sort|byte|start|startup) order\b",
-            r"\border[ _](?:by|of|in which)\b|\border=True\b|\"order\", \"orderby\"|\bkeeps the order\b",
-            # Names in OpenTelemetry, redis-py, itertools, Prometheus, Swarm and PostgreSQL.
-            r"\b_provider\b|(?:Tracer|Logger)Provider|credential_?provider|itertools import .*product|\bproduct\(",
-            r"\"parallelism\": 1, \"order\"|\b(?:prometheus|alertmanager)_notifications?_|RENAME customer",
-            r"^providers:$",  # a key of Grafana's provisioning
-            r"^from email\.utils import",  # the standard library's parser of HTTP dates
-            # An alert's severity.
-            r"severity\W{1,5}ticket|\bpage\W{1,4}(?:or )?ticket|\b(?:a|the) ticket\b|[\"`]ticket[\"`]",
-        )
-    ),
-    re.IGNORECASE,
+# By itself, "order" is mostly a sequence. It counts as a plural, as a quoted name and as a part of a name.
+SEQUENCE = r"(?<!\S)order(?![\w'/-]|\.\w)|\border[ _]by\b"
+FOREIGN_NAMES = (
+    r"\b_provider\b|(?:Tracer|Logger)Provider",  # OpenTelemetry
+    r"credential_?provider",  # redis-py
+    r"itertools import .*product|\bproduct\(|^from email\.utils import|\border=True",  # the standard library
+    r"\b(?:prometheus|alertmanager)_notifications?_",
+    r'"parallelism": 1, "order"',  # Swarm
+    r'"order", "orderby"|RENAME customer',  # SQL
+    r"^providers:$",  # Grafana
 )
+OTHER_SENSES = re.compile("|".join((SEQUENCE, *FOREIGN_NAMES)), re.IGNORECASE)
 
 
 class Words:
