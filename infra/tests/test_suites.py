@@ -68,6 +68,12 @@ def test_durations_are_reported_on_request(run, tmp_path):
     assert [case.get("name") for case in ElementTree.parse(report).iter("testcase")] == ["test_core"]  # noqa: S314  ours
 
 
+def test_phases_order_a_folder_and_a_failure_is_printed_before_the_next_test(run, tmp_path):
+    early = "import pytest\n@pytest.mark.phase('idle')\ndef test_early(): 1 / 0\n"
+    output = run(early, TEST_REPORTS=str(tmp_path / "reports")).stdout
+    assert output.index("ZeroDivisionError") < output.index("::test_core")
+
+
 @pytest.mark.long
 def test_a_stack_whose_fixture_fails_is_stopped():
     stack = NativeStack("abandoned", base_port=free_base())

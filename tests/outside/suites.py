@@ -3,13 +3,29 @@
 import gc
 import os
 from collections.abc import Generator
+from itertools import groupby
 from pathlib import Path
 
 import pytest
 
 from outside.runner import lanes, manifest, progress, sharing
 
-MARKERS = (("stack", "stack"), ("stack", "servers"), ("database_address", "servers"), ("faults_stack", "faults"))
+MARKERS = (
+    ("stack", "stack"),
+    ("stack", "servers"),
+    ("database_address", "servers"),
+    ("faults_stack", "faults"),
+    ("party", "gateway"),
+)
+# Where a stack takes minutes to start, a folder's tests share one, and run in the order of these phases.
+PHASES = (
+    "no_stack",  # the test starts its own, so the shared one must not run yet
+    "idle",  # it needs the stack as `up` has left it
+    "healthy",  # it needs a stack on which no server has failed
+    "any",  # the default: it may break things, and repairs them
+    "new_secrets",  # afterwards the committed passwords and tokens are rejected
+    "data_loss",  # afterwards the client history has orders that the databases have lost
+)
 # Against a hang, not a measure of speed: several times what the slowest test takes on a slow machine. Fixtures count.
 LONG_TIMEOUT_SECONDS = 3600
 OWN_SUITE_TIMEOUT_SECONDS = 1200  # the first test of such a suite installs packages, builds images or starts a stack
@@ -58,7 +74,10 @@ def pytest_collection() -> Generator[None, object, object]:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Mark each test with the servers that it needs, and raise the timeout of those that are known to take long."""
+    """Sort the tests by phase, mark each with the servers that it needs, and raise the timeout of the long ones."""
+    items[:] = [
+        item for _, folder in groupby(items, lambda item: item.path.parent) for item in sorted(folder, key=_phase)
+    ]
     own_suites = [config.rootpath / folder for folder in config.getini("norecursedirs") if "/" in folder]
     for item in items:
         for fixture, marker in MARKERS:
@@ -71,6 +90,13 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker(pytest.mark.timeout(LONG_TIMEOUT_SECONDS))
         elif "faults" in markers or any(map(item.path.is_relative_to, own_suites)):
             item.add_marker(pytest.mark.timeout(OWN_SUITE_TIMEOUT_SECONDS))
+
+
+def _phase(item: pytest.Item) -> int:
+    name = marker.args[0] if (marker := item.get_closest_marker("phase")) else "any"
+    if name not in PHASES:
+        raise pytest.UsageError(f"{item.nodeid} has the phase '{name}': choose one of {', '.join(PHASES)}")
+    return PHASES.index(name)
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:

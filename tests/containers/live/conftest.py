@@ -15,6 +15,7 @@ import pytest
 from outside.books import Books, open_books
 from outside.rotated import use_copy_of_secrets
 from quicksand.base.checkout import CHECKOUT
+from quicksand.clients.history import record_fault
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.docker import engine, images
@@ -50,7 +51,7 @@ def _secrets_of_this_folder() -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 async def books(project: Stack) -> AsyncIterator[Books]:
-    """The three databases. The last module replaces the password that they are read with."""
+    """The three databases. A rotation replaces the password that they are read with."""
     async with open_books(project) as books:
         yield books
 
@@ -59,7 +60,7 @@ async def books(project: Stack) -> AsyncIterator[Books]:
 def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The clients' record. One for all tests, as `verify` looks at all orders of the project."""
     file = tmp_path_factory.mktemp("clients") / "told.jsonl"
-    file.touch()
+    record_fault(file, "any earlier test may have injected one")
     return file
 
 

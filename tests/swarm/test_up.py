@@ -12,6 +12,8 @@ from quicksand.stack import StackError
 from swarm.conftest import EveryEdge, quorum_queues
 from swarm.watched import HEALED_SECONDS, LOOK_SECONDS
 
+pytestmark = pytest.mark.phase("idle")
+
 MEMBERS = 3
 
 

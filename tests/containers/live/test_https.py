@@ -36,6 +36,7 @@ def status_trusting(certificate, port):
         return connection.getresponse().status
 
 
+@pytest.mark.server_version
 def test_the_edge_serves_a_certificate_and_then_its_renewal(project, tmp_path):
     (directory := tmp_path / "edge").mkdir()
     first = install_certificate(directory)

@@ -73,12 +73,13 @@ async def test_whatever_is_broken_nothing_is_lost(
     assert verdict.ok, f"verify is red\n{verdict}"
 
 
+@pytest.mark.server_version
 async def test_a_planned_switchover_while_orders_flow_loses_nothing(
     project: Stack, session: aiohttp.ClientSession, told: Path
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     record_fault(told, "switchover")
-    load = Load(shop, told, SKUS, "switchover")
+    load = Load(shop, told, [await shop.stock_up(MANY)], "switchover")
     led = project.primary
 
     async with asyncio.TaskGroup() as group:

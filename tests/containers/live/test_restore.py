@@ -13,7 +13,7 @@ from quicksand.base.errors import StackError
 from quicksand.runtimes.compose import Stack
 from restore.story import Scene, deleted_and_restored, restored_beside
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
 
 
 @pytest.fixture
@@ -22,6 +22,7 @@ async def scene(project: Stack, tmp_path: Path) -> AsyncIterator[Scene]:
         yield Scene(project, session, tmp_path)
 
 
+@pytest.mark.server_version
 async def test_both_nodes_share_one_store(scene: Scene) -> None:
     taken = await scene.typed("quicksand backup")
 
@@ -50,5 +51,6 @@ async def test_a_copy_of_an_earlier_moment_comes_up_beside(scene: Scene) -> None
     await restored_beside(scene)
 
 
+@pytest.mark.server_version
 async def test_deleted_orders_are_restored_and_those_since_are_paid_back(scene: Scene) -> None:
     await deleted_and_restored(scene)

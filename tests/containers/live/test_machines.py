@@ -13,6 +13,8 @@ from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.docker.images import BUILT
 from quicksand.runtimes.swarm import images
 
+pytestmark = pytest.mark.phase("healthy")
+
 PROXY = "http://127.0.0.1:9"
 SERVICES = [name for name in BUILT if name not in {"postgres", "loadtest", "tools", "stack-jobs"}]
 CHILDREN = "cat /proc/1/task/1/children"

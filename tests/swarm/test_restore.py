@@ -13,7 +13,7 @@ from quicksand.runtimes.swarm import Stack
 from quicksand.stack import StackError
 from restore.story import Scene, deleted_and_restored, failing_migrations
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
 
 LOCKS = "SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = CAST(hashtext('migrations') AS oid) AND"
 

@@ -31,6 +31,7 @@ MAX_ORDERS = 6000
 CALLS, LATENCY_MS = 6, 600  # an instance charges ten cards a second
 OPTIONS = ("payment", "--max", "3", "--pause", "10", "--calm", "20")
 PATIENCE_SECONDS = 300.0
+FORGOTTEN_SECONDS = 900.0  # InstanceGone fires for ten minutes after another test has removed an instance
 PAGES = 'ALERTS{alertname=~"InstanceGone|TargetDown",alertstate="firing",service="payment"}'
 OUTCOMES = """
     SELECT count(*) FILTER (WHERE status = 'pending'), count(*), count(outbox.id), coalesce(
@@ -114,6 +115,7 @@ async def test_it_confirms_more_orders_of_a_surge_and_gives_the_instances_back_w
     async def values(query: str) -> list[float]:
         return [series.values[0] for series in await asyncio.to_thread(prometheus.at, query, time.time())]
 
+    await eventually(lambda: values(PAGES), lambda firing: not firing, seconds=FORGOTTEN_SECONDS, poll_seconds=5.0)
     began = time.time()
     async with Provider(session, project.url("provider")).faults(latency_ms=LATENCY_MS):
         async with autoscale(project, log, *OPTIONS):

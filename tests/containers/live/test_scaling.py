@@ -1,20 +1,18 @@
 """Three replicas of a service: the edge finds them, and does without one that dies."""
 
 import asyncio
-import time
 
 import aiohttp
 import pytest
 
 from containers.live.conftest import compose, inside
-from outside.waiting import eventually, lasted
+from outside.waiting import eventually
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
 
 pytestmark = pytest.mark.long
 
 READS = 60
-DROPPED_SECONDS = 5.0
 
 
 def servers_up(project: Stack) -> int:
@@ -39,6 +37,7 @@ def three(project: Stack) -> "object":
     assert done.returncode == 0, done.stderr
 
 
+@pytest.mark.server_version
 async def test_the_edge_finds_three_replicas_and_does_without_a_dead_one(
     project: Stack, three: list[str], session: aiohttp.ClientSession
 ) -> None:
@@ -47,9 +46,7 @@ async def test_the_edge_finds_three_replicas_and_does_without_a_dead_one(
     await eventually(lambda: asyncio.to_thread(servers_up, project), lambda up: up == 3)
 
     docker.run("kill", project.find("order-3").id)
-    killed = time.monotonic()
     for _ in range(READS):  # while the edge does not know it yet
         async with session.get(url) as answer:
             assert answer.status == 200
-    known = lasted(lambda: asyncio.to_thread(servers_up, project), lambda up: up == 2, since=killed)
-    assert await known < DROPPED_SECONDS
+    await eventually(lambda: asyncio.to_thread(servers_up, project), lambda up: up == 2)

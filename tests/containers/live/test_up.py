@@ -15,11 +15,14 @@ from quicksand.base.waiting import until
 from quicksand.clients.prometheus import Prometheus, Series
 from quicksand.runtimes.compose import Stack
 
+pytestmark = pytest.mark.phase("idle")
+
 # Prometheus forgets an address that has gone after about 30 s: it looks for targets every 5 s and takes them over every
 # 5 s, a last scrape may take 4 s, and `up` ends two scrapes later.
 SCRAPED_SECONDS = 90
 
 
+@pytest.mark.server_version
 def test_rabbitmq_4_and_postgresql_17_run(project: Stack, request: pytest.FixtureRequest) -> None:
     rabbitmq = inside(project, "rabbitmq", "rabbitmqctl", "version").stdout.strip()
     postgres = project.sql("SHOW server_version")
@@ -46,6 +49,7 @@ def test_a_container_compiles_no_module_when_it_starts(project: Stack, component
     assert [file for file in loaded if not file.endswith(".pyc")] == []
 
 
+@pytest.mark.server_version
 def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
     """Any periodic write costs a new 16 MB segment on both nodes at each `archive_timeout`."""
     positions = []
@@ -58,8 +62,9 @@ def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
 
 
 @pytest.mark.long
-def test_the_demonstration_ends_with_every_invariant_holding(project: Stack) -> None:
-    demo = subprocess.run(
+async def test_the_demonstration_ends_with_every_invariant_holding_and_its_result_is_shown(project: Stack) -> None:
+    demo = await asyncio.to_thread(
+        subprocess.run,
         [PYTHON, "-m", "quicksand.demo", "--stack", project.name],
         cwd=CHECKOUT,
         capture_output=True,
@@ -69,24 +74,22 @@ def test_the_demonstration_ends_with_every_invariant_holding(project: Stack) -> 
     assert demo.returncode == 0, demo.stdout + demo.stderr
     assert "every invariant holds" in demo.stdout
     assert "expired" in demo.stdout
+    found = await eventually(lambda: told(project, "verify_invariant_violations"), len, seconds=SCRAPED_SECONDS)
+    assert {series.values[0] for series in found} == {0.0}
 
 
+@pytest.mark.server_version
 def test_every_component_says_that_it_is_ready(project: Stack, request: pytest.FixtureRequest) -> None:
-    for name in project.containers:  # the demonstration has broken some
+    for name in project.containers:
         project.wait_ready(name)
     up = {name: time.time() - container.started for name, container in project.containers.items()}
     lines = [f"{name:<22}{used}, up for {up[name]:.0f} s" for name, used in memory(project).items()]
     say(request, "\n".join(lines))
 
 
+@pytest.mark.server_version
 async def test_prometheus_reaches_everything_that_has_metrics(project: Stack) -> None:
     await eventually(lambda: told(project, "up == 0"), lambda found: not found, seconds=SCRAPED_SECONDS)
-
-
-@pytest.mark.long
-async def test_the_demonstrations_verdict_is_shown(project: Stack) -> None:
-    found = await eventually(lambda: told(project, "verify_invariant_violations"), len, seconds=SCRAPED_SECONDS)
-    assert {series.values[0] for series in found} == {0.0}
 
 
 @pytest.mark.long

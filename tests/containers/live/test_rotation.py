@@ -19,7 +19,7 @@ from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.docker.production import COMMITTED
 from quicksand.stack.rotation import rotate
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.phase("new_secrets")]
 
 MANY = 1_000_000
 PER_SECOND = 4.0
@@ -37,6 +37,7 @@ def test_secrets_that_the_project_does_not_run_with_stay(project: Stack, tmp_pat
         assert why in rotate_by_hand(project, "all", SECRETS=str(directory)).stderr
 
 
+@pytest.mark.server_version
 async def test_secrets_are_replaced_while_orders_flow(
     project: Stack, session: aiohttp.ClientSession, told: Path
 ) -> None:

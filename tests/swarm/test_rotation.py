@@ -20,7 +20,7 @@ from quicksand.stack.rotation import rotate
 from swarm.conftest import EveryEdge
 from swarm.watched import HEALED_SECONDS, LOOK_SECONDS, under_load
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.phase("healthy")]
 
 # As for machines of one's own, of which this one knows the engines and nothing else.
 MANAGERS = [f"--manager={machine.engine[1]}" for machine in lab.MACHINES]

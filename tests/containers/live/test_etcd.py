@@ -71,6 +71,7 @@ def hears_plainly() -> bool:
 
 
 @pytest.mark.usefixtures("member")
+@pytest.mark.server_version
 def test_a_member_keeps_its_data_and_hears_only_who_has_the_key() -> None:
     assert until(lambda: "https://etcd-1:2381" in ask("member", "list"), SECONDS)
     assert until(lambda: not hears_plainly(), SECONDS)

@@ -25,7 +25,7 @@ from quicksand.runtimes.swarm.images import named, push
 from quicksand.stack import probes
 from simulator.testing import free_port
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.phase("no_stack")]
 
 USED = re.compile(r"image: \$\{(IMAGE_\w+)\}")
 INSTALLED_SECONDS = 120

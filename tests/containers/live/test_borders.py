@@ -5,6 +5,8 @@ import pytest
 from containers.live.conftest import compose, inside
 from quicksand.runtimes.compose import Stack
 
+pytestmark = pytest.mark.phase("healthy")
+
 EVERYTHING = {
     "order": ("order", 8080),
     "payment": ("payment", 8080),
@@ -62,6 +64,7 @@ def test_one_service_alone_reaches_the_outside_world(reached: dict[str, set[str]
     assert {source for source, found in reached.items() if outside in found} == {allowed}
 
 
+@pytest.mark.server_version
 def test_a_service_runs_no_script_of_its_own_in_redis(project: Stack) -> None:
     script = """REDISCLI_AUTH=$(cat /run/secrets/user-order) redis-cli --user order eval 'return 1' 0"""
     assert "NOPERM" in inside(project, "redis", "sh", "-c", script).stdout

@@ -25,6 +25,8 @@ from quicksand.observe.preview import boards
 from quicksand.observe.preview.sheet import Sheet
 from quicksand.runtimes.compose import Stack
 
+pytestmark = pytest.mark.phase("healthy")
+
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
 LINES = "".join(BLOCK.findall((CHECKOUT / "README.md").read_text())).replace("\\\n", "").splitlines()
 WORDS = [line.partition(" #")[0].strip() for line in LINES if line.startswith(("docker ", "curl "))]
@@ -91,10 +93,12 @@ def test_the_order_is_accepted_before_any_demo(typed: Callable[[str], str]) -> N
     assert "202 Accepted" in typed(ORDER)
 
 
+@pytest.mark.server_version
 def test_the_demo_ends_with_every_invariant_holding(typed: Callable[[str], str]) -> None:
     assert "every invariant holds" in typed(DEMO)
 
 
+@pytest.mark.server_version
 def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
     # A load test fails with any alert that begins to fire, also with one that the stack's start has caused.
     assert until(lambda: "pending" not in {alert["state"] for alert in prometheus.alerts()}, PATIENCE_SECONDS)
@@ -106,6 +110,7 @@ def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
     assert "</html>" in shell(project, "docker compose run --rm tools report")
 
 
+@pytest.mark.server_version
 async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
     project: Stack, typed: Callable[[str], str], prometheus: Prometheus, session: aiohttp.ClientSession
 ) -> None:
@@ -150,7 +155,8 @@ async def test_three_instances_whose_answers_are_lost_charge_nobody_twice(
 
 
 @pytest.mark.long
-def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack) -> None:
+def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack, typed: Callable[[str], str]) -> None:
+    typed(ORDER)
     since = (datetime.now(UTC) - timedelta(hours=1)).isoformat(timespec="seconds")
     words = f"outbox republish order --to payment --since {since} --dry-run"
     done = compose(project, "run", "--rm", "tools", *words.split())
