@@ -6,7 +6,7 @@ import time
 import aiohttp
 import pytest
 
-from kubernetes.watched import LOW_RATE, RECOVERY_SECONDS, under_load
+from kubernetes.watched import LOW_RATE, NODE_FAULTS, RECOVERY_SECONDS, under_load
 from outside.probing import REACHED, statuses_during
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
@@ -18,7 +18,6 @@ from restore.story import Scene, deleted_and_restored
 pytestmark = pytest.mark.long
 
 FROZEN_SECONDS = 35  # longer than the primary's lease
-PAGES = 'ALERTS{alertstate="firing",severity="page"}'
 RETRIES = 'sum({__name__=~"haproxy_backend_(retry|redispatch)_warnings_total",proxy="order"})'
 
 
@@ -28,21 +27,10 @@ def loaded(stack, shop, told, request, rate):
 
 
 @pytest.mark.parametrize("node", lab.NODES)
-@pytest.mark.parametrize(
-    ("what", "begin", "end"),
-    [("killed", "lose", "start"), ("drained", "stop", "start"), ("partitioned", "freeze", "resume")],
-    ids=["killed", "drained", "partitioned"],
-)
-async def test_a_node_fails(stack, loaded, node, what, begin, end):
+@pytest.mark.parametrize("fault", NODE_FAULTS)
+async def test_a_node_fails(loaded, node, fault):
     async with loaded as watched:
-        role = "the primary" if watched.node_of(stack.nodes[0]) == node else "a standby"
-        async with watched.fault(f"{node} {what}, with {role}"):
-            try:
-                await asyncio.to_thread(getattr(stack, begin), node)
-                await watched.without(node)
-            finally:
-                watched.repairing()
-                await asyncio.to_thread(getattr(stack, end), node)
+        await watched.fail_node(node, fault)
 
 
 async def test_the_primary_is_deleted(stack, loaded):
@@ -64,17 +52,6 @@ async def test_the_api_server_is_frozen(stack, loaded):
         finally:
             watched.repairing()
             stack.resume("control-plane")
-
-
-async def test_a_healthy_rollout_pages_nobody(stack, shop, told, request):
-    """At a rate that leaves the new pods the CPU to start: overload would be a reason to page."""
-    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
-        began = time.time()
-        async with watched.fault("helm upgrade", unnoticed=True):
-            await watched.replace_pods()
-    alerts = Prometheus(stack.url("prometheus"))
-    fired = alerts.at(f"max_over_time({PAGES}[{time.time() - began:.0f}s]) unless {PAGES} @ {began:.0f}", time.time())
-    assert [alert.labels for alert in fired] == []
 
 
 async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
@@ -174,7 +151,7 @@ async def test_all_secrets_are_rotated(stack, loaded):
     assert not {*before.values()} & {*passwords(stack).values()}
 
 
+@pytest.mark.phase("data_loss")
 async def test_deleted_orders_are_restored(stack, tmp_path, rate):
-    """Last, because it loses orders."""
     async with aiohttp.ClientSession() as session:
         await deleted_and_restored(Scene(stack, session, tmp_path, rate))

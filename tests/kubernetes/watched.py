@@ -32,6 +32,8 @@ ENOUGH = 10  # orders that show that the shop accepts them again
 PAUSE_SECONDS = 15.0  # clients that retried sooner would need more CPU than the stack
 RECOVERY_SECONDS = 600.0
 LONG_SECONDS = 5.0
+# The stack's methods that begin and end each.
+NODE_FAULTS = {"killed": ("lose", "start"), "drained": ("stop", "start"), "partitioned": ("freeze", "resume")}
 
 
 @dataclass
@@ -124,6 +126,18 @@ class Watched:
 
     def node_of(self, component: str) -> str:
         return self.stack.release().components[component].node
+
+    async def fail_node(self, node: str, fault: str) -> None:
+        """Inject one of `NODE_FAULTS`, and repair it when the release works without the node."""
+        begin, end = (getattr(self.stack, method) for method in NODE_FAULTS[fault])
+        role = "the primary" if self.node_of(self.stack.primary) == node else "a standby"
+        async with self.fault(f"{node} {fault}, with {role}"):
+            try:
+                await asyncio.to_thread(begin, node)
+                await self.without(node)
+            finally:
+                self.repairing()
+                await asyncio.to_thread(end, node)
 
     async def without(self, node: str) -> None:
         """Wait until Kubernetes and Patroni do without the node, and the shop accepts orders if payments work."""

@@ -26,11 +26,27 @@ def leading(stack: Stack) -> list[str]:
     return nodes
 
 
-async def test_nothing_is_lost_with_the_machine_that_leads(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+def machine_with(stack: Stack, role: str) -> str:
+    """The machine of the primary, or of a standby: of the synchronous one, if possible.
+
+    Never the provider's, because without payments no orders are accepted after a while.
+    """
+    spared = machine_of(stack, "provider")
+    if role == "primary" and machine_of(stack, stack.primary) == spared:
+        stack.failover()
+    primary, synchronous = stack.nodes
+    candidates = [primary] if role == "primary" else [synchronous, *({*stack.postgres} - {primary})]
+    return next(machine for node in candidates if (machine := machine_of(stack, node)) != spared)
+
+
+@pytest.mark.parametrize("fault", ["killed", "partitioned", "drained"])
+@pytest.mark.parametrize("role", ["primary", "standby"])
+async def test_a_node_fault_loses_no_order(
+    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest, role: str, fault: str
 ) -> None:
+    inject = {"killed": lost, "partitioned": cut_off, "drained": drained}[fault]
     async with under_load(swarm, shop, told, request) as watched:
-        await lost(watched, machine_of(swarm, swarm.primary))
+        await inject(watched, await asyncio.to_thread(machine_with, swarm, role))
 
 
 @pytest.mark.long
@@ -43,56 +59,49 @@ async def test_nothing_is_lost_with_each_machine_in_turn(
 
 
 @pytest.mark.long
-async def test_nothing_is_lost_in_a_partition_a_drain_or_an_update(
+async def test_nothing_is_lost_in_an_update(
     swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     async with under_load(swarm, shop, told, request) as watched:
-        await cut_off(watched)
-        await drained(watched)
         await updated(watched)
 
 
 async def lost(watched: Watched, machine: str) -> None:
     """Its power fails while orders flow, and comes back."""
     stack = watched.stack
-    led = "with the leading Postgres" if machine_of(stack, stack.primary) == machine else ""
-    async with watched.fault(f"{machine} is lost {led}"):
+    async with watched.fault(f"{machine} is lost, with {role_on(stack, machine)}"):
         await asyncio.to_thread(stack.lose, machine)
         await watched.ordered()
         assert state(machine) == "off"
         await asyncio.to_thread(stack.start, machine)
 
 
-async def cut_off(watched: Watched) -> None:
-    """The machine whose Postgres leads goes on alone: it must not lead any more when another one does."""
-    stack, led = watched.stack, watched.stack.primary
-    machine = machine_of(stack, led)
-    async with watched.fault(f"{machine} is cut off, with the leading Postgres"):
+async def cut_off(watched: Watched, machine: str) -> None:
+    """It keeps running alone. Its Postgres must not be a primary when another one is."""
+    stack = watched.stack
+    (isolated,) = (node for node in stack.postgres if machine_of(stack, node) == machine)
+    async with watched.fault(f"{machine} is cut off, with {role_on(stack, machine)}"):
         await asyncio.to_thread(stack.freeze, machine)
-        found = [led]
-        while led in found or not found:
+        found = [isolated]
+        while isolated in found or not found:
             found = await asyncio.to_thread(leading, stack)
             assert len(found) <= 1, f"split brain: {found}"
+        await eventually(
+            lambda: asyncio.to_thread(state, machine), "lost".__eq__, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS
+        )
         await watched.ordered()
-        assert state(machine) == "lost"
         await asyncio.to_thread(stack.resume, machine)
 
 
-async def drained(watched: Watched) -> None:
-    """A machine is emptied on purpose, the one whose Postgres leads.
-
-    Not the third: the provider is there and nowhere else, and without payments no orders are accepted after a while.
-    """
+async def drained(watched: Watched, machine: str) -> None:
+    """Swarm moves its tasks to the other machines."""
     stack = watched.stack
-    if machine_of(stack, stack.primary) == machine_of(stack, "provider"):
-        await asyncio.to_thread(stack.failover)
-    machine = machine_of(stack, stack.primary)
 
     async def left() -> list[str]:
         tasks = await asyncio.to_thread(lambda: stack.containers)
         return [name for name, task in tasks.items() if task.machine.name == machine and task.runs]
 
-    async with watched.fault(f"{machine} is drained, with the leading Postgres"):
+    async with watched.fault(f"{machine} is drained, with {role_on(stack, machine)}"):
         await asyncio.to_thread(stack.stop, machine)
         await eventually(left, lambda names: not names, seconds=HEALED_SECONDS, poll_seconds=LOOK_SECONDS)
         assert state(machine) == "drained"
@@ -122,6 +131,10 @@ def state(machine: str) -> str:
     found = nodes.find(machine)
     assert found
     return nodes.state(found)
+
+
+def role_on(stack: Stack, machine: str) -> str:
+    return "the primary" if machine_of(stack, stack.primary) == machine else "a standby"
 
 
 def machine_of(stack: Stack, component: str) -> str:
