@@ -37,6 +37,7 @@ jobs:
           - test-compose-oldest
           - test-installed-all
           - test-swarm-all
+          - test-kubernetes-faults
           - test-lab
           - test-bare-all
           - test-room-soak

@@ -25,11 +25,11 @@ test-first-use:  # test-project and test-bare side by side
 	@infra/native/bootstrap browser && tests/run first-use
 
 .PHONY: test-compose
-test-compose: axe  # one Compose stack, with today's servers and Compose: the README, a drill, the control room, an incident
+test-compose: axe  # one Compose stack, with today's servers and Compose: the README, a drill, the control room
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest -m "not long" tests/containers
 
 .PHONY: test-kubernetes
-test-kubernetes: dev  # the rendered chart, and a release in the lab: helm test, an upgrade, a killed node
+test-kubernetes: dev  # the rendered chart, and one installation in the lab, with helm test
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes
 
 .PHONY: test-long
@@ -38,7 +38,7 @@ test-long: dev  # the tests that are too slow for CI, and in no other suite
 
 .PHONY: test-scale
 test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
-	@$(PY) -m pytest -s -m long loadtest/tests/test_verify_scale.py
+	@$(PY) -m pytest -s loadtest/tests/test_verify_scale.py -k test_a_million_orders
 
 .PHONY: test-scaffold
 test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout
@@ -101,25 +101,25 @@ test-login: axe  # a browser logs in at a certified OpenID Connect provider, whi
 	@grafana/install ../tests/login/provider && $(PY) -m pytest tests/login -s
 
 .PHONY: test-gateways
-test-gateways: export GATEWAYS ?= simulator,localstripe,seahaven
-test-gateways: dev  # the payment gateways' contract with every stand-in, or with GATEWAYS=stripe and your STRIPE_TEST_KEY
-	@$(PY) -m pytest -m "not long" tests/gateways
+test-gateways: export GATEWAYS ?= seahaven
+test-gateways: dev  # the payment gateways' contract with the stand-in that make test lacks, or with GATEWAYS=stripe and your STRIPE_TEST_KEY
+	@$(PY) -m pytest -m "gateway and not long" tests/gateways
 
 .PHONY: test-project
 test-project: dev  # quicksand init from the wheel, and the tools on a project without the shop
 	@$(PY) -m pytest -m "not long" tests/project
 
 .PHONY: test-project-all
-test-project-all: dev  # test-project, also under Compose, with Docker alone, and with an added library
-	@infra/native/bootstrap browser && infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/project
+test-project-all: dev  # test-project, also with drills, under Compose, with Docker alone, and with an added library
+	@infra/native/bootstrap browser && infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/project -k "not without_faults"
 
 .PHONY: test-compose-all
-test-compose-all: axe  # test-compose, and faults, scaling, changes of code, new secrets and a restore under load
+test-compose-all: axe  # test-compose, and an incident, faults, scaling, changes of code, new secrets and a restore under load
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/containers
 
 .PHONY: test-compose-oldest
-test-compose-oldest: axe  # test-compose-all on the oldest supported servers, those of Debian 13
-	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest tests/containers
+test-compose-oldest: dev  # the Compose tests that depend on a server's version, on the oldest supported servers, those of Debian 13
+	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest -m server_version tests/containers
 
 .PHONY: test-installed
 test-installed: dev  # the command as pip and uvx install it, from an empty directory: in containers, and natively
@@ -130,16 +130,20 @@ test-installed-all: dev  # test-installed, a drill on both runtimes, and pipx
 	@infra/offline/engine start && $(PY) -m pytest tests/installed
 
 .PHONY: test-swarm
-test-swarm: dev  # a three-node Swarm cluster, which loses a node under load
+test-swarm: dev  # a three-node Swarm cluster under load: the primary's node and a standby's are killed, drained and partitioned
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" tests/swarm
 
 .PHONY: test-swarm-all
-test-swarm-all: dev  # every Swarm node is killed, partitioned, drained, updated and replaced
+test-swarm-all: dev  # test-swarm, and every node is killed; an update, a replaced node, scaling, new secrets and a restore
 	@infra/offline/engine start && $(PY) -m pytest tests/swarm
+
+.PHONY: test-kubernetes-faults
+test-kubernetes-faults: dev  # test-kubernetes, and under load an upgrade; the primary's node and a standby's are killed, drained and partitioned
+	@infra/offline/engine start && $(PY) -m pytest infra/kubernetes/tests tests/kubernetes/test_release.py tests/kubernetes/test_faults.py
 
 .PHONY: test-lab
 test-lab: dev  # the Kubernetes lab, and every node fault, rollback, rotation and restore under load (RATE=)
-	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes
+	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes --ignore=tests/kubernetes/test_faults.py
 
 .PHONY: test-bare
 test-bare:  # as a new user on a bare Debian: the README's commands, the control room, one drill

@@ -68,11 +68,13 @@ def only(libraries: str) -> str:
 
 
 @pytest.mark.parametrize("libraries", ["tools", "dev"])
+@pytest.mark.slow
 def test_each_command_has_its_help_with_the_libraries_that_it_declares(libraries: str) -> None:
     commands = [command for command in COMMANDS.values() if (command.libraries == "dev") == (libraries == "dev")]
     helped(commands, before=only(libraries))
 
 
+@pytest.mark.slow
 def test_the_control_room_and_all_that_it_starts_need_only_what_up_installs() -> None:
     source = "".join(file.read_text() for file in (CHECKOUT / "infra/quicksand/control_room").glob("*.py"))
     started = set(re.findall(r'(?:document|running)\(\s*"(quicksand[\w.]+)"', source))
@@ -89,6 +91,7 @@ def test_the_help_marks_what_installs_more_than_up_and_no_user_needs_that() -> N
     assert "* first installs the developers' libraries" in first
 
 
+@pytest.mark.slow
 def test_what_does_not_say_that_it_needs_linux_starts_without_it() -> None:
     before = f"import {as_on_windows.__name__} as windows; windows.pretend(); import quicksand.runtimes.compose"
     helped([command for command in COMMANDS.values() if not command.needs], before=before)

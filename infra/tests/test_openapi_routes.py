@@ -5,6 +5,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 API = """
 from collections.abc import AsyncIterator
 from typing import Annotated
@@ -32,6 +34,7 @@ async def moved(rest: str): ...
 PRINT = "import json; from quicksand.dev.generate import openapi; print(json.dumps(openapi.document('parcels')))"
 
 
+@pytest.mark.slow
 def test_the_document_does_not_depend_on_the_hash_seed(tmp_path):
     (package := tmp_path / "parcels").mkdir()
     (package / "__init__.py").write_text('"""Parcels."""')

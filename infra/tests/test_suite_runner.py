@@ -81,6 +81,7 @@ def test_one_total_counts_every_lane_and_a_failed_teardown(start):
     assert "FAILED test_second.py::test_it" in lines
 
 
+@pytest.mark.slow
 def test_a_failures_details_are_printed_while_its_process_still_runs(start, tmp_path):
     first = "def test_it(request):\n    request.addfinalizer(lambda: wait('seen'))\n    1 / 0\n"
     with start(first, PASSING) as process:
@@ -89,6 +90,7 @@ def test_a_failures_details_are_printed_while_its_process_still_runs(start, tmp_
         assert not [line for line in process.stdout if "TimeoutError" in line]
 
 
+@pytest.mark.slow
 def test_lanes_divide_the_shared_files_and_a_late_lane_finds_none(start, tmp_path):
     (tmp_path / "shared").mkdir()
     for own, other in ("ab", "ba"):  # they pass only side by side

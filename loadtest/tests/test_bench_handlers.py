@@ -7,7 +7,7 @@ from shop.bench import handlers
 from shop.bench.wallet import workspace
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("style", handlers.STYLES)
 def test_each_style_drains_the_backlog_correctly(stack, style):
     assert handlers.measure(stack, style, handlers.MIN_EVENTS) > 0

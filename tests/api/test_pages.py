@@ -41,6 +41,7 @@ async def test_what_a_page_needs_is_there(stack: Stack, session: aiohttp.ClientS
                 assert answer.status == 200, path
 
 
+@pytest.mark.slow
 async def test_the_front_page_knows_how_many_instances_are_ready(stack: Stack, session: aiohttp.ClientSession) -> None:
     async def ready() -> Any:
         async with session.get(f"{stack.url('edge')}/front/services") as answer:

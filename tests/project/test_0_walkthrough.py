@@ -68,8 +68,15 @@ def behind_a_backlog(user):
 
 
 @pytest.mark.timeout(3600)
-@pytest.mark.parametrize("runtime", ["native", pytest.param("compose", marks=pytest.mark.long)])
-def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime):
+@pytest.mark.parametrize(
+    ("runtime", "faults"),
+    [
+        pytest.param("native", False, id="without_faults"),
+        pytest.param("native", True, id="native", marks=pytest.mark.long),
+        pytest.param("compose", True, id="compose", marks=pytest.mark.long),
+    ],
+)
+def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime, faults):
     if runtime == "compose":
         have_images()
         installed = installed.having(*installed.program, IMAGE_SET=os.environ["IMAGE_SET"])
@@ -91,8 +98,9 @@ def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime):
         assert "passed\nreport:" in user.types("load", "--rate", "3", "--duration", "10")
         assert user.types("admin", "primary", "-d", "rooms", "-Atc", "SELECT count(*) > 0 FROM rooms") == "t\n"
         assert "older than their subscriber" in user.types("verify")
-        assert "passed; report:" in user.types("drill", "broker-down", "--rate", "3")
-        assert HOLDS in user.types("chaos", "--bookings", "60", "--rate", "3")
+        if faults:
+            assert "passed; report:" in user.types("drill", "broker-down", "--rate", "3")
+            assert HOLDS in user.types("chaos", "--bookings", "60", "--rate", "3")
         user.types("doctor")
         assert "already" in user.types("upgrade")
         assert git(user, "status", "--porcelain") == ""

@@ -148,7 +148,14 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
         await asyncio.gather(*(instance.stop() for instance in instances))
 
 
-@pytest.mark.parametrize("missing", ["COPY public.orders", "ALTER TABLE ONLY public.suspects", "GRANT SELECT ON TABLE"])
+@pytest.mark.parametrize(
+    "missing",
+    [
+        pytest.param("COPY public.orders", marks=pytest.mark.long),
+        pytest.param("ALTER TABLE ONLY public.suspects", marks=pytest.mark.long),
+        "GRANT SELECT ON TABLE",
+    ],
+)
 def test_a_dump_that_was_cut_off_is_refused(own_stack: Stack, tmp_path: Path, missing: str) -> None:
     """By the job that migrates: psql takes it without a word."""
     directory = tmp_path / "dump"

@@ -101,6 +101,7 @@ async def test_a_question_that_is_put_to_every_service_is_one_trace(
     await books.settled(order_id)  # what it still causes would disturb the next test
 
 
+@pytest.mark.slow
 async def test_a_message_redelivered_after_a_crash_has_the_same_parent_and_the_trace_is_whole(
     killed: Killed, books: Books, collector: Collector
 ) -> None:
@@ -112,6 +113,7 @@ async def test_a_message_redelivered_after_a_crash_has_the_same_parent_and_the_t
     assert family(spans) == SAGA
 
 
+@pytest.mark.slow
 async def test_what_was_committed_before_a_crash_goes_on_in_the_same_trace(
     killed: Killed, books: Books, collector: Collector
 ) -> None:

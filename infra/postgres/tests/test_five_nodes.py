@@ -213,6 +213,7 @@ def test_a_reached_stack_finds_the_roles_and_counts_every_standby_as_ready(clust
     assert "restart" in stack.actions("postgres-5")
 
 
+@pytest.mark.long
 def test_a_restore_replaces_the_databases_of_nodes_that_are_held(cluster: StatefulSet) -> None:
     old = cluster.primary()
     old.sql("CREATE TABLE notes AS SELECT 'kept' AS note")

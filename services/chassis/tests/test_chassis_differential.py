@@ -29,6 +29,7 @@ from chassis.timers import Timer, Timers
 from chassis.timers.table import StoredTimer
 
 SEEDS = int(os.environ.get("DIFFERENTIAL_SEEDS", "15"))
+QUICK_SEEDS = 6
 MODELS = declare(Base, Aggregate)
 KINDS = [type(Timer)(f"Step{n}", (Timer,), {"__module__": __name__}, kind=str(n)) for n in range(LANES)]
 
@@ -160,7 +161,9 @@ async def together(boundary, database, sql, batch):
 
 
 @pytest.mark.filterwarnings("ignore:New instance .* conflicts with persistent", "ignore:Identity map already had")
-@pytest.mark.parametrize("seed", range(SEEDS))
+@pytest.mark.parametrize(
+    "seed", [seed if seed < QUICK_SEEDS else pytest.param(seed, marks=pytest.mark.long) for seed in range(SEEDS)]
+)
 @pytest.mark.parametrize("boundary", [events, commands, timers, outcomes])
 async def test_a_batch_is_invisible(boundary, seed, engine, lone, lone_sql):
     random = Random(f"{boundary.__name__} {seed}")  # noqa: S311

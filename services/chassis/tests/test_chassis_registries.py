@@ -4,6 +4,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 LIBRARY = """
 from sqlalchemy.orm import Mapped, mapped_column
 from chassis.data import Base
@@ -68,6 +70,7 @@ async def test_models(transaction):
 """
 
 
+@pytest.mark.slow
 def test_two_services_with_the_same_names_are_tested_together(tmp_path, database_address, pytestconfig):
     (tmp_path / "library.py").write_text(LIBRARY)
     services = [tmp_path / "services" / name for name in ("kitchen", "courier")]

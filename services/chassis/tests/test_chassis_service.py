@@ -171,7 +171,13 @@ async def test_a_command_goes_all_the_way_and_nothing_is_lost_or_repeated_when_t
 OPTIONAL = ("Effects", "ReplicaReads", "RateLimit", "LoadShedding")
 
 
-@pytest.mark.parametrize("without", [*OPTIONAL, ",".join(OPTIONAL)], ids=[*OPTIONAL, "all of them"])
+@pytest.mark.parametrize(
+    "without",
+    [
+        *(pytest.param(part, marks=pytest.mark.long) for part in OPTIONAL),
+        pytest.param(",".join(OPTIONAL), id="all of them"),
+    ],
+)
 async def test_a_service_works_without_each_optional_part(
     settings_of_maker: AllSettings, broker: Broker, made: Sql, tmp_path: Path, tokens: Tokens, *, without: str
 ) -> None:

@@ -30,6 +30,7 @@ STRIPE = {"QS_PROVIDER": "stripe", "QS_STRIPE_API_KEY": KEY, "QS_EFFECT_TIMEOUT_
     ("variables", "printed"),
     [({"QS_PROVIDER_URL": "http://127.0.0.1:1"}, "Provider False"), (STRIPE, "StripeGateway True")],
 )
+@pytest.mark.slow
 def test_stripes_library_is_imported_only_if_it_is_chosen(variables, printed):
     code = "import sys; from payment import app; print(type(app.provider).__name__, 'stripe' in sys.modules)"
     done = subprocess.run(

@@ -483,6 +483,7 @@ def command(address: str, running: RunningProvider, day: str, tmp_path: Path, **
     return subprocess.run(words, env={**os.environ, **variables, **more}, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 async def test_the_command_killed_half_way_has_changed_nothing_and_may_be_run_again(
     database: Database, running: RunningProvider, provider: Provider, database_address: str, today: date, tmp_path: Path
 ) -> None:
@@ -501,6 +502,7 @@ async def test_the_command_killed_half_way_has_changed_nothing_and_may_be_run_ag
         assert found(await query.get_one(Settlement, today), lost) == {lost: {("capture", "missing there")}}
 
 
+@pytest.mark.slow
 async def test_the_command_ends_with_a_sentence_where_the_provider_is_away(
     database: Database, running: RunningProvider, database_address: str, today: date, tmp_path: Path
 ) -> None:
@@ -509,6 +511,7 @@ async def test_the_command_ends_with_a_sentence_where_the_provider_is_away(
     assert f"{today} was not settled, nothing has changed: " in ended.stderr
 
 
+@pytest.mark.slow
 async def test_the_command_ends_with_a_sentence_where_the_database_fails(
     database: Database, running: RunningProvider, database_address: str, today: date, tmp_path: Path
 ) -> None:
@@ -520,6 +523,7 @@ async def test_the_command_ends_with_a_sentence_where_the_database_fails(
 
 
 @pytest.mark.parametrize(("day", "says"), [("yesterday", "invalid _day value"), ("2999-01-01", "has not come yet")])
+@pytest.mark.slow
 def test_a_day_that_is_none_is_refused(
     running: RunningProvider, database_address: str, tmp_path: Path, day: str, says: str
 ) -> None:

@@ -25,6 +25,7 @@ def shell(project: Stack) -> dict[str, str]:
     return {**project.environment(), "COMPOSE_ENV_FILES": ",".join(map(str, project.image_set.files))}
 
 
+@pytest.mark.long
 async def test_an_alert_and_doctor_name_a_dropped_index_and_its_runbook_repairs_it(project: Stack) -> None:
     run = partial(typed.run, project, environment=shell(project))
     named = "broken   order: its database lacks the index orders_deadline: "
