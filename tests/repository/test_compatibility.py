@@ -7,9 +7,10 @@ import pytest
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
+from quicksand.contracts.schema import Schema
 from quicksand.dev.compatibility import release
 from quicksand.dev.compatibility.__main__ import breaks, compare, judge
-from quicksand.dev.compatibility.schemas import Schema, accepts_less, says_less
+from quicksand.dev.compatibility.schemas import accepts_less, says_less
 
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.

@@ -79,6 +79,8 @@ def _parser() -> Parser:
     up.add_argument("--base-port", default=base, help=f"the edge's port; {BLOCK - 1} more follow (env BASE_PORT)")
     up.add_argument("--replicas", type=int, help="instances of each service (default: as in service.toml)")
     up.add_argument("--set", action="append", default=[], metavar="SERVICE.QS_X=VALUE", help="override a setting")
+    accept = "deploy a breaking change of this event, effect or timer; repeatable"
+    up.add_argument("--accept", action="append", default=[], metavar="NAME", help=accept)
     cluster = up.add_argument_group("on Kubernetes; each is kept for the next commands")
     cluster.add_argument("--context", help=f"of kubectl; its current one is never used (env {target.CONTEXT})")
     cluster.add_argument("--namespace", help=f"it is created if it is missing (env {target.NAMESPACE})")
@@ -111,7 +113,9 @@ def _parser() -> Parser:
 
 def _up(arguments: argparse.Namespace) -> None:
     settings, base_port = parse(arguments.set), parse_base(arguments.base_port)
-    starting.up(arguments.stack, base_port=base_port, replicas=arguments.replicas, settings=settings)
+    starting.up(
+        arguments.stack, base_port=base_port, replicas=arguments.replicas, settings=settings, accept=arguments.accept
+    )
 
 
 def _down(arguments: argparse.Namespace) -> None:

@@ -2,12 +2,14 @@
 
 import os
 import shlex
+from collections.abc import Collection
 from contextlib import suppress
 from functools import partial
 
 from quicksand.base import addresses, login
 from quicksand.base.ports import parse_base, split_instance
 from quicksand.base.services import SERVICES
+from quicksand.contracts import deployed
 from quicksand.ops import faults
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
@@ -17,9 +19,17 @@ _say = partial(print, flush=True)
 
 
 def up(
-    name: str | None, *, base_port: int | None, replicas: int | None = None, settings: Settings | None = None
+    name: str | None,
+    *,
+    base_port: int | None,
+    replicas: int | None = None,
+    settings: Settings | None = None,
+    accept: Collection[str] = (),
 ) -> None:
-    """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`."""
+    """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`.
+
+    `accept` names the events, effects and timers whose breaking changes are deployed anyway.
+    """
     if not (name or remembered.is_claimed()):
         _refuse_foreign()
     name = name or remembered.name_or_default()
@@ -32,6 +42,7 @@ def up(
     stack = implementation(runtime)(name, base_port=base_port, report=_say)
     stack.prepare()
     was_running = _runs(stack)
+    contracts = deployed.prepare(stack, accept, _say)
     try:
         if not stack.up(replicas=replicas, settings=settings):
             _say(f"'{stack.name}' is up already, nothing to do")
@@ -41,6 +52,7 @@ def up(
             remembered.started(name, runtime, base_port)
         raise
     remembered.started(name, runtime, base_port)
+    deployed.record(stack, contracts)
     with suppress(StackError):  # external databases cannot be queried from here
         partitions.level(stack)
     _say("\n".join(addresses.lines(stack.places)))

@@ -4,13 +4,17 @@ What nobody publishes can never arrive, and what nobody hears is lost without a 
 """
 
 import importlib
+import pkgutil
 from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
 from pydantic import create_model
 
 from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from quicksand.base.services import DECLARED, Service
+
+NOT_IMPORTED = {"app", "__main__", "migrations"}  # the first two read the environment when they are imported
 
 
 class ContractError(SystemExit):
@@ -29,6 +33,13 @@ def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
     owners |= {type_: one for one in external for type_ in one.publishes}
     found |= {one.name: _declared(one, owners) for one in external}
     return [found[name] for name in sorted(found)]
+
+
+def members(service: str) -> Iterator[Any]:
+    """Imports the service's modules, and yields all that they define or import."""
+    for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
+        if NOT_IMPORTED.isdisjoint(module.name.split(".")):
+            yield from [*vars(importlib.import_module(module.name)).values()]
 
 
 def _imported(name: str, service: Service) -> Contract:

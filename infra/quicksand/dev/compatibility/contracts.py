@@ -5,7 +5,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from quicksand.dev.compatibility.schemas import Schema, accepts_less, says_less
+from quicksand.contracts.reading import read
+from quicksand.contracts.schema import Schema
+from quicksand.dev.compatibility.schemas import accepts_less, says_less
 
 Document = dict[str, Any]
 METHODS = ("get", "head", "post", "put", "patch", "delete")
@@ -92,4 +94,6 @@ def _events(old: Document, new: Document) -> Iterator[str]:
         if (same := new["components"]["messages"].get(name)) is None:
             yield f"event {name} is gone"
         else:
-            yield from says_less(f"event {name}", Schema(old, message["payload"]), Schema(new, same["payload"]))
+            reading = read(Schema(new, same["payload"]), Schema(old, message["payload"]))
+            yield from (f"event {name}: {problem}" for problem in sorted(reading.problems))
+            yield from (f"event {name}: {field} is not written" for field in sorted(reading.defaulted))

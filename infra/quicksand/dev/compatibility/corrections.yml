@@ -1,15 +1,15 @@
 # What was changed on purpose: the sentence of `make compatibility`, and the reason. Each entry is under the last release
 # that had the old behaviour, and counts for the earlier ones too.
 "63e3d7c":  # all of these were released with f96d57c
-  "event notification.sent.v1.data.order_id is gone": &subject The envelope's `subject` is the order's id.
-  "event notification.failed.v1.data.order_id is gone": *subject
-  "event order.placed.v1.data.order_id is gone": *subject
-  "event order.confirmed.v1.data.order_id is gone": *subject
-  "event order.cancelled.v1.data.order_id is gone": *subject
-  "event payment.captured.v1.data.order_id is gone": *subject
-  "event payment.declined.v1.data.order_id is gone": *subject
-  "event payment.voided.v1.data.order_id is gone": *subject
-  "event payment.refunded.v1.data.order_id is gone": *subject
+  "event notification.sent.v1: data.order_id is required, but not written": &subject The envelope's `subject` is the order's id.
+  "event notification.failed.v1: data.order_id is required, but not written": *subject
+  "event order.placed.v1: data.order_id is required, but not written": *subject
+  "event order.confirmed.v1: data.order_id is required, but not written": *subject
+  "event order.cancelled.v1: data.order_id is required, but not written": *subject
+  "event payment.captured.v1: data.order_id is required, but not written": *subject
+  "event payment.declined.v1: data.order_id is required, but not written": *subject
+  "event payment.voided.v1: data.order_id is required, but not written": *subject
+  "event payment.refunded.v1: data.order_id is required, but not written": *subject
   "notification: the setting QS_CUSTOMER_REQUESTS_PER_SECOND is gone": &rate "Renamed to QS_RATE_PER_SECOND."
   "order: the setting QS_CUSTOMER_REQUESTS_PER_SECOND is gone": *rate
   "payment: the setting QS_CUSTOMER_REQUESTS_PER_SECOND is gone": *rate

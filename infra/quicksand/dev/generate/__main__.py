@@ -17,14 +17,17 @@ from quicksand.base.errors import StackError
 from quicksand.base.frontends import FRONTENDS
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
-from quicksand.dev.generate import conflicts
+from quicksand.contracts import committed
+from quicksand.dev.generate import conflicts, contracts
 from quicksand.dev.project import files as project_files
 from quicksand.dev.scaffold import dependency
 from quicksand.runtimes.kubernetes import chart_files
 
 COMMAND = "quicksand generate"
+ACCEPT = "allow a breaking change of this event, effect or timer; repeatable"
 SHOWN_LINES = 20
 GENERATORS = (
+    "quicksand.dev.generate.contracts",
     "quicksand.dev.generate.env",
     "quicksand.dev.generate.openapi",
     "quicksand.dev.generate.redis",
@@ -39,13 +42,17 @@ GENERATORS = (
 def main() -> None:
     """Write or compare; exit status 1 where something is out of date."""
     parser = Parser(prog="quicksand generate", description=__doc__)
-    parser.add_argument("--check", action="store_true", help="only report the files that are out of date")
-    if parser.parse_args().check:
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--check", action="store_true", help="only report the files that are out of date")
+    mode.add_argument("--accept", action="append", default=[], metavar="NAME", help=ACCEPT)
+    arguments = parser.parse_args()
+    if arguments.check:
         if lines := list(drift()):
             raise SystemExit("\n".join(lines))
         return
     conflicts.resolve(CHECKOUT)
     try:
+        _renew_contracts(arguments.accept)
         _renew_topology()
         files, stale = generated()
     except Exception:
@@ -58,8 +65,17 @@ def main() -> None:
     _refuse_conflicts()
 
 
+def _renew_contracts(accept: list[str]) -> None:
+    """First, so that a breaking change leaves all files as they are."""
+    snapshot, warnings = contracts.checked(accept)
+    for warning in warnings:
+        print(warning)
+    if accept:
+        _update(CHECKOUT / committed.FILE, snapshot.dump().encode())
+
+
 def _renew_topology() -> None:
-    """Before all else, because the page on drills is generated from its files. A project has no such page."""
+    """Before the others, because the page on drills is generated from its files. A project has no such page."""
     if KIT == CHECKOUT:
         for path, text in import_module("quicksand.topology.generated").files().items():
             _update(CHECKOUT / path, text.encode())

@@ -3,7 +3,6 @@
 import importlib
 import inspect
 import json
-import pkgutil
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -18,6 +17,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.dev.generate import webhooks
 from quicksand.dev.generate.headers import TEXT, complete
+from quicksand.topology.contracts import members
 
 PATTERNS = ["docs/openapi/*.json"]
 PAGES = "infra/edge/pages"
@@ -42,7 +42,6 @@ REFUSED = {
     "description": "The request was rejected, or failed.",
     "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}},
 }
-WITHOUT_ROUTES = {"app", "__main__", "migrations"}  # the first two read the environment when they are imported
 
 Document = dict[str, Any]
 
@@ -120,11 +119,7 @@ def _described(route: RouteContext, method: str) -> APIRoute:
 
 def _routes(service: str) -> Iterator[RouteContext]:
     """The routes of every router that a module of the service defines, except those for webhooks."""
-    found: dict[int, APIRouter] = {}
-    for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
-        if WITHOUT_ROUTES.isdisjoint(module.name.split(".")):
-            members = vars(importlib.import_module(module.name)).values()
-            found |= {id(member): member for member in members if isinstance(member, APIRouter)}
+    found = {id(member): member for member in members(service) if isinstance(member, APIRouter)}
     listed = [route for router in found.values() for route in iter_route_contexts(router.routes)]
     # Of a router that is included without a prefix, the route counts that also has the outer router's dependencies.
     listed.sort(key=lambda route: len(getattr(route, "dependencies", ())))

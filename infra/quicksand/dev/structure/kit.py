@@ -17,7 +17,7 @@ LAYERS = {
         {"load", "system"},
         {"verify", "observe", "dev"},
         {"ops", "cli"},
-        {"clients"},
+        {"clients", "contracts"},
         {"runtimes"},
         {"stack", "topology", "metrics"},
         {"base", "failover", "archive"},

@@ -1,0 +1,69 @@
+"""The check of `quicksand generate`: the code against the contracts of the last commit.
+
+The file carries its own history. So CI needs no other branch, and a draft that was never committed leaves no trace.
+"""
+
+import subprocess
+from collections.abc import Collection
+from dataclasses import replace
+from pathlib import Path
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+from quicksand.contracts import rules
+from quicksand.contracts.snapshot import Snapshot
+
+FILE = "docs/contracts.json"
+
+
+def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -> tuple[Snapshot, list[str]]:
+    """Returns the file's new content, and warnings. Raises `StackError` for a breaking change that is not accepted.
+
+    A project that has no such file yet is only warned, now and later, about the problems that it has.
+    """
+    parents, own = baselines(root), generated(root)
+    if not parents and (root / FILE).exists():
+        raise StackError(f"{FILE} is not as quicksand generate wrote it: restore it from git, or move it away")
+    rules.reject_unknown(accept, code, *parents)
+    lists = [own] if own else parents
+    accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
+    new = code.with_history(parents)
+    # In a merge, one parent may be several safe steps behind the other.
+    first, *others = (rules.findings(each, new) for each in parents or [Snapshot()])
+    found = [each for each in first if all(each in other for other in others)]
+    accepted |= {each.key for each in found if each.name in accept}
+    accepted -= {each.key for each in rules.removals(new)}  # it is back, and its next removal is a new decision
+    found = [each for each in found if not each.is_in(accepted)]
+    if parents and not _came_by_merge(root):
+        breaks = [each for each in found if not (each.harmless or each.is_in(known))]
+        rules.reject(breaks, "committed", "quicksand generate")
+    lasting = [each.key for each in rules.findings(new, new) if not each.is_in(accepted)]
+    return replace(new, accepted=sorted(accepted), known=lasting), rules.warnings(found)
+
+
+def generated(root: Path = CHECKOUT) -> Snapshot | None:
+    """The file in the working tree, if it is intact."""
+    file = root / FILE
+    return Snapshot.parse(file.read_text(encoding="utf-8", errors="replace")) if file.is_file() else None
+
+
+def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
+    """The file in each parent of the next commit. If git has none, the file in the working tree."""
+    parents = [_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
+    return [*filter(None, parents if any(parents) else [generated(root)])]
+
+
+def _came_by_merge(root: Path) -> bool:
+    """Whether a clone has just merged its first such file. That file does not describe the clone's own changes."""
+    if _at("MERGE_HEAD", root):
+        return not _at("HEAD", root)
+    theirs = _at("HEAD^2", root)
+    return bool(theirs and theirs == _at("HEAD", root) and not _at("HEAD^1", root))
+
+
+def _at(commit: str, root: Path) -> Snapshot | None:
+    try:
+        shown = subprocess.run(["git", "show", f"{commit}:./{FILE}"], cwd=root, capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
+    except OSError:
+        return None
+    return Snapshot.parse(shown.stdout.decode(errors="replace"))

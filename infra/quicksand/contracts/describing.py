@@ -1,0 +1,153 @@
+"""The schemas that the services' code writes and reads. As a program, it prints them."""
+
+import sys
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import redirect_stdout
+from typing import Any
+
+from pydantic import BaseModel
+from pydantic.json_schema import GenerateJsonSchema
+from pydantic_core import core_schema
+
+from chassis.effects import Effect
+from chassis.messaging.events import Contract, Event
+from chassis.timers import Timer
+from quicksand.base.services import SERVICES
+from quicksand.contracts.reading import KEYS
+from quicksand.contracts.snapshot import Payload, Raw, Snapshot
+from quicksand.topology.asyncapi import AsSent
+from quicksand.topology.contracts import Undescribed, load, members
+
+Json = dict[str, Any]
+Stored = type[Effect] | type[Timer]
+ANNOTATIONS = {"title", "description", "examples", "deprecated", "readOnly", "writeOnly", "discriminator"}
+DECIMAL_LIMITS = {
+    "ge": "minimum",
+    "gt": "exclusiveMinimum",
+    "le": "maximum",
+    "lt": "exclusiveMaximum",
+    "multiple_of": "multipleOf",
+    "max_digits": "maxDigits",
+    "decimal_places": "decimalPlaces",
+}
+
+
+class _Comparable(GenerateJsonSchema):
+    """Describes a type alike for writers and readers, with the constraints that JSON schema has no keyword for."""
+
+    def decimal_schema(self, schema: Mapping[str, Any]) -> Json:
+        limits = {name: str(schema[key]) for key, name in DECIMAL_LIMITS.items() if key in schema}
+        if {"max_digits", "decimal_places"} <= schema.keys():
+            limits["wholeDigits"] = str(schema["max_digits"] - schema["decimal_places"])
+        return {"type": "string", "format": "decimal", **limits}
+
+    def datetime_schema(self, schema: core_schema.DatetimeSchema) -> Json:
+        zone = {"timezone": schema["tz_constraint"]} if "tz_constraint" in schema else {}
+        return super().datetime_schema(schema) | zone
+
+    def dict_schema(self, schema: Mapping[str, Any]) -> Json:
+        keys, values = (
+            self.generate_inner(schema.get(f"{each}_schema", {"type": "any"})) for each in ("keys", "values")
+        )
+        limits = {
+            f"{each}Properties": schema[f"{each}_length"] for each in ("min", "max") if f"{each}_length" in schema
+        }
+        names = {} if keys in ({}, {"type": "string"}) else {"propertyNames": keys}
+        return {"type": "object", "additionalProperties": values, **names, **limits}
+
+    def default_schema(self, schema: core_schema.WithDefaultSchema) -> Json:
+        return self.generate_inner(schema["schema"])
+
+    def handle_invalid_for_json_schema(self, schema: object, error_info: str) -> Json:
+        return {}
+
+
+class _Written(_Comparable, AsSent):
+    def field_is_required(self, field: Any, total: bool) -> bool:  # noqa: FBT001  Pydantic's signature
+        """A field with a default is written, too."""
+        always = field["type"] != "typed-dict-field" or field.get("required", total)
+        return bool(always and not field.get("serialization_exclude_if"))
+
+
+class _Read(_Comparable):
+    def json_schema(self, schema: core_schema.JsonSchema) -> Json:
+        """The chassis reads a `Json` field from its text, or from its parsed value."""
+        return {"anyOf": [self.generate_inner(schema.get("schema") or core_schema.any_schema()), {"type": "string"}]}
+
+    def model_field_schema(self, schema: Mapping[str, Any]) -> Json:
+        found = self.generate_inner(schema["schema"])
+        if not (alias := schema.get("validation_alias")):
+            return found
+        return found | {KEYS: [[alias]] if isinstance(alias, str) else alias if isinstance(alias[0], list) else [alias]}
+
+    dataclass_field_schema = typed_dict_field_schema = model_field_schema
+
+
+def written(model: type[BaseModel]) -> Raw:
+    """The schema of the JSON that the chassis writes for this class."""
+    return _bare(model.model_json_schema(mode="serialization", schema_generator=_Written))
+
+
+def expected(model: type[BaseModel]) -> Raw:
+    """The schema of the JSON that the chassis can parse as this class."""
+    schema = _bare(model.model_json_schema(by_alias=False, schema_generator=_Read))
+    if issubclass(model, Event):  # the envelope has its subject
+        if reference := schema.pop("$ref", None):
+            schema |= schema["$defs"][reference.rpartition("/")[2]]
+        schema["properties"] = {name: each for name, each in schema.get("properties", {}).items() if name != "subject"}
+        schema["required"] = [name for name in schema.get("required", ()) if name != "subject"]
+    return schema
+
+
+def _bare(schema: Json) -> Json:
+    """Without documentation, so that an edited docstring or a moved field makes no new version."""
+    found = {key: value for key, value in schema.items() if key not in ANNOTATIONS}
+    for key, value in found.items():
+        if key in ("properties", "$defs"):
+            found[key] = {name: _bare(each) for name, each in value.items()}
+        elif key in ("anyOf", "oneOf", "allOf", "prefixItems"):
+            found[key] = [*map(_bare, value)]
+        elif key in ("items", "additionalProperties", "propertyNames") and isinstance(value, dict):
+            found[key] = _bare(value)
+        elif key == "required" and isinstance(value, list):
+            found[key] = sorted(value)
+    return found
+
+
+def describe(contracts: Sequence[Contract], stored: Mapping[str, Iterable[Stored]]) -> Snapshot:
+    """Returns the snapshot of these contracts, and of each service's effects and timers."""
+    readers: dict[str, dict[str, Raw | None]] = {}
+    for contract in contracts:
+        for event in (event for events in contract.consumes.values() for event in events):
+            schema = None if issubclass(event, Undescribed) else expected(event)
+            readers.setdefault(event.type, {})[contract.service] = schema
+    payloads = {}
+    for contract in contracts:
+        service = contract.service
+        for event in contract.publishes:
+            schema = None if issubclass(event, Undescribed) else written(event)
+            payloads[event.type] = Payload("event", service, schema, readers.get(event.type, {}))
+        for model in stored.get(service, ()):
+            kind = "effect" if issubclass(model, Effect) else "timer"
+            payloads[f"{service}.{kind}.{model.kind}"] = Payload(
+                kind, service, written(model), {service: expected(model)}
+            )
+    return Snapshot([each.service for each in contracts], dict(sorted(payloads.items())))
+
+
+def of_services(contracts: Sequence[Contract]) -> Snapshot:
+    """Returns the project's snapshot. Imports the services' modules."""
+    return describe(contracts, {name: _stored(name) for name in SERVICES})
+
+
+def _stored(service: str) -> Iterator[Stored]:
+    for member in members(service):
+        is_model = isinstance(member, type(BaseModel))
+        if is_model and issubclass(member, Effect | Timer) and not member.__module__.startswith("chassis."):
+            yield member
+
+
+if __name__ == "__main__":
+    with redirect_stdout(sys.stderr):  # a module may print when it is imported
+        snapshot = of_services(load())
+    print(snapshot.dump())

@@ -1,0 +1,164 @@
+"""What a change from one snapshot to the next breaks.
+
+A reader must read the current schema and all earlier ones (*transitive backward compatibility*). The previous reader
+must read the current schema, because it runs during the rollout (*forward compatibility*).
+"""
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from enum import Enum
+from functools import partial
+from itertools import groupby
+
+from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.errors import StackError
+from quicksand.contracts.reading import Reading, read
+from quicksand.contracts.schema import Schema
+from quicksand.contracts.snapshot import Payload, Raw, Snapshot
+
+PAGE = (KIT / "docs" / "how-to" / "changing-events.md").relative_to(CHECKOUT).as_posix()
+
+
+class Rule(Enum):
+    """Who breaks, and the safe steps. A rule without steps only causes warnings."""
+
+    CURRENT = (
+        "{reader} cannot read what {writer} writes",
+        "deploy a {reader} that reads both forms before {writer} changes, or add a new {version}",
+    )
+    BACKWARD = (
+        "{reader} cannot read what {writer} wrote before",
+        "give a new field a default, and keep accepting the old values; or add a new {version}",
+    )
+    FORWARD = (
+        "the previous version of {reader} cannot read what {writer} writes during the rollout",
+        "first deploy a {reader} that reads both forms, then change what is written; or add a new {version}",
+    )
+    DEFAULTED = (
+        "{reader} would silently use a default",
+        "keep the field's name in the JSON, or add a new {version}; remove a field from its readers first",
+    )
+    REMOVED = (
+        "{reader} no longer has it",
+        "keep it until no such {kind} is written or waiting, then accept its removal",
+    )
+    DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
+    UNWRITTEN = ("{reader} always uses a default", "")
+
+
+@dataclass(frozen=True)
+class Finding:
+    """One problem of one reader. A `harmless` one breaks nothing that has worked, and only causes a warning."""
+
+    name: str
+    kind: str
+    writer: str
+    reader: str
+    rule: Rule
+    problem: str
+    harmless: bool = field(default=False, compare=False)
+
+    @property
+    def key(self) -> str:
+        """Identifies it in users' committed files. So the texts of the problems must not change."""
+        return f"{self.name}, {self.reader}, {self.rule.name.lower()}: {self.problem}"
+
+    def is_in(self, keys: Collection[str]) -> bool:
+        """Whether it is listed. A problem with the current schema stays listed when that becomes an earlier one."""
+        return self.key in keys or (self.rule is Rule.BACKWARD and replace(self, rule=Rule.CURRENT).key in keys)
+
+    @property
+    def advice(self) -> str:
+        version = "version of the event" if self.kind == "event" else f"kind of {self.kind}"
+        return self.rule.value[1].format(**vars(self), version=version)
+
+    def __str__(self) -> str:
+        return f"{self.name}: {self.rule.value[0].format(**vars(self))}: {self.problem}"
+
+
+def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
+    """Returns the problems of the new snapshot, and those of the change to it."""
+    found = set()
+    for name, payload in new.with_history([old]).payloads.items():
+        for reader in payload.readers:
+            for rule, problem, harmless in _problems(old.payloads.get(name), payload, reader):
+                found.add(Finding(name, payload.kind, payload.writer, reader, rule, problem, harmless))
+    found |= {each for each in removals(old) - removals(new) if each.reader in new.services}
+    return sorted(found, key=lambda each: each.key)
+
+
+def removals(snapshot: Snapshot) -> set[Finding]:
+    """Returns what would break if each service dropped each of its payloads."""
+    found = set()
+    for name, payload in snapshot.payloads.items():
+        removed = partial(Finding, name, payload.kind, payload.writer, rule=Rule.REMOVED)
+        if payload.kind == "event":
+            found |= {removed(each, problem="a queued event would be dead-lettered") for each in payload.readers}
+            found.add(removed(payload.writer, problem="an event in its outbox would be rejected"))
+        else:
+            found.add(removed(payload.writer, problem=f"a stored {payload.kind} would never run"))
+    return found
+
+
+def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple[Rule, str, bool]]:
+    """Each problem with its rule, and whether it is harmless."""
+    if new.writes is None:
+        return
+    wrote, subscribed = (old.writes, service in old.readers) if old else (None, False)
+    if (reader := new.readers[service]) is None:  # an external consumer may depend on all that was written
+        problems = _read(new.writes, wrote).problems if wrote and subscribed else ()
+        yield from ((Rule.CURRENT, each, False) for each in problems)
+        return
+    now = _read(new.writes, reader)
+    earlier = [_read(each, reader) for each in new.earlier]
+    gone = {name for each in earlier for name in now.defaulted & each.sources.keys() - each.defaulted}
+    if new.kind == "event":  # the chassis checks that an effect or a timer can read itself
+        yield from ((Rule.CURRENT, each, False) for each in now.problems)
+        yield from ((Rule.UNWRITTEN, f"{each} is not written", True) for each in now.defaulted - gone)
+    yield from ((Rule.DEFAULTED, f"{each} is no longer written", False) for each in gone)
+    # A new subscriber gets events from the previous version during the rollout, and older ones only by a backfill.
+    in_rollout = _read(wrote, reader).problems if wrote else set()
+    for problem in {problem for each in earlier for problem in each.problems} - now.problems:
+        yield Rule.BACKWARD, problem, not subscribed and problem not in in_rollout
+    if old and wrote and (previous := old.readers.get(service)):
+        before, during = _read(wrote, previous), _read(new.writes, previous)
+        needed = _read(wrote, reader).sources.values()
+        lost = {each for each in during.defaulted - before.defaulted - gone if before.sources.get(each) in needed}
+        yield from ((Rule.FORWARD, f"{each} is not written", False) for each in lost)
+        rule = Rule.FORWARD if new.kind == "event" else Rule.DELAYED
+        yield from ((rule, each, rule is Rule.DELAYED) for each in during.problems - before.problems - now.problems)
+        yield from ((Rule.DEFAULTED, each, False) for each in _renames(new.versions, previous, reader))
+
+
+def _renames(versions: Iterable[Raw], previous: Raw, reader: Raw) -> Iterator[str]:
+    """A reader that drops one field and gains a default for another has probably renamed it."""
+    for version in versions:
+        before, after = _read(version, previous), _read(version, reader)
+        if dropped := ", ".join(sorted({*before.sources.values()} - {*after.sources.values()})):
+            yield from (f"{each} is not read from {dropped}" for each in after.defaulted - before.defaulted)
+
+
+def _read(writer: Raw, reader: Raw) -> Reading:
+    return read(Schema(writer, writer), Schema(reader, reader))
+
+
+def warnings(found: Iterable[Finding]) -> list[str]:
+    return [f"warning: {each}" for each in found]
+
+
+def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
+    """Raises `StackError` if there are any, with their safe steps and the command that accepts them."""
+    if not breaks:
+        return
+    lines = [f"this change breaks the {baseline} contracts:"]
+    for advice, group in groupby(breaks, key=lambda each: each.advice):
+        lines += [*(f"  {each}" for each in group), f"    safe: {advice}"]
+    options = " ".join(f"--accept {name}" for name in sorted({each.name for each in breaks}))
+    raise StackError("\n".join([*lines, f"see {PAGE}; if the breaking change is intended: {command} {options}"]))
+
+
+def reject_unknown(names: Iterable[str], *snapshots: Snapshot) -> None:
+    """Raises `StackError` for an argument of `--accept` that none of the snapshots has."""
+    choices = {name for each in snapshots for name in each.payloads}
+    if unknown := sorted({*names} - choices):
+        raise StackError(f"no event, effect or timer is called {unknown[0]}: choose from {', '.join(sorted(choices))}")

@@ -1,0 +1,85 @@
+"""The contracts of one version of a project, with the schemas that earlier versions wrote."""
+
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass, field, replace
+from typing import Any, Self
+
+Raw = Mapping[str, Any]  # a JSON schema
+
+
+@dataclass(frozen=True)
+class Payload:
+    """An event, an effect or a timer. The schema of an external service is unknown, and `None`."""
+
+    kind: str
+    writer: str
+    writes: Raw | None
+    readers: Mapping[str, Raw | None]  # by service
+    earlier: list[Raw] = field(default_factory=list)
+
+    @property
+    def versions(self) -> list[Raw]:
+        """All schemas that it has been written with."""
+        return [*self.earlier, *([] if self.writes is None else [self.writes])]
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """`payloads` are named by an event's type, `SERVICE.effect.KIND` or `SERVICE.timer.KIND`.
+
+    `accepted` are the findings that the user has allowed. `known` are those that only cause a warning.
+    """
+
+    services: list[str] = field(default_factory=list)
+    payloads: Mapping[str, Payload] = field(default_factory=dict)
+    accepted: list[str] = field(default_factory=list)
+    known: list[str] = field(default_factory=list)
+
+    @classmethod
+    def parse(cls, text: str) -> Self | None:
+        """Returns `None` if the text is no snapshot: it may be empty, or have a merge conflict."""
+        try:
+            raw = json.loads(text)
+            payloads = {name: Payload(**each) for name, each in raw["payloads"].items()}
+            return cls(raw["services"], payloads, raw["accepted"], raw["known"])
+        except (ValueError, LookupError, TypeError, AttributeError):
+            return None
+
+    @property
+    def subscriptions(self) -> set[tuple[str, str]]:
+        """Each consumer with each event type that it consumes."""
+        return {
+            (reader, name) for name, each in self.payloads.items() if each.kind == "event" for reader in each.readers
+        }
+
+    def dump(self) -> str:
+        """As JSON, with one schema on each line."""
+        return _text(asdict(self), 0) + "\n"
+
+    def with_history(self, others: Iterable["Snapshot"]) -> Self:
+        """Returns a copy that also has the schemas which these snapshots have written."""
+        payloads = dict(self.payloads)
+        for other in others:
+            for name in payloads.keys() & other.payloads.keys():
+                own = payloads[name]
+                versions = {_line(each): each for each in (*own.earlier, *other.payloads[name].versions)}
+                versions.pop(_line(own.writes), None)
+                payloads[name] = replace(own, earlier=[versions[key] for key in sorted(versions)])
+        return replace(self, payloads=payloads)
+
+
+def _line(value: Any) -> str:
+    return json.dumps(value, sort_keys=True)
+
+
+def _text(value: Any, depth: int) -> str:
+    if not value or isinstance(value, str) or depth > 3:
+        return _line(value)
+    if isinstance(value, list):
+        brackets, lines = "[]", [*map(_line, value)]
+    else:
+        texts = {key: _line(each) if key == "writes" else _text(each, depth + 1) for key, each in value.items()}
+        brackets, lines = "{}", [f"{_line(key)}: {text}" for key, text in texts.items()]
+    indent = "\n" + "  " * depth
+    return brackets[0] + ",".join(f"{indent}  {line}" for line in lines) + indent + brackets[1]

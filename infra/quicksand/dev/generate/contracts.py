@@ -1,0 +1,21 @@
+"""The schemas of all events, effects and timers. They are only written if they fit the committed ones."""
+
+from collections.abc import Collection
+
+from quicksand.contracts import committed, describing
+from quicksand.contracts.snapshot import Snapshot
+from quicksand.topology.contracts import load, refuse_contradictions
+
+PATTERNS: list[str] = []
+
+
+def files() -> dict[str, str]:
+    """The file by its path below the repository. Raises `StackError` for a breaking change."""
+    return {committed.FILE: checked()[0].dump()}
+
+
+def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:
+    """Returns the code's contracts, and the warnings about them. Raises `StackError` or `ContractError`."""
+    contracts = load()
+    refuse_contradictions(contracts)
+    return committed.check(describing.of_services(contracts), accept)

@@ -1,0 +1,222 @@
+"""`generate` stops a change that breaks the committed contracts, and lets its safe steps pass."""
+
+import re
+import subprocess
+from dataclasses import replace
+from typing import Literal
+
+import pytest
+from pydantic import AliasChoices, Field, create_model
+
+from chassis.effects import Effect
+from chassis.messaging import Contract, Event
+from chassis.timers import Timer
+from quicksand.base.errors import StackError
+from quicksand.contracts import committed
+from quicksand.contracts.describing import describe
+
+TYPE = "ride.ended.v1"
+OPTIONAL = (int, 0)
+EITHER = (int, Field(0, validation_alias=AliasChoices("bonus", "tip")))
+
+
+def events(writes, reads):
+    """`ride` publishes these fields, and `wallet` reads those. `None`: it does not have the event."""
+    published, consumed = (
+        () if fields is None else (create_model("Ended", __base__=Event, __cls_kwargs__={"type": TYPE}, **fields),)
+        for fields in (writes, reads)
+    )
+    wallet = Contract("wallet", "wallets", (), {"rides": consumed}, owners={"rides": "ride"})
+    return describe([Contract("ride", "rides", published, {}), wallet], {})
+
+
+def both(**fields):
+    return events(fields, fields)
+
+
+def stored(base, kind="pay", **fields):
+    model = create_model("Pay", __base__=base, __cls_kwargs__={"kind": kind}, **fields)
+    return describe([Contract("ride", "rides", (), {})], {"ride": [model]})
+
+
+def legs(**fields):
+    return {"legs": list[create_model("Leg", **fields)]}
+
+
+def external(**writes):
+    snapshot = events(writes, {})
+    return replace(snapshot, payloads={TYPE: replace(snapshot.payloads[TYPE], readers={"wallet": None})})
+
+
+class Repository:
+    def __init__(self, root):
+        self.root, self.file = root, root / committed.FILE
+        self.git("init", "--initial-branch=main")
+        self.git("commit", "--allow-empty", "--message", "first")
+
+    def git(self, *words, status=0):
+        command = ["git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example", *words]
+        assert subprocess.run(command, cwd=self.root, capture_output=True, check=False).returncode == status
+
+    def generate(self, code, *accept):
+        snapshot, warnings = committed.check(code, accept, self.root)
+        self.file.parent.mkdir(exist_ok=True)
+        self.file.write_text(snapshot.dump())
+        return warnings
+
+    def commit(self, code, *accept):
+        """Also asserts that `generate --check` passes before the commit, and after it."""
+        warnings = self.generate(code, *accept)
+        for command in (["add", "--all"], ["commit", "--allow-empty", "--message", "next"]):
+            self.git(*command)
+            assert committed.check(code, (), self.root)[0].dump() == self.file.read_text()
+        return warnings
+
+    def rejects(self, code, message):
+        with pytest.raises(StackError, match=message) as caught:
+            self.generate(code)
+        return str(caught.value)
+
+
+@pytest.fixture
+def repository(tmp_path):
+    return Repository(tmp_path)
+
+
+TIP = events({"tip": int}, {"tip": OPTIONAL})
+BONUS = events({"bonus": int}, {"tip": OPTIONAL})
+RENAME = [TIP, events({"tip": int}, {"bonus": EITHER}), events({"bonus": int}, {"bonus": EITHER})]
+# Versions, of which the last one is rejected with this message.
+BREAKING = {
+    "renamed by the publisher": (TIP, BONUS, "wallet would silently use a default: tip is no longer written"),
+    "renamed by the consumer": (TIP, events({"tip": int}, {"bonus": OPTIONAL}), "bonus is not read from tip"),
+    "renamed by both": (TIP, both(bonus=OPTIONAL), "bonus is not read from tip"),
+    "renamed in one step": (TIP, RENAME[-1], "previous version of wallet .*: tip is not written"),
+    "alias dropped": (*RENAME, both(bonus=OPTIONAL), "bonus is not read from tip"),
+    "nested rename": (both(**legs(tip=OPTIONAL)), events(legs(bonus=int), legs(tip=OPTIONAL)), r"legs\[\].tip is no"),
+    "retyped": (TIP, events({"tip": str}, {"tip": int}), "ride writes: tip can be string, but is read as integer"),
+    "retyped by both": (TIP, both(tip=str), "wrote before: tip can be integer"),
+    "nullable": (TIP, both(tip=int | None), "during the rollout: tip can be null"),
+    "enum member": (both(by=Literal["a"]), both(by=Literal["a", "b"]), 'during the rollout: by can be "b"'),
+    "required by both": (both(), both(tip=int), "wrote before: tip is required"),
+    "required later": (both(), TIP, both(tip=int), "wrote before: tip is required"),
+    "required by a new subscriber": (events({}, None), both(tip=int), "wrote before: tip is required"),
+    "removed by both": (both(tip=int), both(), "during the rollout: tip is required"),
+    "unsubscribed": (both(), events({}, None), "wallet no longer has it"),
+    "unpublished": (events({}, None), events(None, None), "ride no longer has it"),
+    "external consumer": (external(tip=int), external(), "wallet cannot read .*: tip is required"),
+    "effect's new field": (
+        stored(Effect),
+        stored(Effect, tip=int),
+        "ride.effect.pay: .* wrote before: tip is required",
+    ),
+    "effect's rename": (stored(Effect, tip=OPTIONAL), stored(Effect, bonus=EITHER), "rollout: tip is not written"),
+    "timer's rename": (stored(Timer, tip=OPTIONAL), stored(Timer, bonus=OPTIONAL), "bonus is not read from tip"),
+    "timer's kind": (stored(Timer), stored(Timer, "settle"), "ride.timer.pay: .* would never run"),
+}
+SAFE = {
+    "added, and rolled back": [both(), TIP, both()],
+    "removed": [both(tip=int), events({"tip": int}, {}), both()],
+    "nullable": [TIP, events({"tip": int}, {"tip": int | None}), both(tip=int | None)],
+    "renamed": RENAME,
+    "read by no service": [events({"tip": int}, {}), events({"tip": str}, {})],
+    "consumer deleted": [TIP, replace(events({"tip": int}, None), services=["ride"])],
+    "external consumer": [external(), external(tip=int)],
+    "timer": [stored(Timer), stored(Timer, tip=OPTIONAL), stored(Timer)],
+}
+WARNED = {
+    "never written": (both(), events({}, {"tip": OPTIONAL}), "wallet always uses a default: tip"),
+    "only in a backfill": (events({}, None), events({"tip": int}, None), both(tip=int), "wrote before: tip"),
+    "effect widened": (stored(Effect, tip=int), stored(Effect, tip=int | None), "retries it until the new version"),
+}
+
+
+@pytest.mark.parametrize("case", BREAKING)
+def test_a_breaking_change_is_stopped_until_it_is_accepted(repository, case):
+    *versions, last, message = BREAKING[case]
+    for version in versions:
+        repository.commit(version)
+    said = repository.rejects(last, message)
+    assert re.search(r"safe: \w", said)
+    assert repository.commit(last, *re.findall(r"--accept (\S+)", said)) == []
+
+
+@pytest.mark.parametrize("case", SAFE)
+def test_safe_steps_pass(repository, case):
+    assert [warning for version in SAFE[case] for warning in repository.commit(version)] == []
+
+
+@pytest.mark.parametrize("case", WARNED)
+def test_a_change_that_loses_nothing_is_only_warned_about(repository, case):
+    *versions, message = WARNED[case]
+    [warning] = [warning for version in versions for warning in repository.commit(version)]
+    assert message in warning
+
+
+def test_an_existing_problem_stays_a_warning_and_hides_no_new_one(repository):
+    for writes in ({"tip": int | None}, {"tip": int | None, "fare": int}, {"tip": int}):
+        [warning] = repository.commit(events(writes, {"tip": int}))
+        assert "tip can be null" in warning
+    repository.rejects(events({"tip": str}, {"tip": int}), "tip can be string")
+
+
+def test_an_acceptance_covers_no_later_change(repository):
+    repository.commit(both())
+    repository.commit(both(tip=int), TYPE)
+    repository.rejects(both(tip=int, fare=int), "fare is required")
+    repository.commit(events({"tip": int}, None), TYPE)
+    repository.commit(TIP)
+    repository.rejects(events({"tip": int}, None), "wallet no longer has it")
+
+
+def test_an_uncommitted_draft_leaves_no_trace(repository):
+    repository.commit(both())
+    repository.generate(TIP)
+    assert repository.commit(both(bonus=OPTIONAL)) == []
+    assert "tip" not in repository.file.read_text()
+
+
+def test_deleting_the_file_does_not_skip_the_check(repository):
+    repository.commit(TIP)
+    repository.file.unlink()
+    repository.rejects(BONUS, "tip is no longer written")
+
+
+def test_a_merge_keeps_the_history_of_both_branches(repository):
+    repository.commit(TIP)
+    repository.git("branch", "other")
+    for version in RENAME:
+        repository.commit(version)
+    repository.git("checkout", "other")
+    repository.commit(events({"tip": int, "fare": int}, {"tip": OPTIONAL}))
+    repository.git("merge", "main", status=1)
+    assert repository.commit(events({"bonus": int, "fare": int}, {"bonus": EITHER})) == []
+    assert len(committed.generated(repository.root).payloads[TYPE].earlier) == 3
+
+
+def test_two_safe_branches_that_break_each_other_are_stopped(repository):
+    repository.commit(events({"tip": int}, {}))
+    repository.git("branch", "other")
+    repository.commit(TIP)
+    repository.git("checkout", "other")
+    repository.commit(events({"bonus": int}, {}))
+    repository.git("merge", "main")
+    repository.rejects(BONUS, "tip is no longer written")
+
+
+@pytest.mark.parametrize("option", ["--commit", "--no-commit"])
+def test_a_clone_that_merges_its_first_file_is_only_warned(repository, option):
+    repository.git("branch", "mine")
+    repository.commit(TIP)
+    repository.git("checkout", "mine")
+    repository.git("merge", "--no-ff", option, "main")
+    assert repository.commit(both(tip=str))
+    repository.rejects(both(tip=bool), "tip can be string")
+
+
+def test_bad_input_is_named(repository):
+    with pytest.raises(StackError, match=f"is called ride.ended: choose from {TYPE}"):
+        repository.generate(TIP, "ride.ended")
+    repository.generate(TIP)
+    repository.file.write_text("[]")
+    repository.rejects(TIP, "restore it from git")
