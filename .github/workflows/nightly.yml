@@ -22,6 +22,7 @@ jobs:
           - test-scaffold
           - test-faults-all
           - test-upgrade
+          - test-first-year
           - test-surge
           - test-front
           - test-room-drills

@@ -56,6 +56,10 @@ test-faults-all: dev  # test-faults at full length
 test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
 	@$(PY) -m pytest tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
 
+.PHONY: test-first-year
+test-first-year: dev  # a project of init changes its events, tables, services and jobs under load; each unsafe change is stopped
+	@$(PY) -m pytest tests/first_year
+
 .PHONY: test-surge
 test-surge: dev  # ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s

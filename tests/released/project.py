@@ -5,6 +5,7 @@ from pathlib import Path
 
 from outside import examples, one_more_event
 from outside.checkout import run, with_environment
+from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
@@ -37,10 +38,7 @@ async def locked(session: Session, id_: UUID) -> Shipment | None:
 
 def make(clone: Path, commit: str) -> None:
     """The service `shipping`, and one more email from `notification`, committed on top of the release."""
-    run(clone.parent, "git", "clone", "--quiet", "--no-checkout", str(CHECKOUT), str(clone))
-    run(clone, "git", "checkout", "--quiet", "-b", "mine", commit)
-    with_environment(clone)
-    run(clone, "make", "tools")  # puts the clone's packages on the path
+    _check_out(clone, commit)
     page, service = _page(clone, "how-to/services.md", "your-own-service.md"), clone / "services" / "shipping"
     new_service = examples.command(("make new-service", "quicksand new-service"), page)
     run(clone, *([] if new_service[0] == "make" else [".venv/bin/python", "-m"]), *new_service)
@@ -53,6 +51,26 @@ def make(clone: Path, commit: str) -> None:
         one_more_event.follow(clone, _page(clone, "tutorials/first-service.md", "tutorial.md"))
     run(clone, "make", "generate")
     _commit(clone)
+
+
+def init(directory: Path, commit: str) -> Path:
+    """The starter project as that release's `init` writes it, with one more service from its `new-service`."""
+    clone, project = directory / "release", directory / "hotel"
+    _check_out(clone, commit)
+    code = "import pathlib, sys; from outside.project import made; made(pathlib.Path(sys.argv[1]))"
+    run(clone / "tests", str(clone / ".venv/bin/python"), "-c", code, str(project))
+    quicksand(
+        project, "new-service", "room", "--listens-to", "booking.confirmed", "--emits", "room.held", "--effect", "lock"
+    )
+    _commit(project)
+    return project
+
+
+def _check_out(clone: Path, commit: str) -> None:
+    run(clone.parent, "git", "clone", "--quiet", "--no-checkout", str(CHECKOUT), str(clone))
+    run(clone, "git", "checkout", "--quiet", "-b", "mine", commit)
+    with_environment(clone)
+    run(clone, "make", "tools")  # puts the clone's packages on the path
 
 
 def upgrade(clone: Path) -> None:

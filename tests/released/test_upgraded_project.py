@@ -7,7 +7,8 @@ import shutil
 import pytest
 
 from outside.checkout import python, run
-from quicksand.base.checkout import CHECKOUT
+from outside.project import quicksand
+from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import alone
 from quicksand.runtimes.native import Stack, free_base
@@ -16,6 +17,7 @@ from released.orders import ENDS
 
 pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 
+WITH_INIT = RELEASES[3:]
 WAIT_SECONDS = "120"
 ORDERS = "SELECT customer, status, reason FROM orders"
 MIGRATIONS = ("services/*/*/migrations/*.py", "services/chassis/chassis/schema/versions/*.py")
@@ -69,6 +71,20 @@ def test_it_passes_its_tests_lint_and_types(clone, database_address):
     tests = (".venv/bin/python", "-m", "pytest", "-q", "services/shipping", "services/notification", "tests/repository")
     said = run(clone, *tests, "-m", "not stack", variables={"TEST_DATABASE_URL": database_address})
     assert re.search(r"^\d+ passed", said, re.MULTILINE), said
+
+
+@pytest.mark.parametrize("release", WITH_INIT, ids=lambda each: each.name)
+def test_a_project_of_init_takes_the_upgrade_and_passes_its_checks_unchanged(release, tmp_path):
+    hotel = project.init(tmp_path, release.commit)
+
+    assert ", and had " in run(hotel, str(PYTHON), "-m", "quicksand", "upgrade")
+
+    own = ("services/*/*", "tests", "loadtest/scenarios", "conftest.py", "quicksand.toml", ":!*requirements.txt")
+    assert run(hotel, "git", "status", "--porcelain", "--", *own) == ""
+    quicksand(hotel, "generate", "--check")
+    for check in ("ruff check", "ruff format --check", "mypy"):
+        python(hotel, "-m", *check.split())
+    assert re.search(r"\b\d+ passed", quicksand(hotel, "test"))
 
 
 def test_its_stack_finishes_the_orders_that_were_half_way_and_restores_its_backups(clone, own_stack):

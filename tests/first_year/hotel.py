@@ -1,0 +1,119 @@
+"""The starter project with its running stack, as its developers use it while customers book."""
+
+import json
+import re
+import threading
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from http.client import HTTPConnection
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+from uuid import uuid4
+
+from outside.checkout import run
+from outside.project import quicksand
+from quicksand.base.tokens import Signer
+from quicksand.base.waiting import until
+from quicksand.runtimes.native import Stack
+
+CUSTOMERS = 2
+PAUSE_SECONDS = 0.3
+TIMEOUT_SECONDS = 120
+
+
+class Hotel:
+    """Paths are below `services/`."""
+
+    def __init__(self, root: Path) -> None:
+        self.root, self.services, self.stack = root, root / "services", Stack(root.name)
+
+    def run(self, *words: str, status: int = 0) -> str:
+        return quicksand(self.root, *words, status=status)
+
+    def git(self, *words: str) -> str:
+        return run(self.root, "git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example", *words)
+
+    def edit(self, path: str, old: str, new: str) -> None:
+        """Replace the first occurrence."""
+        text = (self.services / path).read_text()
+        assert old in text, f"{path} lacks {old!r}"
+        (self.services / path).write_text(text.replace(old, new, 1))
+
+    def add(self, path: str, after: str, lines: str) -> None:
+        self.edit(path, f"{after}\n", f"{after}\n{lines}\n")
+
+    def commit(self) -> None:
+        self.git("add", "--all")
+        self.git("commit", "--allow-empty", "--message", "next")
+
+    def discard(self) -> None:
+        self.git("checkout", ".")
+        self.git("clean", "--force", "services")
+
+    def deploy(self) -> None:
+        self.run("generate")
+        self.commit()
+        self.run("up")
+
+    def stopped(self, *words: str) -> str:
+        """The output of a command that must fail, and leave the old instances running."""
+        before = self._instances()
+        said = self.run(*words, status=1)
+        assert self._instances() == before
+        assert "Traceback" not in said, said
+        return said
+
+    def _instances(self) -> list[tuple[str, str]]:
+        found = re.findall(r"^(booking|slot) +ready +(\d+)", self.run("status"), re.MULTILINE)
+        assert len(found) == 2
+        return found
+
+    def count(self, database: str, rows: str) -> int:
+        return int(self.stack.sql(f"SELECT count(*) FROM {rows}", database))  # noqa: S608  the test's own text
+
+    def wait_for(self, database: str, rows: str, more: int = 3) -> None:
+        """Wait until there are so many more of these rows."""
+        wanted = self.count(database, rows) + more
+        assert until(lambda: self.count(database, rows) >= wanted, TIMEOUT_SECONDS, poll_seconds=0.5), rows
+
+    @contextmanager
+    def under_load(self) -> Iterator[None]:
+        """Inside, customers book. No request and no booking may fail, and `verify` must pass afterwards."""
+        over = threading.Event()
+        with ThreadPoolExecutor(CUSTOMERS) as pool:
+            customers = [pool.submit(self._book, over) for _ in range(CUSTOMERS)]
+            try:
+                self.wait_for("slots", "holds")
+                yield
+                self.wait_for("slots", "holds")
+            finally:
+                over.set()
+        statuses = sum((each.result() for each in customers), Counter[int]())
+        print(f"responses by status: {dict(statuses)}")
+        assert statuses.keys() == {200, 202}
+        self.run("verify", "--wait", str(TIMEOUT_SECONDS))
+        assert self.count("bookings", "bookings WHERE status NOT IN ('confirmed', 'cancelled')") == 0
+        assert self.count("bookings", "parked") == self.count("slots", "parked") == 0
+
+    def _book(self, over: threading.Event) -> Counter[int]:
+        """Book free slots, and cancel every third booking. No request is retried."""
+        statuses, edge, signer = Counter[int](), urlsplit(self.stack.url("edge")).netloc, Signer(self.stack.signing_key)
+
+        def request(customer: str, method: str, path: str, body: str | None = None) -> Any:
+            headers = {**signer.header(customer), "Idempotency-Key": uuid4().hex, "Content-Type": "application/json"}
+            with closing(HTTPConnection(edge, timeout=TIMEOUT_SECONDS)) as connection:
+                connection.request(method, path, body, headers)
+                response = connection.getresponse()
+                statuses[response.status] += 1
+                return json.loads(response.read()) if response.status < 300 else None
+
+        while not over.wait(PAUSE_SECONDS):
+            name = uuid4().hex
+            request(name, "GET", f"/slots/{name}")
+            booking = request(name, "POST", "/bookings", json.dumps({"slot": name, "hours": "0.25"}))
+            if booking and statuses[202] % 3 == 0:
+                request(name, "POST", f"/bookings/{booking['id']}/cancel")
+        return statuses
