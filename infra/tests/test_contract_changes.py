@@ -1,4 +1,4 @@
-"""`generate` stops a change that breaks the committed contracts, and lets its safe steps pass."""
+"""`generate` and `up` stop a change that breaks the contracts, and let its safe steps pass."""
 
 import re
 import subprocess
@@ -12,8 +12,9 @@ from chassis.effects import Effect
 from chassis.messaging import Contract, Event
 from chassis.timers import Timer
 from quicksand.base.errors import StackError
-from quicksand.contracts import committed
+from quicksand.contracts import committed, deployed
 from quicksand.contracts.describing import describe
+from quicksand.stack import Stack
 
 TYPE = "ride.ended.v1"
 OPTIONAL = (int, 0)
@@ -220,3 +221,76 @@ def test_bad_input_is_named(repository):
     repository.generate(TIP)
     repository.file.write_text("[]")
     repository.rejects(TIP, "restore it from git")
+
+
+class Database:
+    """What the check needs of a stack, on a real Postgres."""
+
+    running = has_data = True
+    places = ()
+    sql = Stack.sql
+
+    def __init__(self, address):
+        self.address = address
+
+    def execute(self, program, *arguments, stdin=""):
+        command = [program, *arguments, "-d", f"{self.address}/postgres"]
+        done = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
+        if done.returncode:
+            raise StackError(done.stderr)
+        return done.stdout
+
+
+@pytest.fixture
+def up(repository, database_address, monkeypatch):
+    stack = Database(database_address)
+    stack.sql("DROP TABLE IF EXISTS deployed_contracts")
+
+    def deploy(code, *accept, fails=False):
+        monkeypatch.setattr(deployed, "_of_code", lambda _: code)
+        contracts = deployed.prepare(stack, accept, print, repository.root)
+        if not fails:
+            deployed.record(stack, contracts)
+
+    return deploy
+
+
+def test_up_stops_two_committed_steps_in_one_deployment(repository, up):
+    up(TIP)
+    for version in RENAME:
+        repository.commit(version)
+    with pytest.raises(StackError, match=r"deployed contracts:\n.* during the rollout"):
+        up(RENAME[-1])
+    for version in RENAME:
+        up(version)
+
+
+def test_up_remembers_what_a_failed_rollout_may_have_written(up):
+    up(both())
+    up(TIP, fails=True)
+    with pytest.raises(StackError, match="wrote before: tip can be integer"):
+        up(both(tip=(str, "")))
+    up(both(tip=(str, "")), TYPE)
+    up(both(tip=(str, "")))
+
+
+def test_up_honours_a_committed_acceptance_except_that_of_a_removal(repository, up):
+    for version in (both(), both(tip=int)):
+        repository.commit(version, TYPE)
+        up(version)
+    repository.commit(events(None, None), TYPE)
+    with pytest.raises(StackError, match=f"quicksand up --accept {TYPE}"):
+        up(events(None, None))
+    up(events(None, None), TYPE)
+
+
+def test_up_compares_with_the_last_commit_if_the_stack_has_no_record(repository, up):
+    repository.commit(TIP)
+    with pytest.raises(StackError, match="committed contracts"):
+        up(BONUS)
+
+
+def test_up_finds_the_services_events_effects_and_timers():
+    code = deployed._of_code(pytest.fail)
+    assert code.payloads.keys() == committed.generated().payloads.keys()
+    assert {each.kind for each in code.payloads.values()} == {"event", "effect", "timer"}

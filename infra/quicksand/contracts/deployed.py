@@ -7,7 +7,9 @@ import subprocess
 import sys
 from collections.abc import Collection
 from contextlib import suppress
+from pathlib import Path
 
+from quicksand.base.checkout import CHECKOUT
 from quicksand.contracts import committed, rules
 from quicksand.contracts.snapshot import Snapshot
 from quicksand.stack import Report, Stack, StackError
@@ -15,17 +17,17 @@ from quicksand.topology import leftovers
 from quicksand.topology.management import Management, ManagementError
 
 
-def prepare(stack: Stack, accept: Collection[str], report: Report) -> Snapshot | None:
+def prepare(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Snapshot | None:
     """Returns the code's contracts, for `record`. Raises `StackError` for a breaking change that is not accepted.
 
     Unbinds the events that a service no longer consumes. If the stack has data, but its contracts cannot be read, the
     committed ones take their place.
     """
-    generated = committed.generated()
+    generated = committed.generated(root)
     if (code := _of_code(report) or generated) is None:
         return None
     stored = _load(stack)
-    old = stored or (next(iter(committed.baselines()), None) if _has_data(stack) else None)
+    old = stored or (next(iter(committed.baselines(root)), None) if _has_data(stack) else None)
     # Whether a removed payload is still written or waiting differs from stack to stack.
     accepted = {*(generated or Snapshot()).accepted} - {each.key for each in rules.removals(old or Snapshot())}
     found = rules.findings(old or Snapshot(), code)
