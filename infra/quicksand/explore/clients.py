@@ -9,7 +9,7 @@ from typing import Any
 from quicksand.base.errors import StackError
 from quicksand.explore.actions import PLACE, Action, Workload
 from quicksand.system import ResponseError, System, ViolationError, requests
-from quicksand.system.journal import OUTSIDE, Entry
+from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
 from quicksand.system.requests import Request
 
@@ -83,10 +83,18 @@ class Clients:
             raise StackError(f"the action {action.name} could not be run: {described(error)}") from error
         if action.retried and (commands := [each for each in system.sent[sent:] if each[0].method != "GET"]):
             self.commands[key] = commands[-1]
-        if len(system.world.journal) == entries:  # it has only changed a fake
-            text = " ".join([step.action, step.saga, *(f"{name}={value!r}" for name, value in step.values.items())])
-            system.world.journal.append(Entry(system.now, OUTSIDE, text, [(OUTSIDE, OUTSIDE, text)]))
+        self._describe(step, system.world.journal[entries:])
         return True
+
+    def _describe(self, step: Act, entries: list[Entry]) -> None:
+        """Add to the story what the action's requests do not show, such as a change of a fake."""
+        if not entries:
+            text = " ".join([step.action, step.saga, *(f"{name}={value!r}" for name, value in step.values.items())])
+            self._system.world.journal.append(Entry(self._system.now, OUTSIDE, text, [(OUTSIDE, OUTSIDE, text)]))
+            return
+        for name, (simplest, *_) in self.actions[step.action].choices.items():
+            if (value := step.values.get(name, simplest)) != simplest and str(value) not in entries[0].text:
+                entries[0].notes.insert(0, Note("with", f" {name}={value!r}"))
 
     async def _resend(self, step: Resend) -> bool:
         if (command := self.commands.pop((step.action, step.saga), None)) is None:

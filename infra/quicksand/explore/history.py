@@ -1,19 +1,18 @@
 """One history: scheduled steps, then no more faults until all sagas have ended, then the invariants."""
 
 import inspect
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import timedelta
-from random import Random
 
 from quicksand.base.errors import StackError
 from quicksand.explore.actions import PLACE, Workload
 from quicksand.explore.clients import Act, Clients, Resend
-from quicksand.explore.scheduler import HORIZON, AnyStep, Scheduler
+from quicksand.explore.scheduler import HORIZON, AnyStep, Schedule, seeded
 from quicksand.system import System, ViolationError, invariants, settling
 from quicksand.system.clock import EPOCH
 from quicksand.system.host import Host
-from quicksand.system.journal import Entry
+from quicksand.system.journal import Entry, condensed
 from quicksand.system.logs import described
 from quicksand.system.system import started
 from quicksand.system.transitions import Transition
@@ -21,9 +20,8 @@ from quicksand.system.world import World
 from quicksand.verify.own import shown
 
 GROWTH = 4  # of the pauses at the end, so that a timer which sets itself again costs few steps
+MAX_RETRY_ROUNDS = 7  # in a row, which take over an hour; then the work counts as stuck
 LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no column
-
-Schedule = Callable[[World, Clients], Iterable[AnyStep]]
 
 
 @dataclass
@@ -45,7 +43,7 @@ class Player:
 
     async def generate(self, seed: int) -> History:
         async with started(self.host) as system:
-            return await play(system, self.workload, lambda *known: Scheduler(Random(seed), *known))  # noqa: S311  no secret
+            return await play(system, self.workload, seeded(seed))
 
     async def replay(self, steps: Iterable[AnyStep]) -> History:
         async with started(self.host) as system:
@@ -67,7 +65,7 @@ async def play(system: System, workload: Workload, schedule: Schedule) -> Histor
         await _check(system, workload)
     except ViolationError as violation:
         history.violation = violation
-    history.entries = [entry for entry in world.journal[prepared:] if not entry.is_idle]
+    history.entries = condensed(world.journal[prepared:])
     history.reached, history.rejections = world.reached, clients.rejections
     history.succeeded = {action for action, _ in clients.results}
     return history
@@ -86,7 +84,7 @@ async def _prepare(system: System, workload: Workload) -> None:
 
 async def _finish(world: World) -> None:
     """Let the time pass until nothing is left to do. The checks must hold whenever `verify` would run them."""
-    pause, checked = timedelta(seconds=1), -1
+    pause, checked, retry_rounds = timedelta(seconds=1), -1, 0
     jobs_may_wait = any(instance.jobs for instance in world.instances.values())
     while True:
         world.ran_at.clear()  # each job runs once more
@@ -96,13 +94,16 @@ async def _finish(world: World) -> None:
         if not retries and changes != checked and not await invariants.pending(world):
             await invariants.check_services(world)
             checked = changes
-        times = [*retries, *(at for at in settling.deadlines(world) if at < EPOCH + HORIZON)]
+        times = [at for at in settling.deadlines(world) if at < EPOCH + HORIZON]
+        if retry_rounds < MAX_RETRY_ROUNDS:
+            times += retries
+        retry_rounds = retry_rounds + 1 if retries else 0
         if not times and jobs_may_wait:
             times, jobs_may_wait = [world.clock.now + LAST_PAUSE], False
         if not times or pause > HORIZON:
             break
         world.clock.move_to(max(min(times), world.clock.now + pause))
-        pause *= GROWTH**2 if retries else GROWTH
+        pause *= GROWTH
     invariants.check_progress(world)
     await invariants.check_ended(world)
 

@@ -7,7 +7,7 @@ after Groce et al., *Swarm Testing*.
 """
 
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import datetime, timedelta
 from random import Random
 from typing import Any, NamedTuple, get_args
@@ -35,6 +35,7 @@ from quicksand.system.steps import (
 from quicksand.system.world import World
 
 AnyStep = steps.Step | Act | Resend
+Schedule = Callable[[World, Clients], Iterable[AnyStep]]
 
 HORIZON = timedelta(days=31)  # later timers do not fire
 SAGAS = (1, 2, 2, 3, 4)
@@ -49,6 +50,10 @@ class Option(NamedTuple):
     actor: tuple[str, ...]  # options of one actor share a speed
     weight: float
     step: AnyStep
+
+
+def seeded(seed: int) -> Schedule:
+    return lambda world, clients: Scheduler(Random(seed), world, clients)  # noqa: S311  no secret
 
 
 class Scheduler:

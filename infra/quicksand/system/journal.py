@@ -1,9 +1,11 @@
 """The record of a history: for each step, what has triggered it, and what it has changed."""
 
 import json
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime
+from itertools import groupby
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 from quicksand.system.names import ID, Names
@@ -29,10 +31,17 @@ class Entry:
     arrows: list[tuple[str, str, str]] = field(default_factory=list)  # for the diagram: from, to, label
     notes: list[Note] = field(default_factory=list)
     is_idle: bool = False  # a periodic job without an effect that can be seen
+    times: int = 1
 
     @property
     def facts(self) -> tuple[str, ...]:
         return (self.service, ID.sub("", self.text.partition(" {")[0]), *sorted(note.fact for note in self.notes))
+
+
+def condensed(entries: Iterable[Entry]) -> list[Entry]:
+    """Without idle ones, and with one entry for a step that is repeated with the same result."""
+    runs = groupby((entry for entry in entries if not entry.is_idle), key=attrgetter("service", "text", "notes"))
+    return [replace(first, times=1 + len(others)) for _, (first, *others) in runs]
 
 
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:

@@ -273,4 +273,5 @@ def _injected(fault: str | None, entry: Entry) -> Iterator[None]:
 def _outcome(result: Result) -> Note:
     if result.later is not None:
         return Note("will retry", f" after {result.later}")
-    return Note(f"outcome: {type(result.outcome).__name__}")
+    status = getattr(result.outcome, "status", None)
+    return Note(f"outcome: {type(result.outcome).__name__}", f", {status}" if status else "")

@@ -8,6 +8,7 @@ from quicksand.system.clock import EPOCH
 from quicksand.system.journal import OUTSIDE, Entry
 
 MAX_STEPS = 60  # of a longer history, the first ones are shown
+MAX_NOTES = 10
 UNITS = (("d", 86_400), ("h", 3600), ("min", 60), ("s", 1))
 
 
@@ -18,8 +19,10 @@ def steps(entries: Sequence[Entry]) -> Iterator[str]:
         if waited := duration(entry.at - before):
             yield f"{margin}.. {waited} later .."
         before = entry.at
-        yield f"{number:>3}  {entry.service:<{width}}  {entry.text}"
-        yield from (f"{margin}  {note.fact}{note.detail}".partition("\n")[0] for note in entry.notes)
+        yield f"{number:>3}  {entry.service:<{width}}  {entry.text}{f', {entry.times} times' if entry.times > 1 else ''}"
+        yield from (f"{margin}  {note.fact}{note.detail}".partition("\n")[0] for note in entry.notes[:MAX_NOTES])
+        if hidden := entry.notes[MAX_NOTES:]:
+            yield f"{margin}  and {len(hidden)} more changes"
     if more := entries[MAX_STEPS:]:
         yield f"{margin}.. and {len(more)} more steps"
 

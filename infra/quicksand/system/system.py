@@ -20,6 +20,7 @@ from quicksand.base.errors import StackError
 from quicksand.system import invariants, logs, requests, settling, story, transitions
 from quicksand.system.composition import SECRET
 from quicksand.system.host import Host
+from quicksand.system.journal import condensed
 from quicksand.system.requests import Request
 from quicksand.system.world import World
 
@@ -47,7 +48,7 @@ class System:
     @property
     def story(self) -> str:
         """Every step so far, with what it has changed."""
-        return "\n".join(story.steps([entry for entry in self.world.journal if not entry.is_idle]))
+        return "\n".join(story.steps(condensed(self.world.journal)))
 
     def user(self, name: str, scope: str = "") -> "User":
         """A client with a token of this subject. The user "admin" has the scope `admin`."""
