@@ -9,7 +9,7 @@ from quicksand.system import System
 from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
 
 EMAIL = "ann@shop.example"
-REFUNDS = {"slow": SlowRefund(), "fails once": SlowRefund(fails=True)}
+REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}  # the slow one outlasts a poll
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
 UNBALANCED = """
     SELECT sku, available, reserved, sold FROM stock

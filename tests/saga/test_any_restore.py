@@ -4,23 +4,24 @@ An order is taken through all its states, with the services' own handlers. For e
 each that can follow it in the lost time, the databases are rewound and the provider is not.
 """
 
-from contextlib import AsyncExitStack
-from dataclasses import replace
-from datetime import UTC, datetime
+from contextlib import asynccontextmanager
 from itertools import product
 from typing import NamedTuple
+from uuid import UUID
 
-import asyncpg
 import pytest
 
-from chassis.testing.databases import settings_at
-from outside.sagas import World, open_databases
+from payment.gateway import LedgerEntry
+from quicksand.explore import Call, Deliver, GiveUp, Run, Wait
+from quicksand.system.steps import effects
+from quicksand.system.system import started
+from shop import actions
+from shop.fakes import FakeProvider
 from shop.reconcile import search
 from shop.reconcile.witnesses import Heard
 
 STEPS = ("to_payment", "to_order", "perform", "lose", "give_up", "expire", "cancel")
-FORGET = "DELETE FROM effects; DELETE FROM parked; DELETE FROM quarantine"
-CENTS = 1000
+CENTS = 500
 
 
 class Outside(NamedTuple):
@@ -31,104 +32,121 @@ class Outside(NamedTuple):
     told_cancelled: bool
 
 
-class Restorable(World):
-    """One order without its emails. Its databases are rewound by playing the same steps for a new order."""
+class Restorable:
+    """One order without its emails. Its databases are rewound by playing the same steps again."""
 
-    @classmethod
-    async def after(cls, databases, node, token, steps):
-        world = cls(databases)
-        world.node, world.away, world.told_cancelled = node, "notification", False
-        await node["payment"].execute(FORGET)
-        await node["order"].execute("DELETE FROM orders")
-        await world.place(token)
-        for step in steps:
-            await getattr(world, step)(0)
-        return world
+    def __init__(self, system, order):
+        self.system, self.world, self.order = system, system.world, order
+        self.provider, self.told_cancelled = system.fake(FakeProvider), False
 
-    async def unplace(self, _):
+    async def unplace(self):
         """The order is placed after the restored second."""
-        await self.node["order"].execute("DELETE FROM orders")
-        self.queues.clear()
+        await self.system.fetch("order", "DELETE FROM orders")
+        self.world.broker.waiting.clear()
 
-    async def to_payment(self, _):
-        await self._next("order", "payment")
+    async def to_payment(self):
+        await self._next("payment")
 
-    async def to_order(self, _):
-        await self._next("payment", "order")
+    async def to_order(self):
+        await self._next("order")
 
-    async def _next(self, source, listener):
-        if queue := self.queues[source, listener]:
-            await self._process(listener, [queue.pop(0)])
+    async def _next(self, service):
+        for label in self._waiting(service)[:1]:
+            await Deliver(service, label).run(self.world)
 
-    async def cancel(self, n):
-        await super().cancel(n)
+    def _waiting(self, service):
+        return tuple(message.label for message in self.world.broker.waiting if message.service == service)
+
+    async def perform(self, fault=None):
+        for label in effects(self.world, "payment"):
+            await Call("payment", label, fault).run(self.world)
+
+    async def lose(self):
+        await self.perform("response lost")
+
+    async def give_up(self):
+        await GiveUp("payment", "charge #1").run(self.world)
+
+    async def expire(self):
+        """The order's deadline alone: the charge may have been requested just before it."""
+        await self.system.fetch("order", "UPDATE orders SET expires_at = now() WHERE status = 'pending'")
+        await Run("order", "expiry").run(self.world)
+
+    async def cancel(self):
+        await actions.cancel(self.system, self.order)
         self.told_cancelled = True
 
-    async def status(self):
-        return await self.node["order"].fetchval("SELECT status FROM orders WHERE id = $1", self.order_id)
+    async def settle_down(self):
+        await Wait(5).run(self.world)  # beyond every backoff
+        await self.system.settle()
+        await self.expire()
+        await self.system.settle()
 
-    @property
-    def outside(self):
-        charge = self.provider.charges.get(self.order_id)
-        entries = tuple(self.provider.entries[self.order_id])
-        return Outside(charge and replace(charge, key=""), entries, self.told_cancelled)
+    async def status(self):
+        return next((row[0] for row in await self.system.fetch("order", "SELECT status FROM orders")), None)
 
     async def state(self):
-        payment = await self.node["payment"].fetch("SELECT status, reason FROM payments WHERE id = $1", self.order_id)
-        calls = await self.node["payment"].fetch("SELECT kind FROM effects WHERE open ORDER BY seq")
-        queues = (self.queues[key] for key in (("order", "payment"), ("payment", "order")))
-        waiting = tuple(event.type for queue in queues for event in queue)
-        return await self.status(), tuple(map(tuple, (*payment, *calls))), waiting, self.outside
+        payment = await self.system.fetch("payment", "SELECT status, reason FROM payments")
+        calls = await self.system.fetch("payment", "SELECT kind FROM effects WHERE open ORDER BY seq")
+        entries = tuple(entry.kind for entry in self.provider.ledger)
+        outside = Outside(self.provider.charges.get(self.order), entries, self.told_cancelled)
+        waiting = self._waiting("payment") + self._waiting("order")
+        return await self.status(), tuple(map(tuple, (*payment, *calls))), waiting, outside
 
     async def restored(self, outside, *, late):
         """`late`: the restore ends after the deadlines of the order and its charge."""
         if outside.charge:
-            self.provider.charges[self.order_id] = outside.charge
-        self.provider.entries[self.order_id], self.told_cancelled = list(outside.entries), outside.told_cancelled
+            self.provider.charges[self.order] = outside.charge
+        fields = {"key": self.order, "amount_cents": CENTS, "currency": "EUR", "at": self.system.now}
+        self.provider.ledger = [LedgerEntry(kind=kind, **fields) for kind in outside.entries]
+        self.told_cancelled = outside.told_cancelled
         if late:
-            for event in self.queues["order", "payment"]:
-                event.data["expires_at"] = datetime.now(UTC).isoformat()
-            await self.give_up(0)
-            await self.expire(0)
+            await Wait(600).run(self.world)
+            await self.give_up()
+            await self.expire()
 
     async def reconciled(self, *, with_record):
         """Whether `reconcile --apply` would exit with 0."""
         heard = Heard(cancelled=with_record and self.told_cancelled)
-        for kind in self.provider.entries[self.order_id]:
-            heard.book(kind, CENTS, "EUR")
-        cases, _ = await search.search(self.node, [{self.order_id: heard}], self.is_kept, wait_seconds=0)
+        for entry in self.provider.ledger:
+            heard.book(entry.kind, CENTS, "EUR")
+        databases = await self.world.databases()
+        cases, _ = await search.search(databases, [{UUID(self.order): heard}], self.is_kept, wait_seconds=0)
         for case in cases:
             if case.remedy == "refund":
-                await self.provider.refund(self.order_id)
+                await self.provider.refund(self.order)
             elif case.remedy == "cancel":
-                await self.cancel(0)
+                await self.cancel()
         return all(case.remedy != "wait" for case in cases)
 
     async def is_kept(self, _=None):
-        entries = self.provider.entries[self.order_id]
-        return entries.count("capture") > entries.count("refund")
+        return self.provider.kept_cents(self.order) > 0
 
 
-@pytest.fixture(scope="module")
-async def after(database_of, database_address):
-    async with open_databases(database_of) as databases, AsyncExitStack() as connections:
-        node = {}
-        for name in databases:
-            at = settings_at(database_address, f"test_{name}")
-            ((host, port),), password = at.nodes, at.password.get_secret_value()
-            node[name] = await asyncpg.connect(host=host, port=port, user=at.user, password=password, database=at.name)
-            connections.push_async_callback(node[name].close)
-        yield lambda token, steps: Restorable.after(databases, node, token, steps)
+@asynccontextmanager
+async def after(host, token, steps):
+    async with started(host) as system:
+        with system.paused("notification"):
+            await actions.prepare(system)
+            world = Restorable(system, await actions.place(system, token))
+            for step in steps:
+                await getattr(world, step)()
+            yield world
 
 
-async def restores(after, token, steps):
+async def state_after(host, token, steps):
+    async with after(host, token, steps) as world:
+        return await world.state()
+
+
+async def restores(host, token, steps):
     """The steps to each state, with each state of the outside world that can follow it."""
-    paths, following = {await (await after(token, ())).state(): ()}, {}
+    paths, following = {await state_after(host, token, ()): ()}, {}
     while unexplored := [state for state in paths if state not in following]:
         for state in unexplored:
             following[state] = set()
             for step in steps:
-                reached = await (await after(token, (*paths[state], step))).state()
+                reached = await state_after(host, token, (*paths[state], step))
                 paths.setdefault(reached, (*paths[state], step))
                 following[state].add(reached)
     found = [(("unplace",), outside) for outside in {state[-1] for state in paths}]
@@ -148,18 +166,18 @@ async def restores(after, token, steps):
         pytest.param("tok_declined", STEPS, 50, id="declined", marks=pytest.mark.long),
     ],
 )
-async def test_the_provider_keeps_the_money_of_confirmed_orders_only(after, token, steps, least):
-    cases, wrong = await restores(after, token, steps), []
+async def test_the_provider_keeps_the_money_of_confirmed_orders_only(system_host, token, steps, least):
+    cases, wrong = await restores(system_host, token, steps), []
     print(len(cases), "pairs of states")
     assert len(cases) >= least
     for (path, outside), late, at_once in product(cases, (False, True), (False, True)):
-        world = await after(token, path)
-        await world.restored(outside, late=late)
-        if not (at_once and await world.reconciled(with_record=True)):
+        async with after(system_host, token, path) as world:
+            await world.restored(outside, late=late)
+            if not (at_once and await world.reconciled(with_record=True)):
+                await world.settle_down()
+                assert await world.reconciled(with_record=at_once)
             await world.settle_down()
-            assert await world.reconciled(with_record=at_once)
-        await world.settle_down()
-        status = await world.status()
-        if status == "pending" or (status == "confirmed") != await world.is_kept():
-            wrong.append(f"{path}, then {outside.entries}, {late=}, {at_once=}: {status}")
+            status = await world.status()
+            if status == "pending" or (status == "confirmed") != await world.is_kept():
+                wrong.append(f"{path}, then {outside.entries}, {late=}, {at_once=}: {status}")
     assert not wrong

@@ -1,59 +1,43 @@
 """The figures in docs/concepts/alternatives.md are those of the services' own contracts, state tables and handlers."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable
-from uuid import UUID
-
 import pytest
-from sqlalchemy import text
 
-from chassis.data.database import Database
 from order.models import TRANSITIONS
-from outside.sagas import DatabaseOf, World, open_databases
 from quicksand.base.checkout import CHECKOUT
+from quicksand.explore import Deliver, GiveUp
 from quicksand.topology.contracts import load
+from shop.actions import cancel, place, prepare
 
 PAGE = (CHECKOUT / "docs" / "concepts" / "alternatives.md").read_text()
-CALLS = text("SELECT causation_id FROM effects WHERE subject = :subject AND (done_at IS NOT NULL OR NOT :done)")
-
-Begin = Callable[[World], Awaitable[None]]
+CALLS = "SELECT causation_id FROM effects WHERE done_at IS NOT NULL"
 
 
-@pytest.fixture(scope="module")
-async def databases(database_of: DatabaseOf) -> AsyncIterator[dict[str, Database]]:
-    async with open_databases(database_of) as databases:
-        yield databases
+async def calls(system):
+    """The event that caused each call to the outside world."""
+    return [row[0] for name in ("payment", "notification") for row in await system.fetch(name, CALLS)]
 
 
-async def calls(world: World, *, done: bool = False) -> list[UUID]:
-    """The event that caused each call to the outside world: those that were made, or all that were asked for."""
-    causes: list[UUID] = []
-    for name in ("payment", "notification"):
-        async with world.databases[name].query("primary") as query:
-            causes += await query.scalars(CALLS, {"subject": world.order_id, "done": done})
-    return causes
+async def paid(system):
+    await place(system, "tok_ok")
 
 
-async def paid(world: World) -> None:
-    await world.place("tok_ok")
+async def declined(system):
+    await place(system, "tok_declined")
 
 
-async def declined(world: World) -> None:
-    await world.place("tok_declined")
+async def unanswered(system):
+    await place(system, "tok_ok")
+    for step in (Deliver("payment", "order.placed #1"), GiveUp("payment", "charge #1")):
+        assert await step.run(system.world)
 
 
-async def unanswered(world: World) -> None:
-    await world.place("tok_ok")
-    await world.deliver(0)
-    await world.give_up(0)
+async def returned(system):
+    order = await place(system, "tok_ok")
+    await system.settle()
+    await cancel(system, order)
 
 
-async def returned(world: World) -> None:
-    await world.place("tok_ok")
-    await world.all_quiet()
-    await world.cancel(0)
-
-
-ENDINGS: dict[str, Begin] = {
+ENDINGS = {
     "paid": paid,
     "the card is declined": declined,
     "the provider times out": unanswered,
@@ -62,32 +46,31 @@ ENDINGS: dict[str, Begin] = {
 
 
 @pytest.mark.parametrize("ending", ENDINGS)
-async def test_messages_of_a_saga(databases: dict[str, Database], ending: str) -> None:
-    world = World(databases)
-    await ENDINGS[ending](world)
-    await world.settle_down()
-    events = {envelope.id for _, envelope in world.delivered}
-    commands = len(await calls(world))
-    line = f"| {ending} | {len(events)} | {len(world.delivered)} | {2 * commands} |"
+async def test_messages_of_a_saga(system, ending):
+    await prepare(system)
+    await ENDINGS[ending](system)
+    await system.settle()
+
+    deliveries, commands = len(system.world.broker.acknowledged), len(await calls(system))
+    line = f"| {ending} | {len(system.events)} | {deliveries} | {2 * commands} |"
     assert line in PAGE.splitlines(), f"the line should be:\n{line}"
 
 
 @pytest.mark.parametrize(("moment", "begin"), [("an order is placed", paid), ("a paid order is cancelled", returned)])
-async def test_what_goes_on_without_the_order_service(
-    databases: dict[str, Database], moment: str, begin: Begin
-) -> None:
+async def test_what_goes_on_without_the_order_service(system, moment, begin):
     """An orchestrator would have sent only the commands that follow from its own last transaction."""
-    world = World(databases)
-    await begin(world)
-    before = len(await calls(world, done=True))
-    world.away = "order"
-    await world.all_quiet()
-    sources = {envelope.id: envelope.source for _, envelope in world.delivered}
-    made = (await calls(world, done=True))[before:]
+    await prepare(system)
+    await begin(system)
+    before = await calls(system)
+
+    with system.paused("order"):
+        await system.settle()
+    sources = {event.id: event.source for event in system.events}
+    made = [cause for cause in await calls(system) if cause not in before]
     commanded = [cause for cause in made if sources[cause] == "order"]
-    world.away = ""
-    await world.settle_down()
-    due = len(await calls(world)) - before
+    await system.settle()
+
+    due = len(await calls(system)) - len(before)
     line = f"| {moment} | {len(made)} of {due} | {len(commanded)} of {due} |"
     assert line in PAGE.splitlines(), f"the line should be:\n{line}"
 

@@ -20,6 +20,7 @@ from quicksand.system.world import World
 from quicksand.verify.own import shown
 
 GROWTH = 4  # of the pauses at the end, so that a timer which sets itself again costs few steps
+MAX_PAUSE = timedelta(days=1)
 MAX_RETRY_ROUNDS = 7  # in a row, which take over an hour; then the work counts as stuck
 LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no column
 
@@ -100,10 +101,10 @@ async def _finish(world: World) -> None:
         retry_rounds = retry_rounds + 1 if retries else 0
         if not times and jobs_may_wait:
             times, jobs_may_wait = [world.clock.now + LAST_PAUSE], False
-        if not times or pause > HORIZON:
+        if not times or world.clock.now > EPOCH + HORIZON:
             break
         world.clock.move_to(max(min(times), world.clock.now + pause))
-        pause *= GROWTH
+        pause = min(pause * GROWTH, MAX_PAUSE)
     invariants.check_progress(world)
     await invariants.check_ended(world)
 

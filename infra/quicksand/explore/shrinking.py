@@ -59,7 +59,7 @@ class Shrinker:
             yield [replace(step, events=event) for event in step.events.split(", ")]
         if isinstance(step, Act):
             for name, values in self._player.workload.actions[step.action].choices.items():
-                if step.values[name] != values[0]:
+                if step.values.get(name, values[0]) != values[0]:
                     yield [Act(step.action, step.saga, **{**step.values, name: values[0]})]
 
     async def _adopt(self, steps: Sequence[AnyStep]) -> bool:

@@ -3,7 +3,6 @@
 from contextlib import AsyncExitStack
 
 from quicksand.base.project import PROJECT
-from quicksand.clients.database import Node
 from quicksand.system.errors import ViolationError
 from quicksand.system.world import World
 from quicksand.verify import project
@@ -35,7 +34,7 @@ def check_progress(world: World) -> None:
 async def check_services(world: World) -> None:
     """The checks in `services/*/checks`, as `verify` runs them. Raises `StackError` if one cannot be run."""
     async with AsyncExitStack() as stack:
-        databases = await _databases(world)
+        databases = await world.databases()
         for connection in databases.values():
             await stack.enter_async_context(connection.transaction(readonly=True))
         for result in await check_own(databases):
@@ -48,18 +47,12 @@ async def pending(world: World) -> int:
     if (count := project.invariants().pending) is None:
         return 0
     with project.running("pending"):
-        return await count(await _databases(world))
+        return await count(await world.databases())
 
 
 async def check_ended(world: World) -> None:
     if count := await pending(world):
         raise ViolationError(f"{PROJECT.a_subject.capitalize()} never ends", [f"pending: {count}"])
-
-
-async def _databases(world: World) -> Node:
-    for instance in world.instances.values():
-        await instance.storage.set_time(world.clock.now)
-    return {name: instance.storage.connection for name, instance in world.instances.items()}
 
 
 def _line(world: World, error: str) -> str:

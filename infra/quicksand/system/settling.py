@@ -36,7 +36,7 @@ async def advance(world: World, span: timedelta) -> None:
     await settle(world)
     while (now := world.clock.now) < start + span:
         retries = (max(at, now + (now - start) * RETRY_SHARE) for at in retry_times(world))
-        runs = (world.ran_at.get(key, now) + max(interval, span / MAX_JOB_RUNS) for key, interval in _jobs(world))
+        runs = _job_times(world, span / MAX_JOB_RUNS)
         world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs])))
         await settle(world)
 
@@ -81,6 +81,14 @@ def _due_jobs(world: World, at: datetime) -> Iterator[Step]:
     return (
         Run(*key) for key, interval in _jobs(world) if key not in world.ran_at or world.ran_at[key] + interval <= at
     )
+
+
+def _job_times(world: World, stride: timedelta) -> Iterator[datetime]:
+    """When each job runs next: after the stride, or on time if a deadline in its service's rows has passed."""
+    for key, interval in _jobs(world):
+        last = world.ran_at.get(key, world.clock.now)
+        is_awaited = any(last < at <= world.clock.now for at in world.row_times[key[0]])
+        yield last + (interval if is_awaited else max(interval, stride))
 
 
 def _jobs(world: World) -> Iterator[tuple[tuple[str, str], timedelta]]:

@@ -19,7 +19,8 @@ def steps(entries: Sequence[Entry]) -> Iterator[str]:
         if waited := duration(entry.at - before):
             yield f"{margin}.. {waited} later .."
         before = entry.at
-        yield f"{number:>3}  {entry.service:<{width}}  {entry.text}{f', {entry.times} times' if entry.times > 1 else ''}"
+        times = f", {entry.times} times" if entry.times > 1 else ""
+        yield f"{number:>3}  {entry.service:<{width}}  {entry.text}{times}"
         yield from (f"{margin}  {note.fact}{note.detail}".partition("\n")[0] for note in entry.notes[:MAX_NOTES])
         if hidden := entry.notes[MAX_NOTES:]:
             yield f"{margin}  and {len(hidden)} more changes"

@@ -12,6 +12,7 @@ from chassis.messaging import Envelope
 from chassis.messaging.publishing.message import Message
 from chassis.runtime import BaseProcessSettings
 from quicksand.base.errors import StackError
+from quicksand.clients.database import Node
 from quicksand.system.broker import Broker
 from quicksand.system.clock import TICK, Clock
 from quicksand.system.errors import ViolationError
@@ -57,6 +58,12 @@ class World:
     async def read(self, service: str) -> None:
         """Catch up with a change of the service's database that no step has made."""
         self._take(service, await self.instances[service].storage.read())
+
+    async def databases(self) -> Node:
+        """A connection to each service's database, at the current time."""
+        for instance in self.instances.values():
+            await instance.storage.set_time(self.clock.now)
+        return {name: instance.storage.connection for name, instance in self.instances.items()}
 
     @asynccontextmanager
     async def step(self, service: str, text: str) -> AsyncIterator[Entry]:

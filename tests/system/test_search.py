@@ -1,0 +1,82 @@
+"""The search, with the shop's services. `make test-explore` runs it at full length."""
+
+from itertools import count
+
+import pytest
+
+from chassis.data import Verdict
+from payment.events import OrderCancelled
+from payment.models import TRANSITIONS
+from quicksand.base.errors import StackError
+from quicksand.explore import Act, Deliver, Redeliver, action, actions, explore, report
+from quicksand.explore.actions import Workload
+from quicksand.explore.history import Player
+from quicksand.explore.search import Search
+from quicksand.explore.shrinking import Shrinker
+from shop.actions import place, prepare
+
+
+async def searched(host, only):
+    search = Search(0, max_histories=1)
+    await search.run(Player(host, Workload({only.name: only}, prepare)))
+    return report.text(search)
+
+
+@pytest.mark.parametrize("histories", [5, pytest.param(30, marks=pytest.mark.slow)])
+async def test_any_interleaving_ends_well(system, histories):
+    await explore(system, histories=histories, seed=histories)
+
+
+async def test_a_failure_is_shrunk_to_its_cause(system_host, monkeypatch):
+    monkeypatch.setitem(TRANSITIONS, ("pending", OrderCancelled), Verdict.PARK)
+    player = Player(system_host, actions.load())
+    found = await player.replay(
+        [
+            Act("place", "#1", card="tok_ok"),
+            Act("place", "#2", card="tok_3ds"),
+            Deliver("payment", "order.placed #1, order.placed #2"),
+            Act("cancel", "#2"),
+            Redeliver("payment", "order.placed #2"),
+        ]
+    )
+    shrunk = await Shrinker(player, found, lambda _: True).shrink()
+    assert [*map(str, shrunk.steps)] == ["Act('place', '#1', card='tok_ok')", "Act('cancel', '#1')"]
+    assert next(report.failure(shrunk)) == "FAILED: order.cancelled.v1 is dead-lettered in payment"
+
+
+async def test_nondeterminism_is_reported_as_such(system_host):
+    calls = count()
+
+    @action()
+    async def differ(system):
+        await place(system, "tok_ok" if next(calls) else "tok_declined")
+        await system.settle()
+
+    said = await searched(system_host, differ)
+    assert said.startswith("FAILED: payment is not deterministic")
+    assert "outcome: ChargeDeclined" in said.partition("Then, in one run:")[2]
+
+
+async def test_a_search_whose_requests_are_all_rejected_does_not_pass(system_host):
+    @action()
+    async def wrong(system):
+        await system.user("ann").post("/orders", {})
+
+    with pytest.raises(StackError, match=r"no action has succeeded \(POST /orders has failed: 422"):
+        await searched(system_host, wrong)
+
+
+@pytest.mark.parametrize(
+    ("options", "sentence"),
+    [
+        ({}, r"must take \(system\)"),
+        ({"slot": "ab"}, "`slot` of book must be a list of literals"),
+        ({"slot": [object()]}, "`slot` of book must be a list of literals"),
+        ({"slot": ["a"], "after": "place"}, "`after` of book must be another function"),
+    ],
+)
+def test_a_wrong_declaration_gets_a_sentence(options, sentence):
+    async def book(system, slot): ...
+
+    with pytest.raises(TypeError, match=sentence):
+        action(**options)(book)
