@@ -20,6 +20,7 @@ jobs:
           - test-conda-all
           - test-scale
           - test-scaffold
+          - test-explore
           - test-faults-all
           - test-upgrade
           - test-first-year

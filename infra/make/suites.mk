@@ -44,6 +44,10 @@ test-scale: dev  # the memory and CPU time of verify and reconcile over a millio
 test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout
 	@$(PY) -m pytest tests/scaffold
 
+.PHONY: test-explore
+test-explore: dev  # explore finds twelve planted bugs, raises no false alarm in 2,000 histories, and replays; its tutorial and benchmark
+	@tests/run explore
+
 .PHONY: test-faults
 test-faults: dev  # the long part of the fault suite: crash points, kills, freezes, random faults (FAULTS_SEED=)
 	@tests/run faults

@@ -17,6 +17,8 @@ MANIFEST = manifest.load()
 
 def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfig: pytest.Config) -> None:
     named = {word for name in MANIFEST.tier("all") for word in MANIFEST.suites[name].command.split()}
+    steps = (step for name in MANIFEST.tier("all") for lane in MANIFEST.suites[name].lanes for step in lane)
+    named |= {word for step in steps for word in step.split()}
     assert {folder for folder in pytestconfig.getini("norecursedirs") if "/" in folder} - named == set()
 
 

@@ -1,0 +1,84 @@
+"""The tutorial, Ctrl-C, and a scaffolded service with its fake."""
+
+import os
+import pty
+import re
+import signal
+import subprocess
+import time
+
+import psutil
+import pytest
+
+from outside.checkout import python, run
+from outside.project import quicksand
+from quicksand.base.checkout import CHECKOUT
+
+PAGE = (CHECKOUT / "docs" / "tutorials" / "explore.md").read_text()
+
+
+@pytest.fixture
+def project(starter):
+    yield starter
+    run(starter, "git", "reset", "--hard")
+    run(starter, "git", "clean", "-dfx", "services", "tests")
+
+
+def blocks(language):
+    return re.findall(rf"^```{language}\n(.*?)^```", PAGE, re.MULTILINE | re.DOTALL)
+
+
+def test_the_tutorial(project):
+    (line, test), [story] = blocks("python"), blocks("text")
+    _, search, regression, again = (command.split()[1:] for command in "".join(blocks("sh")).splitlines())
+    handlers = project / "services" / "booking" / "booking" / "handlers.py"
+    correct = handlers.read_text()
+    assert correct.endswith(line)
+
+    handlers.write_text(correct.replace(line, "        pass\n"))
+    said = quicksand(project, *search, status=1)
+    assert story in said
+    assert test in said
+    (project / "tests" / "test_expiry.py").write_text(test)
+    assert story.splitlines()[0] in quicksand(project, *regression, status=1)
+
+    handlers.write_text(correct)
+    assert "1 passed" in quicksand(project, *regression)
+    assert "TimedOut" in quicksand(project, *again).partition("Never reached")[2]
+
+
+def test_one_saga_test_from_a_cold_start(project):
+    began, cpu = time.monotonic(), sum(os.times()[2:4])
+    assert "1 passed" in python(project, "-m", "pytest", "tests/test_system.py")
+    print(f"{time.monotonic() - began:.1f} s, {sum(os.times()[2:4]) - cpu:.1f} s of CPU time")
+
+
+def test_a_terminal_shows_progress_and_ctrl_c_leaves_no_server(project):
+    terminal, its_end = pty.openpty()
+    command = [".venv/bin/quicksand", "explore", "--seconds", "600"]
+    with subprocess.Popen(
+        command, cwd=project, stdout=subprocess.PIPE, stderr=its_end, start_new_session=True
+    ) as search:
+        os.close(its_end)
+        shown = b""
+        while b" histories, " not in shown:
+            shown += os.read(terminal, 1024)
+        children = psutil.Process(search.pid).children(recursive=True)
+        os.killpg(search.pid, signal.SIGINT)
+        said, _ = search.communicate()
+    os.close(terminal)
+    assert said.startswith(b"INTERRUPTED: no violation in ")
+    assert search.returncode == 2
+    assert children
+    assert psutil.wait_procs(children, timeout=30)[1] == []
+
+
+def test_a_new_service_with_an_effect_has_a_fake(project):
+    events = ("--listens-to", "booking.confirmed", "--emits", "key.issued")
+    quicksand(project, "new-service", "door", *events, "--effect", "locksmith")
+    python(project, "-m", "ruff", "check")
+    search = ("explore", "--seed", "0", "--histories", "15")
+    assert re.search(r"^Key: [2-9] of", quicksand(project, *search), re.MULTILINE)
+
+    (project / "services" / "door" / "door" / "fakes.py").unlink()
+    assert quicksand(project, *search, status=2).startswith("door has called LocksmithClient.send, which has no fake")
