@@ -44,6 +44,19 @@ USER 10001:10001
 WORKDIR /opt/quicksand/loadtest
 CMD ["python", "-m", "quicksand.cli.container"]
 
+# `quicksand explore` runs the services, and a temporary Postgres. Its installation comes first, so that it stays cached.
+FROM runtime AS explore
+RUN --mount=type=secret,id=ca \
+    if [ -s /run/secrets/ca ]; then set -- -o Acquire::https::CAInfo=/run/secrets/ca; fi \
+    && apt-get update -qq "$@" && DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "$@" postgresql \
+    && rm -rf /var/lib/apt/lists/* /var/lib/postgresql/* && useradd --uid 10001 explore
+COPY --from=room /opt /opt
+COPY services /opt/quicksand/services
+COPY infra/postgres/postgresql.conf /opt/quicksand/infra/postgres/
+RUN chmod -R go+rX /opt/quicksand
+ENV PATH=/opt/venv/bin:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
+USER 10001:10001
+
 # `parked` and `outbox` import the services.
 FROM room
 USER root

@@ -119,6 +119,7 @@ def test_a_clone_starts_with_docker_alone(installed, tmp_path):
     try:
         user.types("up", "--wait")
         assert HOLDS in user.types("run", "--rm", "tools", "demo")
+        assert "PASSED" in user.types("run", "--rm", "--build", "explore-sagas", "--histories", "5")
     finally:
         user.types("--profile", "*", "down", "--volumes")
         images.remove_built(f"{NAME}-init")

@@ -33,7 +33,7 @@ def test_the_starters_migrations_fit_its_models(inn):
 
 def test_the_starters_saga_passes_its_tests(inn, monkeypatch):
     monkeypatch.setenv("TEST_STACK", f"{NAME}-saga")
-    assert "2 passed" in quicksand(inn, "test", "tests")
+    assert "3 passed" in quicksand(inn, "test", "tests")
 
 
 def test_a_demo_without_its_function_is_reported_before_a_stack_starts(inn):

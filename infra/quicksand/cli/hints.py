@@ -11,6 +11,7 @@ from quicksand.base.parser import CANNOT, UsageError
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
 BESIDE_CONTAINER = {"up": "docker compose up --wait", "status": "docker compose ps", "logs": "docker compose logs"}
+BESIDE_CONTAINER["explore"] = "docker compose run --rm --build explore-sagas"
 WITH_DOCKER = f"hint: for `quicksand COMMAND`, type `{CONTAINER} COMMAND`, or `docker compose up --wait`, `ps`, `logs`"
 BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets it
 FAILED = (1, CANNOT)

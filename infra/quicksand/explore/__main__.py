@@ -8,15 +8,17 @@ import os
 import secrets
 import signal
 import sys
-from contextlib import nullcontext
+from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
 from quicksand.base.errors import StackError
+from quicksand.cli.hints import BESIDE_CONTAINER
 from quicksand.clients.command import CANNOT, Parser, positive
 from quicksand.explore import actions, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Player
 from quicksand.explore.search import Search
+from quicksand.runtimes.native import postgres
 from quicksand.runtimes.native.temporary import temporary_postgres
 from quicksand.system.host import hosted
 
@@ -36,8 +38,7 @@ def main() -> None:
             print(f"nothing to explore: {actions.PLACE} has no action yet")
             return
         _status("starting the services")
-        address = os.environ.get("TEST_DATABASE_URL")
-        with nullcontext(address) if address else temporary_postgres() as address:
+        with _postgres() as address:
             asyncio.run(_run(search, workload, address))
     except KeyboardInterrupt:
         search.shrunk = search.shrunk or search.found
@@ -47,6 +48,17 @@ def main() -> None:
     _status("")
     print(report.text(search, parser.prog))
     sys.exit(1 if not search.ok else CANNOT if search.interrupted else 0)
+
+
+def _postgres() -> AbstractContextManager[str]:
+    if address := os.environ.get("TEST_DATABASE_URL"):
+        return nullcontext(address)
+    try:
+        postgres.binaries()
+    except StackError as error:
+        alternatives = f"or set TEST_DATABASE_URL, or use {BESIDE_CONTAINER['explore']}"
+        raise StackError(f"{error}, {alternatives}") from None
+    return temporary_postgres()
 
 
 async def _run(search: Search, workload: Workload, address: str) -> None:

@@ -16,7 +16,7 @@ from quicksand.runtimes.swarm import images
 pytestmark = pytest.mark.phase("healthy")
 
 PROXY = "http://127.0.0.1:9"
-SERVICES = [name for name in BUILT if name not in {"postgres", "loadtest", "tools", "stack-jobs"}]
+SERVICES = [name for name in BUILT if name not in {"postgres", "loadtest", "tools", "explore-sagas", "stack-jobs"}]
 CHILDREN = "cat /proc/1/task/1/children"
 
 

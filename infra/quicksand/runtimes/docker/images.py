@@ -19,7 +19,7 @@ TODAY = KIT / "infra" / "offline" / "today.env"  # what differs from OFFLINE
 BUILT = (
     *SERVICES,
     *(one.container for one in SIMULATORS.values() if one.built),
-    *("postgres", "etcd", "loadtest", "tools", ROOM, "stack-jobs"),
+    *("postgres", "etcd", "loadtest", "tools", "explore-sagas", ROOM, "stack-jobs"),
 )
 OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # and the profile that asks for it
 PATIENCE_SECONDS = 8.0

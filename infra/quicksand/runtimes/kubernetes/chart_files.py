@@ -77,6 +77,7 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
         "secrets",
         "localhost",
         "hands",
+        "explore-sagas",
         "etcd",
     }
     return {

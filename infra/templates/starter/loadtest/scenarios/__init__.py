@@ -1,1 +1,1 @@
-"""What the tools play against your services: the load script and the demo."""
+"""What the tools play against your services: the load script, the demo, and the actions of `explore`."""
