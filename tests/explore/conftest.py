@@ -2,13 +2,15 @@ import os
 
 import pytest
 
-from outside.checkout import copied
+from outside.checkout import copied, python
 from outside.project import made
 
 
 @pytest.fixture(scope="session")
 def starter(tmp_path_factory):
-    return made(tmp_path_factory.mktemp("projects") / f"{os.environ.get('TEST_STACK', 'tests')}-explored")
+    project = made(tmp_path_factory.mktemp("projects") / f"{os.environ.get('TEST_STACK', 'tests')}-explored")
+    python(project, "-m", "compileall", "-q", ".quicksand/infra/quicksand", ".quicksand/services/chassis/chassis")
+    return project
 
 
 @pytest.fixture(scope="session")

@@ -1,4 +1,4 @@
-"""The tutorial, Ctrl-C, and a scaffolded service with its fake."""
+"""The tutorial, Ctrl-C, scheduled jobs, and a scaffolded service with its fake."""
 
 import os
 import pty
@@ -15,6 +15,25 @@ from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT
 
 PAGE = (CHECKOUT / "docs" / "tutorials" / "explore.md").read_text()
+CRON = """
+from sqlalchemy import text
+from chassis.cron import Cron
+
+cron = Cron(timezone="Europe/Berlin")
+
+@cron.job("nightly", "0 3 * * *")
+async def mark(due, transaction):
+    await transaction.execute(text("UPDATE bookings SET customer = customer || to_char(now(), ' DD HH24')"))
+
+@cron.job("often", "0 * * * *", missed="all")
+async def idle(due, transaction): ...
+"""
+CRON_TEST = """
+async def test_nights(system):
+    await system.user("ann").post("/bookings", {"slot": "a"})
+    await system.advance(days=2)
+    assert await system.fetch("booking", "SELECT customer FROM bookings") == [("ann 08 02 09 02",)]
+"""
 
 
 @pytest.fixture
@@ -71,6 +90,14 @@ def test_a_terminal_shows_progress_and_ctrl_c_leaves_no_server(project):
     assert search.returncode == 2
     assert children
     assert psutil.wait_procs(children, timeout=30)[1] == []
+
+
+def test_scheduled_jobs_follow_the_virtual_time(project):
+    app = project / "services" / "booking" / "booking" / "app.py"
+    app.write_text(CRON + app.read_text().replace("    timers,", "    timers, cron,"))
+    (project / "tests" / "test_cron.py").write_text(CRON_TEST)
+    assert "1 passed" in python(project, "-m", "pytest", "tests/test_cron.py")
+    assert "PASSED" in quicksand(project, "explore", "--seed", "0", "--histories", "10")
 
 
 def test_a_new_service_with_an_effect_has_a_fake(project):

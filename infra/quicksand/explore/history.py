@@ -86,7 +86,7 @@ async def _prepare(system: System, workload: Workload) -> None:
 async def _finish(world: World) -> None:
     """Let the time pass until nothing is left to do. The checks must hold whenever `verify` would run them."""
     pause, checked, retry_rounds = timedelta(seconds=1), -1, 0
-    jobs_may_wait = any(instance.jobs for instance in world.instances.values())
+    jobs_may_wait = bool(settling.cron_times(world)) or any(instance.jobs for instance in world.instances.values())
     while True:
         world.ran_at.clear()  # each job runs once more
         await settling.settle(world)
@@ -100,7 +100,8 @@ async def _finish(world: World) -> None:
             times += retries
         retry_rounds = retry_rounds + 1 if retries else 0
         if not times and jobs_may_wait:
-            times, jobs_may_wait = [world.clock.now + LAST_PAUSE], False
+            crons = (at for at in settling.cron_times(world) if at < EPOCH + HORIZON)
+            times, jobs_may_wait = [max([world.clock.now + LAST_PAUSE, *crons])], False
         if not times or world.clock.now > EPOCH + HORIZON:
             break
         world.clock.move_to(max(min(times), world.clock.now + pause))

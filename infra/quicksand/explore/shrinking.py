@@ -10,7 +10,7 @@ from quicksand.explore.scheduler import AnyStep
 from quicksand.system.names import SAGA
 from quicksand.system.steps import Deliver
 
-MAX_REPLAYS = 300
+MAX_STEPS = 10_000  # of all replays together
 
 
 class Shrinker:
@@ -19,6 +19,7 @@ class Shrinker:
     def __init__(self, player: Player, history: History, proceed: Callable[[History], bool]) -> None:
         self._player, self._best, self._proceed = player, history, proceed
         self._tried = {_key(history.steps)}
+        self._spent = 0
 
     async def shrink(self) -> History:
         before = None
@@ -63,10 +64,11 @@ class Shrinker:
                     yield [Act(step.action, step.saga, **{**step.values, name: values[0]})]
 
     async def _adopt(self, steps: Sequence[AnyStep]) -> bool:
-        if _key(steps) in self._tried or len(self._tried) > MAX_REPLAYS or not self._proceed(self._best):
+        if _key(steps) in self._tried or self._spent > MAX_STEPS or not self._proceed(self._best):
             return False
         self._tried.add(_key(steps))
         history, wanted = await self._player.replay(steps), self._best.violation
+        self._spent += sum(entry.times for entry in history.entries)
         if same := bool(history.violation and wanted and history.violation.invariant == wanted.invariant):
             self._best = history
         return same

@@ -1,9 +1,10 @@
 """One service in this process. None of its loops runs: each method does one unit of its work."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AsyncExitStack, suppress
 from copy import copy
 from dataclasses import replace
+from functools import partial
 from typing import Any, TypeVar
 
 from starlette.types import ASGIApp
@@ -27,7 +28,7 @@ from quicksand.system.state import OpenEffect
 from quicksand.system.storage import Storage
 
 HANDLER_SECONDS = 20.0  # of real time; a handler's own timeout would make a history depend on the host's load
-MAX_BATCHES = 100  # of a periodic job that keeps saying that there is more to do
+MAX_BATCHES = 100  # of a job, in one step
 
 PartT = TypeVar("PartT", bound=Part)
 
@@ -75,12 +76,10 @@ class Instance:
 
     async def fire_timers(self) -> None:
         for firing in self._firings:
-            await copy(firing).step(self.database)
+            await _drain(partial(copy(firing).step, self.database))
 
     async def run_job(self, name: str) -> None:
-        for _ in range(MAX_BATCHES):
-            if (await self.jobs[name].step() or 0) < 1:
-                return
+        await _drain(self.jobs[name].step)
 
     async def lease(self, effect: OpenEffect) -> Attempt:
         """Begin an attempt at an effect that is due, and the first of its subject."""
@@ -103,6 +102,13 @@ class Instance:
 
     def _all(self, kind: type[PartT]) -> Iterator[PartT]:
         return (part for part in self._parts if isinstance(part, kind))
+
+
+async def _drain(step: Callable[[], Awaitable[float | None]]) -> None:
+    """Repeat a loop's step while it says that there is more to do."""
+    for _ in range(MAX_BATCHES):
+        if (await step() or 0) < 1:
+            return
 
 
 def _of_chassis(part: Part) -> bool:

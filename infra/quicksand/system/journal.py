@@ -52,7 +52,7 @@ def differences(before: State, after: State, tables: Mapping[str, Table], names:
         Note(f"requests {names.label(each.kind, each.subject)}") for each in after.effects if each.seq not in known
     ]
     for timer in after.timers:
-        if timer not in before.timers:
+        if timer not in before.timers and (timer.error or not timer.is_cron):
             label = names.label(timer.kind, timer.aggregate_id)
             work.append(
                 Note(f"timer {label} fails", f": {timer.error}") if timer.error else Note(f"sets timer {label}")

@@ -2,6 +2,7 @@
 
 import re
 from itertools import count
+from uuid import UUID
 
 ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 SAGA = re.compile(r"#\d+")
@@ -23,9 +24,9 @@ class Names:
             self._taken.add(self._names[key])
         return self._names[key]
 
-    def label(self, kind: str, id_: object) -> str:
+    def label(self, kind: str, id_: UUID | None) -> str:
         """An event, an effect or a timer, as steps name it: `thing.created #1`."""
-        return f"{kind.removesuffix('.v1')} {self.of(id_)}"
+        return kind.removesuffix(".v1") + (f" {self.of(id_)}" if id_ and id_.int else "")
 
     def within(self, text: str) -> str:
         """The text, with names in place of the ids that have one."""

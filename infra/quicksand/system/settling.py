@@ -8,7 +8,8 @@ from quicksand.system.errors import ViolationError
 from quicksand.system.steps import Call, Deliver, Fire, LateRequest, LateResponse, Retry, Run, Step, effects
 from quicksand.system.world import World
 
-MAX_STEPS = 200  # for each piece of work that waits when settling begins
+MAX_STEPS = 1000  # of one `settle`
+MAX_STEPS_PER_ITEM = 100  # more, for each piece of work that waits at its start
 MAX_JOB_RUNS = 60  # of one job in one `advance`, besides those at other work's times
 RETRY_SHARE = 0.2  # of the time that has been advanced: the least backoff, so that days take few attempts
 
@@ -16,14 +17,13 @@ RETRY_SHARE = 0.2  # of the time that has been advanced: the least backoff, so t
 async def settle(world: World) -> None:
     """Run all that is due, and all that follows from it. Raises `ViolationError` if that does not end."""
     waiting = len(world.broker.waiting) + sum(len(state.effects) + len(state.timers) for state in world.states.values())
-    began, retried = world.clock.now, dict[str, int]()
-    for _ in range(MAX_STEPS * max(1, waiting)):
-        step = next(_due(world, retried), None) or next(_due_jobs(world, began), None)
-        if step is None:
+    jobs, retried = _due_jobs(world), dict[str, int]()
+    for _ in range(MAX_STEPS + MAX_STEPS_PER_ITEM * waiting):
+        if (step := next(_due(world, retried), None) or next(jobs, None)) is None:
             return
-        before = len(world.states[step.service].parked) if isinstance(step, Retry) else 0
+        before = dict(world.states)
         await step.run(world)
-        if isinstance(step, Retry) and len(world.states[step.service].parked) >= before:
+        if isinstance(step, Retry) and len(world.states[step.service].parked) >= len(before[step.service].parked):
             retried[step.service] = len(world.broker.acknowledged)
     raise ViolationError(
         "The services never come to rest", [f"{each.service} {each.text}" for each in world.journal[-4:]]
@@ -35,9 +35,11 @@ async def advance(world: World, span: timedelta) -> None:
     start = world.clock.now
     await settle(world)
     while (now := world.clock.now) < start + span:
-        retries = (max(at, now + (now - start) * RETRY_SHARE) for at in retry_times(world))
+        soon = now + (now - start) * RETRY_SHARE
+        retries = (max(at, soon) for at in retry_times(world))
+        crons = (at if at > now else soon for at in cron_times(world))
         runs = _job_times(world, span / MAX_JOB_RUNS)
-        world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs])))
+        world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs, *crons])))
         await settle(world)
 
 
@@ -45,10 +47,16 @@ def deadlines(world: World) -> Iterator[datetime]:
     """The future times of timers, of effects' deadlines, and in the rows of services that have periodic jobs."""
     for name in _running(world):
         state = world.states[name]
-        times = [timer.due_at for timer in state.timers if not timer.error]
+        times = [timer.due_at for timer in state.timers if not (timer.error or timer.is_cron)]
         times += [effect.give_up_at for effect in state.effects if effect.give_up_at]
         times += world.row_times[name]
         yield from (at for at in times if at > world.clock.now)
+
+
+def cron_times(world: World) -> list[datetime]:
+    """The next run of each scheduled job."""
+    timers = (timer for name in _running(world) for timer in world.states[name].timers)
+    return [timer.due_at for timer in timers if timer.is_cron and not timer.error]
 
 
 def retry_times(world: World) -> Iterator[datetime]:
@@ -70,17 +78,23 @@ def _due(world: World, retried: dict[str, int]) -> Iterator[Step]:
     for name in running:
         state = world.states[name]
         yield from (
-            Fire(name, world.names.label(each.kind, each.aggregate_id)) for each in state.timers if each.due_at <= now
+            Fire(name, world.names.label(each.kind, each.aggregate_id))
+            for each in state.timers
+            if each.due_at <= now and not each.is_cron
         )
         if state.retry_at and state.retry_at <= now and retried.get(name) != len(world.broker.acknowledged):
             yield Retry(name)
     yield from (LateRequest(*key) for key in world.delayed)
 
 
-def _due_jobs(world: World, at: datetime) -> Iterator[Step]:
-    return (
-        Run(*key) for key, interval in _jobs(world) if key not in world.ran_at or world.ran_at[key] + interval <= at
-    )
+def _due_jobs(world: World) -> Iterator[Step]:
+    """Each job once, so that a frequent one cannot keep the system busy."""
+    for key, interval in _jobs(world):
+        if key not in world.ran_at or world.ran_at[key] + interval <= world.clock.now:
+            yield Run(*key)
+    for name in _running(world):
+        if due := [each for each in world.states[name].timers if each.is_cron and each.due_at <= world.clock.now]:
+            yield Fire(name, due[0].kind)
 
 
 def _job_times(world: World, stride: timedelta) -> Iterator[datetime]:

@@ -69,6 +69,11 @@ class SetTimer:
     due_at: datetime
     error: str | None
 
+    @property
+    def is_cron(self) -> bool:
+        """Whether it is the next run of a scheduled job, which belongs to no row and never ends."""
+        return not self.aggregate_id.int
+
 
 class State(BaseModel):
     published: list[Stored] = []  # since the last reading

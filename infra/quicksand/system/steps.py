@@ -18,6 +18,7 @@ from quicksand.system.clock import EPOCH, TICK
 from quicksand.system.fakes import NetworkFault, unheard
 from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
+from quicksand.system.names import SAGA
 from quicksand.system.state import OpenEffect
 from quicksand.system.world import World
 
@@ -209,6 +210,7 @@ class Fire(Step):
             entry.arrows.append((self.service, self.service, f"timer {fired}"))
             with _injected(self.fault, entry):
                 await world.instances[self.service].fire_timers()
+        entry.is_idle = not entry.notes and not SAGA.search(fired)
         return True
 
 

@@ -114,6 +114,7 @@ class World:
 
     def _take(self, service: str, state: State) -> None:
         instance, self.states[service] = self.instances[service], state
-        self.row_times[service] = sorted(state.times(instance.storage.watched)) if instance.jobs else []
+        has_jobs = instance.jobs or any(timer.is_cron for timer in state.timers)
+        self.row_times[service] = sorted(state.times(instance.storage.watched)) if has_jobs else []
         for row in state.published:
             self.broker.publish(Envelope.parse(Message(service, [row]).body), self.names.label(row.type, row.subject))
