@@ -16,7 +16,7 @@ from quicksand.clients.history import unknown
 from shop.history.client_record import read
 from shop.history.lines import Cancelled, OrderSeen, Placed
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 
 ORDERS = 50  # that are accepted while the instances are as they are
 ASKED = Placed | Cancelled | OrderSeen
@@ -59,7 +59,6 @@ async def test_an_instance_of_a_release_serves_beside_todays(system: System, rel
     await system.verified()
 
 
-@pytest.mark.upgrade
 async def test_every_instance_goes_back_to_a_release_and_forward_twice(system: System, release: Release) -> None:
     async with system.ordering(ORDERS) as load:
         for chassis in (ITS_OWN_CHASSIS, TODAYS_CHASSIS):
