@@ -1,6 +1,6 @@
 """Invariant 10: every published event has reached every subscriber, and no other event has."""
 
-from collections.abc import Mapping, Set
+from collections.abc import Collection, Mapping, Set
 from typing import NamedTuple
 from uuid import UUID
 
@@ -11,6 +11,7 @@ from quicksand.verify.report import Result
 from quicksand.verify.spool import Slice
 
 OLDER = "older than their subscriber"
+ENDED = "of an ended subscription"
 
 
 class Event(NamedTuple):
@@ -52,9 +53,11 @@ class Deliveries:
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
         lost = []
+        listeners: dict[UUID, Collection[str]] = {}
         for publisher, found in events.published.items():
             for event in found:
-                for listener in self._subscribers[publisher].get(event.type, ()):
+                listeners[event.id] = self._subscribers[publisher].get(event.type, ())
+                for listener in listeners[event.id]:
                     if event.id < self._joined[listener]:
                         self.result.counts[OLDER] = self.result.counts.get(OLDER, 0) + 1
                         self.result.loud = True
@@ -65,7 +68,10 @@ class Deliveries:
         self.result.blame_each(lost)
         for service, found in events.received.items():
             strange = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
-            self.result.blame(f"{service} handled an event that was never published for it", strange)
+            # Only a handler writes to the inbox, so an earlier version of the service has consumed these.
+            if ended := {one for one in strange if one.id in listeners and service not in listeners[one.id]}:
+                self.result.counts[ENDED] = self.result.counts.get(ENDED, 0) + len(ended)
+            self.result.blame(f"{service} handled an event that was never published for it", {*strange} - ended)
         self.handled += sum(map(len, events.received.values()))
         self.result.counts["events"] += sum(map(len, events.published.values()))
         self.result.counts["deliveries due"] += sum(map(len, due.values()))
