@@ -7,11 +7,12 @@ import asyncpg
 import pytest
 
 from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
+from outside.waiting import eventually
 from quicksand.base.errors import DeclarationError
 from quicksand.ops.doctor import progress, project, snapshots
 from quicksand.ops.doctor.__main__ import document, lines, status
-from quicksand.ops.doctor.examination import Report
-from quicksand.ops.doctor.findings import Severity, broken, warning
+from quicksand.ops.doctor.examination import Report, arranged
+from quicksand.ops.doctor.findings import Severity, broken, hint, warning
 from quicksand.ops.doctor.requests import Step, outage
 from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, Symptom
 
@@ -60,6 +61,13 @@ def test_an_outage_is_seen_at_any_rate_and_ends_with_the_repair(history):
     assert (seen and seen.current) is current
 
 
+def test_a_hint_follows_the_alerts_and_is_no_cause():
+    past, alert = hint("order", "has republished", "BrokerDataLost"), warning("alert", "it lags", "ReplicaLagHigh")
+    assert arranged([past], [alert]) == [alert, past]
+    symptom = Symptom("requests", "fail", "", suspects={"order"}, runbooks={"BrokerDataLost"})
+    assert symptom.explained([past]).what == "fail; the cause is unknown"
+
+
 def test_only_a_finding_that_can_explain_a_symptom_is_its_cause():
     symptom = Symptom("requests", "fail", "AvailabilityBurning", suspects={"order"}, runbooks=FAILS_REQUESTS)
     unrelated = [
@@ -97,6 +105,16 @@ async def test_effects_are_a_symptom_while_several_wait_and_none_succeeds(connec
     assert await causes_after(100, "done") == []
 
 
+async def test_effects_that_are_overdue_and_were_never_tried_are_a_warning(connect):
+    sql = await connect()
+    await sql.execute(EFFECTS, 5, None)
+    await sql.execute("UPDATE effects SET due_at = now()")
+    assert [each async for each in progress.effects("notification", sql)] == []
+    await sql.execute("UPDATE effects SET due_at = now() - interval '1 minute'")
+    [finding] = [each async for each in progress.effects("notification", sql)]
+    assert "has a backlog, with 5 pending" in finding.what
+
+
 @pytest.mark.parametrize("wrong", ["SELECT 1", {"x": ""}, {"notification": "SELEC"}, {"notification": "SELECT 1"}])
 async def test_a_wrong_declaration_of_symptoms_is_named(connect, monkeypatch, wrong):
     monkeypatch.setattr(project, "PROJECT", SimpleNamespace(module=lambda _: SimpleNamespace(SYMPTOMS=wrong)))
@@ -120,11 +138,11 @@ async def test_an_unprivileged_role_times_a_snapshot_and_names_its_session(conne
     assert finding.severity is Severity.BROKEN
     assert finding.what.startswith(f"session {forgotten.get_server_pid()} (")
     await forgotten.execute("ROLLBACK")
-    assert await seconds() == 0
+    await eventually(seconds, lambda age: age == 0)
 
 
 async def test_a_base_backup_holds_no_snapshot(connect):
     sql, backup = await connect(), await connect()
     await backup.execute("SELECT pg_backup_start('as pgBackRest does', true)")
     await sql.execute(WRITES)
-    assert await sql.fetchval(OLDEST_XMIN) is None
+    await eventually(lambda: sql.fetchval(OLDEST_XMIN), lambda held: held is None)  # autovacuum may hold one briefly

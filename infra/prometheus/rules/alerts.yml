@@ -284,7 +284,7 @@ groups:
         for: 30s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}"
+          summary: "{{ $labels.service }} needs more than two attempts per successful {{ $labels.kind }}"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RetryAmplification"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: DependencyRateLimited

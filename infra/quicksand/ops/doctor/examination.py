@@ -162,12 +162,12 @@ def _unseen(patient: Patient) -> Iterator[str]:
 
 def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
     """Worst first, each once, and only those alerts that say something new."""
-    named = {finding.runbook for finding in found if finding.where != "machine"}
+    named = {finding.runbook for finding in found if not finding.hint}
     for cause, misleading in INSTEAD:
         if cause in named:
             found = [replace(one, runbook=cause) if one.runbook == misleading else one for one in found]
     news = [alert for alert in alerts if alert.runbook not in named]
-    return sorted(dict.fromkeys([*found, *news]), key=lambda finding: list(Severity).index(finding.severity))
+    return sorted(dict.fromkeys([*found, *news]), key=lambda one: (list(Severity).index(one.severity), one.hint))
 
 
 async def _databases(

@@ -16,6 +16,7 @@ class Finding:
     """`where` is a component, a service, `machine`, or what a symptom affects.
 
     `runbook` is the name of a page in docs/runbooks, or empty. `service` is set if `where` may be only an address.
+    A `hint` is unspecific, or about the past: it is listed last, and is never named as a cause.
     """
 
     severity: Severity
@@ -23,10 +24,15 @@ class Finding:
     what: str
     runbook: str = ""
     service: str = field(default="", compare=False)
+    hint: bool = field(default=False, compare=False)
 
 
 def broken(where: str, what: str, runbook: str) -> Finding:
     return Finding(Severity.BROKEN, where, what, runbook)
+
+
+def hint(where: str, what: str, runbook: str = "") -> Finding:
+    return Finding(Severity.WARNING, where, what, runbook, hint=True)
 
 
 def warning(where: str, what: str, runbook: str = "") -> Finding:

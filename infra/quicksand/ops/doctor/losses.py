@@ -7,7 +7,7 @@ from uuid import UUID
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import Node
-from quicksand.ops.doctor.findings import Finding, broken, warning
+from quicksand.ops.doctor.findings import Finding, broken, hint, warning
 
 RUNBOOK = "BrokerDataLost"
 # The relay's state (chassis.messaging.publishing.recovery). A finished recovery is reported for an hour after the loss.
@@ -40,7 +40,7 @@ async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tup
                 "is republishing its outbox, newest first" if recovery["active"] else "has republished its outbox"
             )
             what = f"noticed at {_shown(recovery['lost_at'])} that the broker had lost its data, and {progress}"
-            found.append(warning(publisher, what, RUNBOOK))
+            found.append((warning if recovery["active"] else hint)(publisher, what, RUNBOOK))
         if subjects and not (recovery and recovery["active"]):
             found += await _missing(node, publisher, list(subjects), empty)
     return found

@@ -33,7 +33,7 @@ EFFECTS = """
                max(created_at) AS newest, mode() WITHIN GROUP (ORDER BY outcome) AS error
         FROM effects
         WHERE open AND created_at < now() - make_interval(secs => $1) AND (outcome IS NOT NULL OR due_at < now())
-        GROUP BY kind HAVING count(outcome) > 0
+        GROUP BY kind HAVING count(outcome) > 0 OR min(due_at) < now() - make_interval(secs => $1)
     )
     SELECT *, EXISTS (
         SELECT FROM (SELECT kind, done_at, outcome FROM effects ORDER BY id DESC LIMIT 10000) AS recent
@@ -67,10 +67,13 @@ async def outbox(service: str, connection: Connection) -> AsyncIterator[Symptom 
 
 
 async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
-    """A symptom for each kind that keeps failing. Single failures, or some among successes, are only a warning."""
+    """A symptom for each kind that keeps failing. A backlog, or failures among successes, are only a warning."""
     for row in await connection.fetch(EFFECTS, LATE_SECONDS):
         what = f"the effect '{row['kind']}' keeps failing"
         waiting = f"{row['effects']} pending for up to {row['seconds']:.0f} s"
+        if row["error"] is None:
+            yield warning(service, f"the effect '{row['kind']}' has a backlog, with {waiting}", "EffectsStalled")
+            continue
         error = row["error"].partition("\n")[0]
         if row["effects"] >= MIN_EFFECTS and not row["others_succeed"]:
             yield Symptom(service, f"{what}, with {waiting}", "EffectsStalled", error)

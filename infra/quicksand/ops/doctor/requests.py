@@ -104,7 +104,7 @@ def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
             unknown = f"{what} until {seen.age_seconds:.0f} s ago, and too few have come since to show a recovery"
             found[service] = warning("requests", unknown, RUNBOOK)
         elif service in backed_up:
-            suspects, runbooks = {*SERVICES, *SIMULATORS}, FAILS_REQUESTS | STOPS_EVENTS
+            suspects, runbooks = {*SERVICES, *SIMULATORS}, FAILS_REQUESTS | STOPS_EVENTS | {"DependencyRateLimited"}
             found[service] = Symptom("requests", what, RUNBOOK, suspects=suspects, runbooks=runbooks)
         else:
             found[service] = Symptom("requests", what, RUNBOOK, suspects={service}, runbooks=FAILS_REQUESTS)

@@ -8,12 +8,13 @@ from typing import NamedTuple
 
 from quicksand.base.simulators import SIMULATORS
 from quicksand.clients.prometheus import Prometheus
-from quicksand.ops.doctor.findings import Finding, broken, warning
+from quicksand.ops.doctor.findings import Finding, broken, hint, warning
 
 NEEDED = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
 SNAPSHOT_AGE = "max by (service) (database_snapshot_age_seconds)"
+PROBLEMS = 'log_problems_total{job="services",event!="other"}'
 # A counter that is new has no increase yet: all of its value is recent.
-RECENT = '(log_problems_total{job="services"} unless log_problems_total offset 2m) or increase(log_problems_total[2m])'
+RECENT = f"({PROBLEMS} unless {PROBLEMS} offset 2m) or increase({PROBLEMS}[2m])"
 # Only once the alert fires: until then it may be a rolling update.
 DIFFERING = 'setting_value and on (service, setting) ALERTS{alertname="SettingsDiffer",alertstate="firing"}'
 
@@ -39,6 +40,9 @@ def _open_breaker(selector: str, runbook: str) -> Sign:
     query = (
         f'max by (service, dependency) (circuit_breaker_state{{state!="closed",{selector}}}) > 0'
         " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0"
+        # With few calls a breaker stays half-open for long after the repair, while its probes succeed.
+        ' unless (max by (service, dependency) (max_over_time(circuit_breaker_state{state="open"}[20s])) == 0'
+        ' and sum by (service, dependency) (rate(guarded_calls_total{result="ok"}[30s])) > 0)'
     )
     return Sign(broken, query, "{service}", "{dependency} fails or is too slow: its circuit breaker is open", runbook)
 
@@ -76,6 +80,13 @@ OUR_SERVERS_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backu
 UNSEEN_ON_OWN_SERVERS = (_silent("services", "edge"), WAITING, NO_INSTANCE)
 # Causes before their consequences.
 SIGNS = (
+    Sign(
+        warning,
+        "max by (instance) (patroni_primary == 1 and changes(patroni_primary[30s]) > 0)",
+        "{instance}",
+        "has just become the primary",
+        "NoPrimary",
+    ),
     Sign(
         broken,
         "max by (service, index, statement) (database_index_missing) > 0",
@@ -116,17 +127,31 @@ SIGNS = (
     ),
     Sign(
         warning,
-        'sum by (service, reason) (increase(http_requests_refused_total{reason!="rate"}[30s])) > 0',
-        "{service}",
-        "sheds load ({reason})",
-        "LoadShed",
-    ),
-    Sign(
-        warning,
         'count by (service, check) (health_check_passing{needed="no"} == 0)',
         "{service}",
         "its health check '{check}' fails in {value:.0f} of its instances, which are degraded",
         "BrokerConnectionDown",
+    ),
+    Sign(
+        warning,
+        'max by (service, instance) (changes(process_start_time_seconds{job="services"}[30s])) > 0',
+        "{instance}",
+        "has just restarted",
+        "TargetDown",
+    ),
+    Sign(
+        warning,
+        "sum by (service, dependency) (rate(effect_rate_limited_total[40s])) > 0",
+        "{service}",
+        "is rate-limited by {dependency}",
+        "DependencyRateLimited",
+    ),
+    Sign(
+        warning,
+        'sum by (service, reason) (increase(http_requests_refused_total{reason!="rate"}[30s])) > 0',
+        "{service}",
+        "sheds load ({reason})",
+        "LoadShed",
     ),
     Sign(
         warning,
@@ -136,14 +161,14 @@ SIGNS = (
         "ParkedMessages",
     ),
     Sign(
-        warning,
+        hint,
         f"topk by (service) (1, sum by (service, event, error) ({RECENT}) >= 1)",
         "{service}",
         "most often in the last two minutes of its log ({value:.0f}): '{event}' {error}",
     ),
 )
 PRESSURE = Sign(
-    warning,
+    hint,
     'max by (resource) (avg_over_time(machine_pressure_ratio{job="services"}[30s])) > 0.5',
     "machine",
     "is short of {resource}: {value:.0%} of the time some process has to wait",
@@ -174,15 +199,19 @@ def differing_settings(prometheus: Prometheus) -> list[Finding]:
 
 
 def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[Finding]:
-    """One for each name that fires, pages first."""
+    """One for each name that fires. Pages come first, and the SLOs' alerts last: they name no cause."""
     firing = [alert for alert in prometheus.alerts() if alert["state"] == "firing"]
     firing = [alert for alert in firing if alert["labels"].get("job") not in without_jobs]
-    firing.sort(key=lambda alert: (alert["labels"].get("severity") != "page", alert["labels"]["alertname"]))
+    firing.sort(key=lambda alert: _rank(alert["labels"]))
     found: dict[str, Finding] = {}
     for alert in firing:
         name = alert["labels"]["alertname"]
         found.setdefault(name, warning("alert", alert["annotations"].get("summary", name), name))
     return list(found.values())
+
+
+def _rank(labels: dict[str, str]) -> tuple[bool, bool, str]:
+    return labels["alertname"].endswith("Burning"), labels.get("severity") != "page", labels["alertname"]
 
 
 def by_service(prometheus: Prometheus, query: str) -> dict[str, int]:

@@ -59,7 +59,7 @@ class Symptom:
         return broken(self.where, f"{self.what}; the cause is unknown", self.runbook)
 
     def _may_follow_from(self, finding: Finding) -> bool:
-        if finding.runbook not in self.runbooks:
+        if finding.hint or finding.runbook not in self.runbooks:
             return False
         if finding.where == "alert":  # the others outlast their fault, and have a finding while it lasts
             return finding.runbook in ONLY_ALERTS

@@ -209,9 +209,8 @@ groups:
       kind) (rate(effect_calls_total{namespace="${NAMESPACE}",result="done"}[1m])) > 2
     for: 30s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: '{{ $labels.service }} needs {{ $value | humanize }} attempts per successful {{ $labels.kind }}',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url
-        }}/d/resilience'}
+    annotations: {summary: '{{ $labels.service }} needs more than two attempts per successful {{ $labels.kind }}', runbook_url: '{{
+        $externalURL }}/user/runbooks.html#RetryAmplification', dashboard_url: '{{ $externalLabels.grafana_url }}/d/resilience'}
   - alert: DependencyRateLimited
     expr: sum by (service, dependency) (rate(effect_rate_limited_total{namespace="${NAMESPACE}"}[40s])) > 0
     for: 45s
