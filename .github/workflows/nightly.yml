@@ -28,7 +28,9 @@ jobs:
           - test-front
           - test-room-drills
           - test-room-parts
-          - test-dashboards
+          - test-campaign-1
+          - test-campaign-2
+          - test-campaign-3
           - test-oncall
           - test-restore
           - test-managed

@@ -77,16 +77,32 @@ test-room:  # the control room in a browser: payment, the broker and the Postgre
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
 
 .PHONY: test-room-drills
-test-room-drills:  # every drill that the control room offers, once
+test-room-drills:  # the control room's buttons: one drill for each kind of fault
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_drill
 
 .PHONY: test-room-parts
 test-room-parts:  # every action of the control room on a single component
 	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room_drills.py -k test_a_part
 
+.PHONY: test-campaign
+test-campaign:  # each drill once, recorded: symptom, alerts, recovery, doctor, dashboards, control room, invariants (DRILLS=, RECORDING=)
+	@infra/native/bootstrap browser && $(PY) -m pytest -s tests/campaign
+
+.PHONY: test-campaign-1
+test-campaign-1:  # the first third of test-campaign
+	@infra/native/bootstrap browser && PART=1/3 $(PY) -m pytest -s tests/campaign
+
+.PHONY: test-campaign-2
+test-campaign-2:  # the second third of test-campaign
+	@infra/native/bootstrap browser && PART=2/3 $(PY) -m pytest -s tests/campaign
+
+.PHONY: test-campaign-3
+test-campaign-3:  # the last third of test-campaign
+	@infra/native/bootstrap browser && PART=3/3 $(PY) -m pytest -s tests/campaign
+
 .PHONY: test-dashboards
-test-dashboards: dev  # on a stack of its own: no panel is empty after the short drills, and in each drill the overview shows what clients saw
-	@$(PY) -m pytest tests/panels
+test-dashboards:  # test-campaign, with only its tests of the dashboards
+	@infra/native/bootstrap browser && $(PY) -m pytest -s tests/campaign/test_dashboards.py
 
 .PHONY: test-oncall
 test-oncall: dev  # incidents on a stack of its own: an alert and doctor name each, and its runbook repairs it

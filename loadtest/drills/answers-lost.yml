@@ -11,6 +11,5 @@ symptom:
   panel: Effect attempts
 alerts: [RetryAmplification]
 recovery: 45
-measured: 1.9
 holds: The charge is retried with the same idempotency key, and the provider returns the stored result.
 without: The customer would pay twice, or pay for an order that counts as unpaid.

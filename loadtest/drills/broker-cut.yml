@@ -1,3 +1,2 @@
 # Amends infra/quicksand/drill/drills/broker-cut.yml.
 alerts: [OutboxStalled, BrokerConnectionDown, QueueWithoutConsumer]
-measured: 2.9

@@ -8,6 +8,5 @@ symptom:
   panel: Compensations
 alerts: [CompensationRatioHigh]
 recovery: 60
-measured: 3.8
 holds: The order is cancelled, and its units are back in stock. Each step has a compensating transaction.
 without: Units would stay reserved for unpaid orders.

@@ -9,7 +9,6 @@ symptom:
   panel: Oldest pending effect
 alerts: [EffectsStalled]
 recovery: 30
-measured: 0.6
 stand_in: true
 holds: An email is a row in the notification service's database, and is retried with exponential backoff.
 without: The email would be dropped, or retried so often that the server blocks the sender.

@@ -8,7 +8,6 @@ symptom:
   panel: Queue depth
 alerts: [TargetDown or InstanceGone, BackendWithoutServer, QueueWithoutConsumer]
 recovery: 30
-measured: 0.7
 stand_in: true
 short: true
 holds: >-

@@ -8,7 +8,6 @@ symptom:
   panel: Event latency
 alerts: [MessageAgeHigh]
 recovery: 30
-measured: 0.8
 stand_in: true
 holds: Its events wait in its own queues. Orders are paid meanwhile, and their emails are sent later.
 without: Services that call it directly would wait for it.

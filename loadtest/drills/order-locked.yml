@@ -9,7 +9,6 @@ symptom:
   panel: Orders in flight
 alerts: [SagaStuck]
 recovery: 60
-measured: 1.7
 holds: >-
   A consumer waits at most 250 ms for the row, and retries the event later. The sweeper skips locked rows.
   So only this order waits.

@@ -2,5 +2,4 @@
 roles: {subscriber: notification}
 alerts: [PartitionWithoutHolder, PartitionSkew]
 recovery: 30
-measured: 0.6
 stand_in: true

@@ -8,7 +8,6 @@ symptom:
   query: sum(rate(http_requests_refused_total{reason!="rate"}[1m])) > 0
   panel: Shed requests
 alerts: [QueueWithoutConsumer, LoadShed, AvailabilityBurning (lab)]
-measured: 7
 holds: >-
   Orders are accepted as long as they can still be paid in time. Then new ones are shed with 503, except for a few
   probes that detect the recovery.

@@ -2,7 +2,6 @@
 question: Is a card charged twice when a process dies in the middle of its work?
 button: Kill payment
 seen: Orders wait in front of payment. When it runs again, each is charged once.
-measured: 11.5
 short: true
 holds: >-
   An event is acknowledged after its transaction, and is redelivered otherwise. The inbox drops duplicate events, and

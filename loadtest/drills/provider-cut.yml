@@ -7,7 +7,6 @@ symptom:
   panel: Circuit breakers
 alerts: [CircuitBreakerOpen, RetryAmplification]
 recovery: 30
-measured: 3.3
 holds: >-
   The outcome is unknown, so the charge is retried with the same idempotency key. After its deadline it is voided, and
   the void is retried until the provider accepts it.

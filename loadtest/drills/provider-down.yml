@@ -9,7 +9,6 @@ symptom:
   panel: Circuit breakers
 alerts: [CircuitBreakerOpen, EffectsStalled]
 recovery: 30
-measured: 1.7
 short: true
 holds: >-
   A charge is a row in the payment service's database. It is retried until it succeeds or reaches its deadline. The open

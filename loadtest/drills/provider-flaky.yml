@@ -9,7 +9,6 @@ symptom:
   panel: Retry amplification
 alerts: [RetryAmplification]
 recovery: 30
-measured: 0.3
 holds: >-
   The charge is retried with the same idempotency key and exponential backoff. The breaker opens when too many calls
   fail.

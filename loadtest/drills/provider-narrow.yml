@@ -10,7 +10,6 @@ symptom:
   panel: Bulkhead utilisation
 alerts: [BulkheadSaturated, SagasInTimeBurning (lab)]
 recovery: 60
-measured: 15.8
 holds: >-
   Charges without a free slot wait in the database, and start as soon as others end. The provider never gets more
   concurrent calls than the limit.

@@ -7,7 +7,6 @@ symptom:
   panel: Circuit breakers
 alerts: [CircuitBreakerOpen]
 recovery: 30
-measured: 4.4
 holds: >-
   A call that needs most of its timeout counts as a failure. So the breaker opens before slow calls take all bulkhead
   slots.

@@ -1,5 +1,4 @@
 # Amends infra/quicksand/drill/drills/redis-frozen.yml.
-measured: 0.1
 switch:
   service: order
   setting: QS_REDIS_TIMEOUT_SECONDS

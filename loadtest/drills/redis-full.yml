@@ -1,3 +1,2 @@
 # Amends infra/quicksand/drill/drills/redis-full.yml.
 alerts: [RedisEvictions, CacheHitRatioLow]
-measured: 0.5

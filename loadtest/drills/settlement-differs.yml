@@ -25,7 +25,6 @@ symptom:
   panel: Settlement
 alerts: [SettlementDiffers]
 recovery: 30
-measured: 0.5
 stand_in: true
 holds: Each night a job compares all payments of the day with the provider's ledger, and names those that differ.
 without: The difference would go undetected, because each event was handled correctly.

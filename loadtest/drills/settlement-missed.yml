@@ -22,7 +22,6 @@ symptom:
   panel: Settlement
 alerts: [SettlementMissed]
 recovery: 30
-measured: 0.1
 stand_in: true
 holds: The service exports how long a day has been overdue. After the repair it settles all missed days.
 without: The day would stay unsettled, without an alert.

@@ -5,4 +5,3 @@ symptom:
     > 0.3
   panel: Server-side latency
 alerts: [OrdersLatencyBurning (lab)]
-measured: 0.4

@@ -21,13 +21,13 @@ import yaml
 from oncall.incidents import INCIDENTS
 from outside import promql, rules
 from quicksand.base.services import SERVICES
-from quicksand.drill import expectations, files, pictures
+from quicksand.drill import files, pictures, published, results
 from quicksand.drill.__main__ import main
 from quicksand.drill.chaos import OTHERS, kinds, schedule
 from quicksand.drill.declared import Drill, chosen, drills
-from quicksand.drill.expectations import Course, check_completion, check_minimum
 from quicksand.drill.faults import named
 from quicksand.drill.recovery import longest_pause
+from quicksand.drill.results import Result, check_completion, check_minimum
 from quicksand.drill.running import gates
 from quicksand.load.results import ACCEPTED, OFFERED
 from quicksand.load.runs import RUNS, alone
@@ -52,8 +52,9 @@ NOT_FIRED = {
     "TimersOverdue",  # the shop has no timers; tests/scaffold/test_timers.py lets one fail
     "TokenIssuerDown",  # the default stack has no issuer
 }
+PASSED = {"started_at": 0, "symptom": 4.0, "alerts": 50.0, "resolved": 60.0, "recovery": 3.0}
 FIRED_BY_TESTS = {
-    "InvariantViolated",  # tests/panels: no drill may break an invariant
+    "InvariantViolated",  # tests/campaign: no drill may break an invariant
     *(incident.alert for incident in INCIDENTS),  # tests/oncall: what nobody expects from the list of drills
 }
 Call = Callable[..., tuple[object, str]]
@@ -99,23 +100,22 @@ def alerts() -> list[dict[str, Any]]:
     ("seen", "sentence"),
     [
         ({"symptom": inf}, "its symptom is seen: never"),
-        ({"alerts": inf, "silent": ["EffectsStalled"]}, "its alerts fire (EffectsStalled): never"),
-        ({"ended": inf}, "its alerts end: never"),
-        ({"recovered": 30.1}, "the system recovers: after 30.1 s"),
+        ({"alerts": inf, "missing_alerts": ["EffectsStalled"]}, "its alerts fire (EffectsStalled): never"),
+        ({"resolved": inf}, "its alerts end: never"),
+        ({"recovery": 30.1}, "the system recovers: after 30.1 s"),
     ],
 )
 def test_each_expectation_that_is_not_met_fails_the_drill(seen: dict[str, object], sentence: str) -> None:
-    good = {"symptom": 4.0, "alerts": 50.0, "silent": [], "ended": 60.0, "recovered": 3.0}
-    checks = {words: judged(**(good | more)) for words, more in (("good", {}), ("bad", seen))}
+    checks = {words: judged(**(PASSED | more)) for words, more in (("good", {}), ("bad", seen))}
     assert checks == {"good": ("passed", []), "bad": ("failed", [f"provider-down: {sentence}"])}
 
 
 def judged(**seen: object) -> tuple[str, list[str]]:
     """The verdict on a run beside which this was seen, and what failed."""
-    course = Course(drills()["provider-down"], **seen)  # type: ignore[arg-type]  # the cases' own
+    checks = Result(**seen).checks(drills()["provider-down"])
     calm = {"generator": {"dropped": 0}, "requests": 1, OFFERED: 1, "alerts": [], "faults": [], "lost_reads": 0}
     calm |= {ACCEPTED: 1, "outcomes": {"confirmed": 1}}
-    rest = {"errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in course.checks]}
+    rest = {"errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in checks]}
     verdict = judge(gates(), calm | rest, {"invariants": []})
     return verdict.outcome, [f"{check.name}: {check.found}" for check in verdict.checks if not check.ok]
 
@@ -213,8 +213,8 @@ def test_a_drill_on_a_stack_names_what_was_not_seen(
 ) -> None:
     fault = {"simulator": "provider", "faults": {"latency_ms": 1}}
     declare(tmp_path, monkeypatch, fault=fault, alerts=["RelayHung"], recovery=0.001)
-    monkeypatch.setattr(expectations, "SYMPTOM_SECONDS", 1.0)
-    monkeypatch.setattr(expectations, "ALERT_SECONDS", 1.0)
+    monkeypatch.setattr(results, "SYMPTOM_SECONDS", 1.0)
+    monkeypatch.setattr(results, "ALERT_SECONDS", 1.0)
 
     status, said = drill("run", NAME, "--stack", stack.name, "--rate", "5", "--id", NAME)
 
@@ -343,4 +343,21 @@ def test_the_share_of_completed_sagas_is_judged(good, bad, ok):
 @pytest.mark.parametrize(("values", "ok"), [([0.8], True), ([0.9, 0.7], False), ([], False), ([float("nan")], False)])
 def test_a_minimum_is_judged(values, ok):
     check = check_minimum("x", drills()["provider-limited"].minimum, values)
-    assert all(each.ok for each in Course(drills()["provider-limited"], 1, 1, [], 1, 1, [check]).checks) is ok
+    result = Result(**PASSED, service_levels=[check])
+    assert all(each.ok for each in result.checks(drills()["provider-limited"])) is ok
+
+
+def test_only_passed_drills_of_a_verified_run_are_published(tmp_path, monkeypatch):
+    monkeypatch.setattr(published, "FILE", tmp_path / "published.json")
+    monkeypatch.setattr(published, "describe", str)
+    results.write(tmp_path, {"redis-gone": Result(**PASSED), "broker-gone": Result(started_at=0)})
+    assert results.read(tmp_path)["broker-gone"].recovery == inf
+
+    (tmp_path / "verify.json").write_text('{"invariants": [{"findings": ["a lost order"]}]}')
+    with pytest.raises(StackError, match="verify did not pass"):
+        published.update(tmp_path)
+    (tmp_path / "verify.json").write_text('{"invariants": [{"findings": []}]}')
+    assert published.update(tmp_path) == ["broker-gone"]
+    results.write(tmp_path, {"redis-full": Result(**PASSED | {"recovery": 7.04})})
+    assert published.update(tmp_path) == []
+    assert {name: one.recovery for name, one in published.read().items()} == {"redis-full": 7, "redis-gone": 3}

@@ -1,13 +1,17 @@
 """The control room as a person uses it, whichever way its stack runs."""
 
+import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Self
 
 from front.chromium import Page
+from quicksand.runtimes.native import Stack
 
 DESK = (1440, 900)
+MB = 1e6
+MOST_SERVER_MB = 100
 DRILL_SECONDS = 420.0  # on a busy machine an alert takes minutes, and so does the wait for orders as fast as usual
 SENTENCE = "(document.getElementById('now')?.innerText ?? '')"
 # A sentence may be there for a moment only.
@@ -54,6 +58,25 @@ class Room:
         except AssertionError:  # Chromium gives up its requests when any container of the machine gets a network
             await self.page.open(self.url)
         await self.page.until("document.querySelector('#breaking [data-drill]')", DRILL_SECONDS)
+
+    async def without_animation(self) -> None:
+        """Without a graphics card, moving dots take a third of a core from the stack."""
+        reduced = {"name": "prefers-reduced-motion", "value": "reduce"}
+        await self.page.tell("Emulation.setEmulatedMedia", features=[reduced])
+
+    async def sizes(self, stack: Stack) -> dict[str, float]:
+        """The memory of the server and of the page, after a garbage collection."""
+        await self.page.tell("Network.disable")  # the browser would keep the whole stream for us
+        await self.page.tell("Performance.enable")
+        await self.page.tell("HeapProfiler.collectGarbage")
+        page = {each["name"]: each["value"] for each in (await self.page.tell("Performance.getMetrics"))["metrics"]}
+        memory, _ = await asyncio.to_thread(stack.footprint)
+        return {
+            "server MB": memory["room"] / MB,
+            "page MB": page["JSHeapUsedSize"] / MB,
+            "elements": page["Nodes"],
+            "listeners": page["JSEventListeners"],
+        }
 
     async def says(self, pattern: str) -> None:
         """Wait until the sentence on top is like this."""

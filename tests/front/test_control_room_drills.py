@@ -1,20 +1,21 @@
-"""Every drill that the control room offers, and everything that it can do to a single part, once."""
+"""The control room's buttons: one drill for each kind of fault, and every action on a single component."""
 
 import pytest
 
 from front.room import Room
 from quicksand.drill.declared import drills
-from quicksand.drill.offers import harms
+from quicksand.drill.offers import component_faults
 
 pytestmark = pytest.mark.long
 
 OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/swarm has these faults
+NATIVE = {name: drill for name, drill in drills().items() if name not in OF_SWARM}  # tests/campaign runs them all
+ONE_OF_EACH_KIND = sorted({type(drill.fault): name for name, drill in NATIVE.items()}.values())
 
 
 @pytest.fixture(autouse=True)
 async def still(room: Room) -> None:
-    """Without a graphics card, moving dots take a third of a core from the stack."""
-    await room.page.tell("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
+    await room.without_animation()
 
 
 async def why_not(room: Room, name: str) -> str:
@@ -28,19 +29,23 @@ async def test_a_drill_for_three_machines_says_so(room: Room, name: str) -> None
     assert "quicksand swarm up" in await why_not(room, name)
 
 
-@pytest.mark.parametrize("name", [name for name in drills() if name not in OF_SWARM])
+async def test_a_drill_for_one_host_has_an_enabled_button(room: Room) -> None:
+    buttons = "[...document.querySelectorAll('#breaking [data-drill]:enabled')].map((one) => one.dataset.drill)"
+    assert set(await room.page.run(buttons)) == set(NATIVE)
+
+
+@pytest.mark.parametrize("name", ONE_OF_EACH_KIND)
 async def test_a_drill_shows_its_symptom_and_ends_well(room: Room, name: str) -> None:
-    assert not await why_not(room, name)
     await room.play(name)
     await room.step("Symptom: ")
     await room.repair()
     await room.ends_well()
 
 
-@pytest.mark.parametrize("name", harms())
+@pytest.mark.parametrize("name", component_faults())
 async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> None:
     assert not await why_not(room, name)
-    part, fault = harms()[name]
+    part, fault = component_faults()[name]
     await room.harm(part, fault.action, one="-one-" in name)
     if fault.lasts:
         await room.has_said("is down|hangs")

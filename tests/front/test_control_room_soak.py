@@ -10,7 +10,7 @@ from statistics import median
 
 import pytest
 
-from front.room import DRILL_SECONDS, Room
+from front.room import DRILL_SECONDS, MOST_SERVER_MB, Room
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import Prometheus
@@ -22,22 +22,8 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(SECONDS + 1800)]
 
 RATE = int(os.environ.get("SOAK_RATE", "20"))
 LOOKS = 12
-MB = 1e6
 # From the second quarter to the last: in the first, caches fill.
 MOST_GROWTH = {"server MB": 3.0, "page MB": 1.0, "elements": 300, "listeners": 30}
-MOST_SERVER_MB = 100
-
-
-async def sizes(room: Room, stack: Stack) -> dict[str, float]:
-    await room.page.tell("HeapProfiler.collectGarbage")
-    page = {each["name"]: each["value"] for each in (await room.page.tell("Performance.getMetrics"))["metrics"]}
-    memory, _ = await asyncio.to_thread(stack.footprint)
-    return {
-        "server MB": memory["room"] / MB,
-        "page MB": page["JSHeapUsedSize"] / MB,
-        "elements": page["Nodes"],
-        "listeners": page["JSEventListeners"],
-    }
 
 
 async def accepted(room: Room) -> int:
@@ -49,7 +35,7 @@ async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
     began, orders, cpu, seen = time.monotonic(), await accepted(room), stack.cpu_seconds(), []
     for look in range(1, LOOKS + 1):
         await asyncio.sleep(began + look * SECONDS / LOOKS - time.monotonic())
-        seen.append(await sizes(room, stack))
+        seen.append(await room.sizes(stack))
         figures = ", ".join(f"{size:.1f} {what}" for what, size in seen[-1].items())
         print(f"{time.monotonic() - began:5.0f} s, {await accepted(room) - orders:7,} orders: {figures}", flush=True)
     used = {name: seconds - cpu[name] for name, seconds in stack.cpu_seconds().items()}
@@ -65,8 +51,6 @@ def fired(prometheus: Prometheus, since: float) -> set[str]:
 
 
 async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stack) -> None:
-    await room.page.tell("Network.disable")  # the browser would keep the whole stream for us
-    await room.page.tell("Performance.enable")
     prometheus = Prometheus(room_stack.url("prometheus"))
     # To Prometheus a slow start looks like an outage.
     await eventually(lambda: asyncio.to_thread(prometheus.alerts), lambda alerts: not alerts, seconds=DRILL_SECONDS)

@@ -1,1 +1,1 @@
-"""The live check: every panel shows data, and faults raise the alerts that they should."""
+"""The dashboards' pictures for the manual."""

@@ -19,10 +19,10 @@ from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.ports import HOST
 from quicksand.clients.command import Parser, positive, sentences
 from quicksand.clients.prometheus import RATE_SECONDS, Prometheus, Window
+from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import chosen
-from quicksand.drill.facts import Fact, What, as_words
+from quicksand.drill.progress import Kind, Step, terminal_reporter
 from quicksand.drill.running import loaded
-from quicksand.drill.session import Session
 from quicksand.load.plan import Plan
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check
@@ -41,10 +41,10 @@ class Incident:
     def __init__(self, target: Target, arguments: argparse.Namespace) -> None:
         (self._drill,) = chosen([arguments.drill])
         self._drill.fault.check(target.stack)
-        self._session = Session(target, [self._drill], self._note)
+        self._campaign = Campaign(target, [self._drill], self._note)
         self._seconds, self._during = 60 * arguments.minutes, arguments.during
-        self._print = as_words(time.time())
-        self._times: dict[What, float] = {}
+        self._print = terminal_reporter()
+        self._times: dict[Kind, float] = {}
         self._fault_over = asyncio.Event()
         self.window: Window | None = None
 
@@ -52,7 +52,7 @@ class Incident:
         await asyncio.sleep(RATE_SECONDS)  # until the rates have left the idle time behind
         start = time.time()
         await asyncio.sleep(CALM_SHARE * self._seconds)
-        playing = asyncio.create_task(self._session.act(plan))
+        playing = asyncio.create_task(self._campaign.act(plan))
         if self._during:  # the rest of a drill is the wait for its recovery, and for its alerts to end
             playing.add_done_callback(lambda _: self._fault_over.set())
             await self._fault_over.wait()
@@ -67,10 +67,10 @@ class Incident:
         self.window = Window(start, end)
         return checks
 
-    def _note(self, fact: Fact) -> None:
-        self._times[fact.what] = fact.at
-        self._print(fact)
-        if fact.what == "fault out":
+    def _note(self, step: Step) -> None:
+        self._times[step.what] = step.at
+        self._print(step)
+        if step.what == "fault out":
             self._fault_over.set()
 
 

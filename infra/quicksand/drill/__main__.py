@@ -16,7 +16,8 @@ from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.cli.commands import COMMANDS, Command
 from quicksand.clients.command import Parser, positive, sentences
-from quicksand.drill import pictures
+from quicksand.drill import pictures, published, results
+from quicksand.drill.campaign import Campaign
 from quicksand.drill.chaos import Faults, chaos
 from quicksand.drill.comparison import compare
 from quicksand.drill.declared import Drill, chosen, drills
@@ -24,7 +25,6 @@ from quicksand.drill.extension import scenario
 from quicksand.drill.faults import Fault
 from quicksand.drill.running import load_options, loaded, stack_option
 from quicksand.drill.safety import confirm_production, run_to_undo
-from quicksand.drill.session import Session
 from quicksand.load.profiles import PROFILES
 from quicksand.load.runs import RUNS
 from quicksand.load.target import Target
@@ -93,7 +93,7 @@ def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Dr
 
 
 def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
-    """Those with the same load are played beside one load test."""
+    """Those with the same load form one campaign."""
     target = Target.of(starting.with_new_services(arguments.stack))
     for drill in wanted:
         drill.check(target.stack)
@@ -103,14 +103,10 @@ def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
         return drill.load, arguments.rate or drill.rate or 0
 
     for (load, rate), same in groupby(sorted(wanted, key=load_of), load_of):
-        session = Session(target, list(same))
-        names = [drill.name for drill in session.drills]
-        name = names[0] if len(names) == 1 else "drills"
-        verdict = loaded(arguments, target, name, session.act, load=load, rate=rate or None, panels=session.panels)
-        for row in [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED"), *(course.row for course in session.courses)]:
-            print(f"{row[0]:<22}" + "".join(f"{cell:>15}" for cell in row[1:]))
-        for check in (check for course in session.courses for check in course.service_levels):
-            print(f"{check.name}: {check.found}")
+        campaign = Campaign(target, list(same))
+        name = campaign.drills[0].name if len(campaign.drills) == 1 else "drills"
+        verdict = loaded(arguments, target, name, campaign.act, load=load, rate=rate or None, panels=campaign.panels)
+        print("\n".join(results.table(campaign.drills, campaign.results)))
         codes.append(EXIT[verdict.outcome])
     return max(codes)
 
@@ -147,6 +143,13 @@ def _pictures(arguments: argparse.Namespace) -> int:
     return 0
 
 
+def _publish(arguments: argparse.Namespace) -> int:
+    failed = published.update(RUNS / arguments.id)
+    _pictures(arguments)
+    print(f"results in {published.FILE}" + (f", except those that failed: {', '.join(failed)}" if failed else ""))
+    return int(bool(failed))
+
+
 def _parser() -> argparse.ArgumentParser:
     where, shared = stack_option(), load_options()
     parser = Parser(prog="python -m quicksand.drill", description="Fault injection under load: docs/how-to/drills.md.")
@@ -179,6 +182,7 @@ def _parser() -> argparse.ArgumentParser:
     )
     random.add_argument("--scenario", metavar="NAME", help="a load and lasting faults that the project declares")
     command("pictures", _pictures, "draw each drill's panel into docs/drills, from a run").add_argument("id")
+    command("publish", _publish, "write a run's results and pictures into docs/drills").add_argument("id")
     for word, own in _of_project().items():
         commands.add_parser(word, help=own.does)
     return parser

@@ -102,18 +102,7 @@ class Switch(Declared):
 
 
 class Drill(Declared):
-    """One of them. Everything but `load` (a share of the capacity) and `recovery` (seconds) is for people or above.
-
-    `alerts` must fire and end; an objective's are named like `SagasInTimeBurning (lab)`. Of `A or B` one is enough:
-    runtimes differ. Where there are none, the fault is over before anybody has to be called. `recovery`: how long after
-    the fault sagas complete again as fast as ever; with a `stand_in` after its beginning, because others do the
-    work meanwhile. `measured`: what it was in a run, for the page. `short`: in the short set. `holds`: why nothing
-    is lost; `without`: what would be, else; `switch`: how to see that. `button`: what the control room's button for it
-    says, and `seen` what it shows then. `one_standby`: a further standby would hide its symptom.
-
-    `completes`: the share of the healthy sagas that must complete in time during the fault. `minimum`: a metric that
-    must hold up. `rate`: the load in sagas/s, instead of `load`.
-    """
+    """A fault and what it is expected to cause: docs/how-to/drills.md#drills-in-your-project."""
 
     name: str
     title: str
@@ -121,21 +110,22 @@ class Drill(Declared):
     question: str
     fault: AnyFault
     symptom: Symptom
+    # They must fire and resolve. An SLO's is named like `SagasInTimeBurning (lab)`. Of `A or B`, one is enough.
     alerts: tuple[str, ...] = ()
-    recovery: float
-    measured: float | None = None
-    stand_in: bool = False
-    holds: str
-    without: str
+    recovery: float  # the limit, in seconds after the fault's end
+    measured: float | None = None  # a recovery time for the manual, where no result is published
+    stand_in: bool = False  # others take over the work, so the limit also applies from the fault's start
+    holds: str  # why nothing is lost
+    without: str  # what would happen without the pattern
     switch: Switch | None = None
-    button: str | None = None
-    seen: str | None = None
-    load: float = Field(default=0.33, gt=0)
-    rate: float | None = Field(default=None, gt=0)
-    completes: float | None = Field(default=None, gt=0, le=1)
+    button: str | None = None  # its label in the control room
+    seen: str | None = None  # what the control room tells the user to expect
+    load: float = Field(default=0.33, gt=0)  # a share of the capacity
+    rate: float | None = Field(default=None, gt=0)  # sagas/s, instead of `load`
+    completes: float | None = Field(default=None, gt=0, le=1)  # the share of healthy sagas, during the fault
     minimum: Minimum | None = None
-    short: bool = False
-    one_standby: bool = False
+    short: bool = False  # part of `drill short`
+    one_standby: bool = False  # a second standby would hide its symptom
 
     def check(self, stack: Stack) -> None:
         """Raises `StackError` if this stack cannot show it."""

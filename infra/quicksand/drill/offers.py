@@ -24,7 +24,7 @@ PARTS = {
     "edge": ("edge", "the edge"),
 }
 ON_THE_MAP = {"rabbitmq": "broker"}
-HARMS: dict[Action, tuple[str, str]] = {
+ACTIONS: dict[Action, tuple[str, str]] = {
     "kill": ("killed", "SIGKILL in the middle of its work. It is restarted."),
     "freeze": ("frozen", f"It hangs for {LASTS_SECONDS} s, with its connections open."),
     "stop": ("stopped", f"A graceful shutdown. It stays down for {LASTS_SECONDS} s."),
@@ -68,8 +68,8 @@ def offers(stack: Stack) -> Iterator[Offer]:
     files = sources(SERVICES)
     for drill in drills().values():
         yield _of_drill(drill, files[drill.name], stack)
-    for name, (part, fault) in harms().items():
-        (done, seen), (pattern, called) = HARMS[fault.action], PARTS[part]
+    for name, (part, fault) in component_faults().items():
+        (done, seen), (pattern, called) = ACTIONS[fault.action], PARTS[part]
         called = extension().called.get(part, called)
         one = fault.targets != (pattern,)
         who = f"one instance of {called}" if one else called
@@ -86,11 +86,11 @@ def offers(stack: Stack) -> Iterator[Offer]:
         )
 
 
-def harms() -> dict[str, tuple[str, Broken]]:
+def component_faults() -> dict[str, tuple[str, Broken]]:
     """By name, as in `kill-booking` and `kill-one-booking`: a part of the map, and what is done to it."""
     found = {}
     for part, (pattern, _) in PARTS.items():
-        for action in HARMS:
+        for action in ACTIONS:
             if part == "edge" and action != "kill":
                 continue  # the page comes through it
             found[f"{action}-{part}"] = part, Broken(action=action, targets=(pattern,), seconds=LASTS_SECONDS)

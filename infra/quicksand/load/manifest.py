@@ -1,5 +1,6 @@
 """What a run was made with, so that it can be made again: versions, machine, profile, settings."""
 
+import json
 import os
 import platform
 import subprocess
@@ -61,3 +62,15 @@ def _processor() -> str:
     except OSError:
         return platform.machine()
     return next((line.partition(":")[2].strip() for line in lines if line.startswith("model name")), "")
+
+
+def describe(directory: Path) -> str:
+    """The date, commit, load and hardware of the run in this directory, for a reader of its results."""
+    run = json.loads((directory / "manifest.json").read_bytes())
+    machine, stack = run["machine"], run["stack"]
+    instances = "one instance" if stack["replicas"] == 1 else f"{stack['replicas']} instances"
+    return (
+        f"{run['started'][:10]}, commit {run['commit'][:7]}, {run['phases'][0]['per_second']:.0f} {SUBJECTS}/s,"
+        f" {stack['runtime']} runtime with {instances} of each service, {machine['cores']} CPUs"
+        f" ({machine['processor']}) and {machine['memory_bytes'] / 2**30:.0f} GiB shared with the load generator"
+    )

@@ -8,7 +8,7 @@ from textwrap import fill
 from jinja2 import Template
 
 from quicksand.base.services import SERVICES
-from quicksand.drill import pictures
+from quicksand.drill import pictures, published
 from quicksand.drill.declared import drills
 from quicksand.drill.files import sources
 from shop.isolation import table
@@ -26,7 +26,8 @@ def files() -> dict[str, str]:
     pictured = {file.stem for file in pictures.DIRECTORY.glob("*.png")}  # a drill that is new has no picture
     known = drills()
     inapplicable = [name for name in sources(SERVICES) if name not in known]  # other pages link to them
-    helpers = {"anchor": _anchor, "linked": _linked, "wrapped": _wrapped}
+    results = {name: result for name, result in published.read().items() if name in known}
+    helpers = {"results": results, "anchor": _anchor, "linked": _linked, "wrapped": _wrapped}
     return {
         PATTERNS[0]: page.render(drills=known.values(), inapplicable=inapplicable, pictured=pictured, **helpers),
         PATTERNS[1]: _isolation(),

@@ -1,13 +1,11 @@
 """Measures the rows of the isolation table beside one load: a calm phase, then each fault until its recovery."""
 
 import asyncio
-import json
 import re
 import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 from uuid import UUID
 
 from quicksand.base.failures import Failures
@@ -16,8 +14,9 @@ from quicksand.clients.history import record_fault
 from quicksand.clients.prometheus import Prometheus
 from quicksand.drill.faults import whole
 from quicksand.drill.gray import Buggy
+from quicksand.drill.monitor import Labels, alert_name
 from quicksand.drill.recovery import requests_since
-from quicksand.drill.session import Labels, name
+from quicksand.load.manifest import describe
 from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.sagas import OUTAGES
@@ -90,7 +89,7 @@ class Measuring:
         self._results: dict[str, Result] = {}
 
     async def act(self, plan: Plan) -> list[Check]:
-        self._told, self._run = plan.directory / TOLD, _describe(plan.directory)
+        self._told, self._run = plan.directory / TOLD, describe(plan.directory)
         self._recovery = OrderRecovery(self._told, self._target)
         async with self._recovery.watching():
             calm = await self._calm()
@@ -241,20 +240,9 @@ class Measuring:
     async def _collect(self, alerts: set[str], before: set[tuple[Labels, str]]) -> None:
         while True:
             with self._failures.attempt("Reading the alerts", StackError):
-                alerts.update(name(labels) for labels, _ in await asyncio.to_thread(self._firing) - before)
+                alerts.update(alert_name(labels) for labels, _ in await asyncio.to_thread(self._firing) - before)
             await asyncio.sleep(POLL_SECONDS)
 
 
 def _ids(placed: Iterable[Placed]) -> set[UUID]:
     return {one.order_id for one in placed if one.order_id}
-
-
-def _describe(directory: Path) -> str:
-    """A run in words, from its manifest."""
-    run = json.loads((directory / "manifest.json").read_bytes())
-    machine, stack = run["machine"], run["stack"]
-    return (
-        f"{run['started'][:10]}, commit {run['commit'][:7]}, {run['phases'][0]['per_second']:.0f} orders/s,"
-        f" {stack['runtime']} runtime with {stack['replicas']} instances of each service, {machine['cores']} CPUs"
-        f" ({machine['processor']}) and {machine['memory_bytes'] / 2**30:.0f} GiB shared with the load generator"
-    )

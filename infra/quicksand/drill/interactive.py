@@ -1,9 +1,9 @@
 """Drills for the control room, which has its own traffic. It reads what happens, and may repair the fault.
 
-`python -m quicksand.drill.steered` lists what it offers as a JSON document. With a name and the file of the traffic's
-client history it runs that drill. `--repair` undoes the fault of one that was killed: see `journal`.
+`python -m quicksand.drill.interactive` lists what it offers as a JSON document. With a name and the file of the
+traffic's client history it runs that drill. `--repair` undoes the fault of one that was killed: see `journal`.
 
-Facts are JSON lines on standard output. A line on standard input repairs the fault at once; its end, as when that
+Steps are JSON lines on standard output. A line on standard input repairs the fault at once; its end, as when that
 program dies, does the same and ends the drill.
 """
 
@@ -22,14 +22,15 @@ from threading import Thread
 
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import record_fault
+from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import Drill, chosen
-from quicksand.drill.expectations import shown
 from quicksand.drill.extension import extension
-from quicksand.drill.facts import Fact, as_line
 from quicksand.drill.faults import Broken, whole
 from quicksand.drill.journal import Journal
-from quicksand.drill.offers import harms, offers
-from quicksand.drill.session import POLL_SECONDS, Session
+from quicksand.drill.monitor import POLL_SECONDS
+from quicksand.drill.offers import component_faults, offers
+from quicksand.drill.progress import Step, print_json
+from quicksand.drill.results import after
 from quicksand.load.runs import alone
 from quicksand.load.target import Target
 from quicksand.runtimes.remote.agent.stack import with_hands
@@ -39,9 +40,9 @@ WHOLE_SECONDS = 120.0
 
 
 def main() -> None:
-    parser = Parser(prog="python -m quicksand.drill.steered", description=__doc__)
+    parser = Parser(prog="python -m quicksand.drill.interactive", description=__doc__)
     parser.add_argument("name", nargs="?", help="a drill, or what is done to one part")
-    parser.add_argument("told", nargs="?", type=Path, help="the client history: a file of JSON lines")
+    parser.add_argument("history", nargs="?", type=Path, help="the client history: a file of JSON lines")
     parser.add_argument("--repair", action="store_true", help="undo the fault that is recorded in ROOM_JOURNAL")
     with sentences():
         _run(parser.parse_args())
@@ -50,7 +51,7 @@ def main() -> None:
 def _run(arguments: argparse.Namespace) -> None:
     found, name = Target.find(None), arguments.name
     target = replace(found, stack=with_hands(found.stack))
-    if arguments.told is None and not arguments.repair:
+    if arguments.history is None and not arguments.repair:
         print(json.dumps([asdict(offer) for offer in offers(target.stack)]))
         return
     if not os.environ.get("ROOM_JOURNAL"):
@@ -60,39 +61,39 @@ def _run(arguments: argparse.Namespace) -> None:
         asyncio.run(journal.repair())
         return
     with alone(target.stack.name):
-        if name in harms():
-            asyncio.run(harm(target, name, harms()[name][1], arguments.told, journal))
+        if name in component_faults():
+            asyncio.run(run_component_fault(target, name, component_faults()[name][1], arguments.history, journal))
         else:
-            asyncio.run(play(target, chosen([name])[0], arguments.told, journal))
+            asyncio.run(run_drill(target, chosen([name])[0], arguments.history, journal))
 
 
-async def play(target: Target, drill: Drill, told: Path, journal: Journal) -> None:
+async def run_drill(target: Target, drill: Drill, history: Path, journal: Journal) -> None:
     """Until its alerts have ended. Raises `StackError` where it cannot be, or would prove nothing."""
     drill.check(target.stack)
-    session = Session(target, [drill], as_line, brief=True, inject=journal.at_work)
-    _listen(session.repaired)
-    await session.beside(told, "the control room's traffic")
+    campaign = Campaign(target, [drill], print_json, interactive=True, inject=journal.at_work)
+    _listen(campaign.repaired)
+    await campaign.run(history, "the control room's traffic")
 
 
-async def harm(target: Target, name: str, fault: Broken, told: Path, journal: Journal) -> None:
+async def run_component_fault(target: Target, name: str, fault: Broken, history: Path, journal: Journal) -> None:
     """Break one part for its time, and wait until the system has recovered. Nothing is said before of what is seen."""
     fault.check(target.stack)
-    repaired, recovery = asyncio.Event(), extension().recovery(told, target)
+    repaired, recovery = asyncio.Event(), extension().recovery(history, target)
     _listen(repaired)
     await _until_whole(target.stack, name)
     async with recovery.watching():
-        record_fault(told, name)
+        record_fault(history, name)
         over = time.time()
-        as_line(Fact(name, "fault in", f"fault in: {fault}"))
+        print_json(Step(name, "fault in", f"fault in: {fault}"))
         async with journal.at_work(name, fault):
             injected = time.time()
             if fault.lasts:
                 with suppress(TimeoutError):
                     await asyncio.wait_for(repaired.wait(), fault.seconds)
                 over = time.time()
-        as_line(Fact(name, "fault out", "fault out"))
+        print_json(Step(name, "fault out", "fault out"))
         seconds = await recovery.since(over, injected)
-        as_line(Fact(name, "recovered", f"recovered {shown(seconds)}", None if seconds == inf else seconds))
+        print_json(Step(name, "recovered", f"recovered {after(seconds)}", None if seconds == inf else seconds))
 
 
 async def _until_whole(stack: Stack, name: str) -> None:
@@ -100,7 +101,7 @@ async def _until_whole(stack: Stack, name: str) -> None:
     deadline = time.monotonic() + WHOLE_SECONDS
     if await asyncio.to_thread(whole, stack):
         return
-    as_line(Fact(name, "waiting", "waits until every component is ready"))
+    print_json(Step(name, "waiting", "waits until every component is ready"))
     while not await asyncio.to_thread(whole, stack):
         if time.monotonic() > deadline:
             raise StackError("a component is not ready, so another fault could be one too many: see quicksand status")

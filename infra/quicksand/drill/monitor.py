@@ -1,0 +1,64 @@
+"""What a drill observes in Prometheus: symptoms, alerts, and whether the stack is in its steady state."""
+
+import asyncio
+import time
+from collections.abc import Callable, Iterable
+from math import inf
+
+from quicksand.base.errors import StackError
+from quicksand.base.failures import Failures
+from quicksand.clients.prometheus import Prometheus
+from quicksand.drill.declared import Drill
+from quicksand.metrics.drill import AT_WORK
+
+POLL_SECONDS = 1.0
+UNSCRAPED = 'up{job="services"} == 0'  # Prometheus cannot see the restart of a process whose start it has not seen
+
+Labels = frozenset[tuple[str, str]]
+
+
+class Monitor:
+    """Each method blocks, and raises `StackError` if Prometheus does not respond."""
+
+    def __init__(self, url: str) -> None:
+        self._prometheus = Prometheus(url)
+
+    def values(self, query: str, at: float | None = None) -> list[float]:
+        """The query's result at this UNIX time, or now."""
+        return [series.values[0] for series in self._prometheus.at(query, at or time.time())]
+
+    def shows_symptom(self, drill: Drill) -> bool:
+        return bool(self.values(drill.symptom.query))
+
+    def firing(self) -> set[Labels]:
+        return {frozenset(each["labels"].items()) for each in self._prometheus.alerts() if each["state"] == "firing"}
+
+    def active_drills(self) -> list[str]:
+        """The drills, of any process, from whose faults the stack has not recovered."""
+        return [series.labels["drill"] for series in self._prometheus.at(AT_WORK, time.time())]
+
+    def first_quiet(self, drills: Iterable[Drill]) -> Drill | None:
+        """The first drill whose symptom is absent, and whose alerts are neither pending nor firing."""
+        if self.values(UNSCRAPED):
+            return None
+        active = {alert_name(frozenset(each["labels"].items())) for each in self._prometheus.alerts()}
+        return next((one for one in drills if not (active & one.alert_names or self.shows_symptom(one))), None)
+
+
+def alert_name(alert: Labels) -> str:
+    """With an SLO's set of windows: the lab's alerts resolve after minutes, the others after hours."""
+    labels = dict(alert)
+    return f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
+
+
+async def seconds_until(condition: Callable[[], bool], since: float, limit: float) -> float:
+    """Poll in a thread. Returns the seconds from the UNIX time `since` until it held; infinite after `limit`."""
+    failures = Failures()
+    while time.time() < since + limit:
+        try:
+            if await asyncio.to_thread(condition):
+                return time.time() - since
+        except StackError as error:
+            failures.report("Observing the drill", error)
+        await asyncio.sleep(POLL_SECONDS)
+    return inf

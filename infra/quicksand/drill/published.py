@@ -1,0 +1,51 @@
+"""The results that the manual shows, in docs/drills/results.json: for each drill, those of its latest published run."""
+
+import json
+from pathlib import Path
+
+from pydantic import BaseModel, TypeAdapter
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+from quicksand.drill import results
+from quicksand.drill.declared import chosen
+from quicksand.load.manifest import describe
+
+FILE = CHECKOUT / "docs" / "drills" / "results.json"
+
+
+class Measurement(BaseModel):
+    """Seconds, as in `Result`. `run` gives the date, the load and the hardware."""
+
+    symptom: float
+    alerts: float
+    recovery: float
+    run: str
+
+
+_STORED = TypeAdapter(dict[str, Measurement])
+
+
+def read() -> dict[str, Measurement]:
+    return _STORED.validate_json(FILE.read_bytes()) if FILE.exists() else {}
+
+
+def update(run: Path) -> list[str]:
+    """Store the results of this run's drills that passed, and keep the others. Returns the names of those that failed.
+
+    Raises `StackError` unless it is a run of drills after which the invariants held.
+    """
+    recorded, verified = results.read(run), run / "verify.json"
+    if not verified.exists() or any(one["findings"] for one in json.loads(verified.read_bytes())["invariants"]):
+        raise StackError(f"verify did not pass in {run}: publish another run")
+    stored, failed = read(), []
+    for drill in chosen(recorded):
+        result = recorded[drill.name]
+        if all(check.ok for check in result.checks(drill)):
+            seconds = {name: round(getattr(result, name), 1) for name in ("symptom", "alerts", "recovery")}
+            stored[drill.name] = Measurement(**seconds, run=describe(run))
+        else:
+            failed.append(drill.name)
+    FILE.parent.mkdir(parents=True, exist_ok=True)
+    FILE.write_bytes(_STORED.dump_json(dict(sorted(stored.items())), indent=1) + b"\n")
+    return failed

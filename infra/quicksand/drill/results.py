@@ -1,0 +1,96 @@
+"""What was observed of each drill, how it is judged, and its record in a run's directory."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import inf
+from pathlib import Path
+
+from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
+
+from quicksand.base.errors import StackError
+from quicksand.base.project import PROJECT
+from quicksand.drill.declared import Drill, Minimum
+from quicksand.load.verdict import Check
+from quicksand.ops.doctor.findings import Finding
+
+FILE = "drills.json"
+SYMPTOM_SECONDS = 180.0  # a saga is overdue after two minutes
+ALERT_SECONDS = 300.0  # twice what a lab alert needs on a quiet machine: a busy one may take its time
+RESOLVE_SECONDS = 600.0
+
+
+class Result(BaseModel):
+    """One drill's observations. The fields `.._at` are UNIX times. Durations are seconds, and infinite for never."""
+
+    model_config = ConfigDict(ser_json_inf_nan="strings", extra="forbid")
+
+    started_at: float
+    fault_ended_at: float = inf
+    finished_at: float = inf  # the recovery was confirmed, or given up
+    symptom: float = inf  # from the fault's start
+    alerts: float = inf  # from the fault's start until the last declared alert fired
+    resolved: float = inf  # from the fault's end until those alerts had resolved
+    recovery: float = inf  # from the fault's end; with `stand_in` also from its start, whichever is longer
+    missing_alerts: Sequence[str] = ()
+    diagnosis: Sequence[Finding] = ()  # by `doctor`, just before the fault was undone
+    service_levels: Sequence[Check] = ()  # of `completes` and `minimum`
+
+    def durations(self, drill: Drill) -> dict[str, float]:
+        alerts = {"alerts": self.alerts, "alerts' end": self.resolved} if drill.alerts else {}
+        return {"symptom": self.symptom, **alerts, "recovered": self.recovery}
+
+    def checks(self, drill: Drill) -> Iterator[Check]:
+        """Compare it with the drill's declaration."""
+
+        def within(what: str, limit: float, seconds: float) -> Check:
+            return Check(f"{drill.name}: {what}", f"within {limit:g} s", after(seconds), seconds <= limit)
+
+        yield within("its symptom is seen", SYMPTOM_SECONDS, self.symptom)
+        if drill.alerts:
+            names = ", ".join(self.missing_alerts or drill.alerts)
+            yield within(f"its alerts fire ({names})", ALERT_SECONDS, self.alerts)
+            yield within("its alerts end", RESOLVE_SECONDS, self.resolved)
+        yield within("the system recovers", drill.recovery, self.recovery)
+        yield from self.service_levels
+
+
+def check_completion(drill: str, share: float, completed: Sequence[bool]) -> Check:
+    """It fails if there was no saga to judge."""
+    name, found = f"{drill}: healthy {PROJECT.subjects} complete", f"{sum(completed)} of {len(completed)}"
+    return Check(name, f"at least {100 * share:g} %", found, sum(completed) >= share * len(completed) > 0)
+
+
+def check_minimum(drill: str, minimum: Minimum, values: Sequence[float]) -> Check:
+    """It fails if the query gave no value."""
+    found = ", ".join(f"{value:.3g}" for value in values) or "no data"
+    holds = bool(values) and all(value >= minimum.value for value in values)
+    return Check(f"{drill}: {minimum.shows}", f"at least {minimum.value:g}", found, holds)
+
+
+def after(seconds: float) -> str:
+    return "never" if seconds == inf else f"after {seconds:.1f} s"
+
+
+def table(drills: Sequence[Drill], results: Mapping[str, Result]) -> Iterator[str]:
+    """The lines of a summary for the terminal."""
+    rows = [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED")]
+    for drill in drills:
+        if result := results.get(drill.name):
+            alerts = (after(result.alerts), after(result.resolved)) if drill.alerts else ("-", "-")
+            rows.append((drill.name, after(result.symptom), *alerts, after(result.recovery)))
+    yield from (f"{name:<22}" + "".join(f"{cell:>15}" for cell in cells) for name, *cells in rows)
+    yield from (f"{check.name}: {check.found}" for result in results.values() for check in result.service_levels)
+
+
+_RECORD = TypeAdapter(dict[str, Result])
+
+
+def write(run: Path, results: dict[str, Result]) -> None:
+    (run / FILE).write_bytes(_RECORD.dump_json(results, indent=1) + b"\n")
+
+
+def read(run: Path) -> dict[str, Result]:
+    """A run's results by drill, in the order of the faults. Raises `StackError` if it has none."""
+    try:
+        return _RECORD.validate_json((run / FILE).read_bytes())
+    except (OSError, ValidationError):
+        raise StackError(f"{run} has no readable {FILE}: name a run of quicksand drill") from None

@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/binding-lost.yml.
-measured: 1.4

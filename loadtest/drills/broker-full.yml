@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/broker-full.yml.
-measured: 3.6

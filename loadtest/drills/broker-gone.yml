@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/broker-gone.yml.
-measured: 21.1

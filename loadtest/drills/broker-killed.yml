@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/broker-killed.yml.
-measured: 14.7

@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/clock-off.yml.
-measured: 23

@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/database-cut.yml.
-measured: 6.9

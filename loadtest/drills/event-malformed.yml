@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/event-malformed.yml.
-measured: 1.1

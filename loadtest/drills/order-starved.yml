@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/SERVICE-starved.yml.
-measured: 0.3

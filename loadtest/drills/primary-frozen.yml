@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/primary-frozen.yml.
-measured: 23.3

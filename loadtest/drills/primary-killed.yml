@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/primary-killed.yml.
-measured: 5.7

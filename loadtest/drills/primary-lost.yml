@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/primary-lost.yml.
-measured: 26.6

@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/redis-gone.yml.
-measured: 1.2

@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/replica-behind.yml.
-measured: 5.3

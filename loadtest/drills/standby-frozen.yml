@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/standby-frozen.yml.
-measured: 6.1

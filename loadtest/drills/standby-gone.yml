@@ -1,2 +1,0 @@
-# Amends infra/quicksand/drill/drills/standby-gone.yml.
-measured: 0.8

@@ -1,0 +1,24 @@
+"""When a drill's alerts have fired, the first screen of `doctor` leads to the fault."""
+
+import re
+from pathlib import Path
+
+import yaml
+
+from quicksand.ops.doctor.__main__ import FINDINGS
+
+EXPECTED = yaml.safe_load(Path(__file__).with_name("diagnoses.yml").read_text())
+RECENT_SECONDS, OUTAGE_FAILURES = 15, 15
+
+
+def screen(result):
+    return "\n".join(f"{one.severity} {one.where}: {one.what} ({one.runbook})" for one in result.diagnosis[:FINDINGS])
+
+
+def test_it_names_the_fault(drill, result):
+    assert re.search(EXPECTED[drill.name], screen(result), re.MULTILINE), screen(result)
+
+
+def test_it_reports_an_outage_that_clients_saw(recording, drill, result):
+    failures = recording.failures(max(result.started_at, result.fault_ended_at - RECENT_SECONDS), result.fault_ended_at)
+    assert failures < OUTAGE_FAILURES or drill.stand_in or "broken requests" in screen(result), screen(result)
