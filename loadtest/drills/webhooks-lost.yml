@@ -7,7 +7,7 @@ fault:
     - {customer: confirming, orders: 1, card: tok_3ds}
 symptom:
   query: sum(rate(payment_updates_total{trigger="poll"}[30s])) > 0.2
-  panel: Incoming webhooks
+  panel: Late payment updates
 alerts: [WebhooksMissing]
 recovery: 30
 holds: >-
