@@ -1,11 +1,12 @@
 """A backfill handles each past event once and in sequence, wherever it is interrupted. A rebuild repeats no effect."""
 
 import asyncio
+import re
 import time
-import tracemalloc
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
 from itertools import count
+from pathlib import Path
 
 import pytest
 from chassis_kit import EMPTY, Lost, Noted, Thing, Whispered, connected, envelope, eventually, make_days
@@ -338,10 +339,11 @@ async def test_the_manuals_job_emits_one_snapshot_for_each_row(reader):
     assert await reader.outputs() == (150, 0)
 
 
+# Half of the events have a subject each. The others belong to 50 subjects.
 MANY = """
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)
     SELECT (left(day_floor(current_date)::text, 24) || lpad(to_hex(n), 12, '0'))::uuid, 0, 'thing.noted.v1',
-           md5((n / $2)::text)::uuid, n % $2, '{"word": "a"}', gen_random_uuid(), now()
+           md5((CASE n % 2 WHEN 0 THEN n ELSE n % 100 END)::text)::uuid, n, '{"word": "a"}', gen_random_uuid(), now()
     FROM generate_series(0, $1 - 1) AS n
 """
 READ = """
@@ -350,9 +352,15 @@ READ = """
 """
 
 
+def take_peak_bytes():
+    """This process' largest resident size since the last call."""
+    [kib] = re.findall(r"VmHWM:\s+(\d+)", Path("/proc/self/status").read_text())
+    Path("/proc/self/clear_refs").write_text("5")
+    return int(kib) * 1024
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("per_subject", [2, 10**6])
-async def test_ten_times_the_events_take_the_same_memory_and_ten_times_the_work(reader, per_subject):
+async def test_ten_times_the_events_take_the_same_memory_and_ten_times_the_work(reader):
     async def forget_label(_, thing):
         thing.label = ""
 
@@ -360,18 +368,17 @@ async def test_ten_times_the_events_take_the_same_memory_and_ten_times_the_work(
     results = {}
     for events in (10_000, 100_000):
         await reader.sql.execute("TRUNCATE outbox, inbox, things")
-        await reader.sql.execute(MANY, events, per_subject)
+        await reader.sql.execute(MANY, events)
         await reader.sql.execute("SELECT pg_stat_force_next_flush()")
         for name, options in (("backfill", {}), ("rebuild", REBUILD)):
             read, began = await eventually(lambda: reader.sql.fetchval(READ)), time.process_time()
-            tracemalloc.start()
+            take_peak_bytes()
             await reader.backfill(**options)
-            peak = tracemalloc.get_traced_memory()[1]
-            tracemalloc.stop()
+            peak = take_peak_bytes()
             seconds, read = time.process_time() - began, await eventually(lambda: reader.sql.fetchval(READ)) - read
             print(f"{name} of {events}: {seconds:.1f} s of CPU, peak {peak / 2**20:.1f} MiB, {read} pages and rows")
             results[name, events] = seconds, peak, read
             assert await reader.sql.fetchval("SELECT count(*) FROM inbox") == events
     for name in ("backfill", "rebuild"):
-        for few, many, factor in zip(results[name, 10_000], results[name, 100_000], (20, 2, 20), strict=True):
+        for few, many, factor in zip(results[name, 10_000], results[name, 100_000], (20, 1.1, 20), strict=True):
             assert many < factor * few, results
