@@ -34,6 +34,8 @@ READ_ALL = {
     "UP_TO": "a person replays what is parked",
     "PUBLISHED": "a person republishes a time",
     "OTHER_WRITERS": "once before a rebuild",
+    "UNFINISHED_EFFECT": "once before a rebuild",
+    "WITHDRAWN": "once after a backfill",
     "MAKE_DUE": "once, when a dependency has recovered",
     "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",

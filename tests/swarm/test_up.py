@@ -36,7 +36,8 @@ async def test_parked_events_can_be_listed(swarm: Stack) -> None:
 
 async def test_a_subscriber_can_be_backfilled(swarm: Stack) -> None:
     done = await run(swarm, "quicksand backfill notification")
-    assert (done.status, done.said.splitlines()[-1]) == (0, "notification consumes again")
+    assert done.status == 0, done.said
+    assert "notification consumes again" in done.said
 
 
 @pytest.mark.long

@@ -4,6 +4,7 @@ import asyncio
 import re
 import time
 from contextlib import AsyncExitStack
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import count
 from pathlib import Path
@@ -13,6 +14,7 @@ from chassis_kit import EMPTY, Lost, Noted, Thing, Whispered, connected, envelop
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped
 
+from chassis.backfill import survey
 from chassis.backfill.history import first_id
 from chassis.backfill.job import Backfill
 from chassis.backfill.options import BackfillError, Options, parse_time
@@ -21,6 +23,7 @@ from chassis.data.ids import uuid7
 from chassis.effects import Effect, request
 from chassis.messaging import Consumer, Contract, emit
 from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.parked.replaying import drop, replay
 from chassis.messaging.partitions.ownership import Held, LostPartitionError
 from chassis.messaging.partitions.pause import AwaitBackfill
 from chassis.runtime import Shared
@@ -31,6 +34,7 @@ from quicksand.base.checkout import CHECKOUT
 
 CONTRACT = Contract("reader", "own", (Whispered,), {"a": (Noted,), "b": (Lost,)}, owners={"a": "maker", "b": "loser"})
 REBUILD = {"rebuild": True, "yes": True, "force": True}
+LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
 PUBLISH = """
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)
     VALUES ($1, 0, $2, $3, $4, jsonb_build_object('word', $5::text), $1, now())
@@ -92,6 +96,13 @@ class Reader:
             publishers = {"maker": maker, "loser": loser}
             return await action(Backfill(own, self.consumer, publishers, Options(**options), self.said.append))
 
+    async def operate(self, action, *arguments):
+        database = Database(self.settings)
+        try:
+            await action(database, *arguments)
+        finally:
+            await database.close()
+
     async def labels(self):
         return await self.sql.fetchval("SELECT ARRAY(SELECT label FROM things ORDER BY id)")
 
@@ -133,6 +144,7 @@ async def test_events_of_two_publishers_are_handled_once_and_in_sequence(reader)
     await reader.backfill()
     assert "279 events backfilled; they caused: 70 events, 70 effects, 0 timers" in reader.said
     await reader.backfill()
+    assert "use --rebuild" in reader.said[-2]
     await reader.live(*events[-5:])
     assert (await reader.labels(), await reader.outputs(), await reader.is_paused()) == (["ab-!" * 70], (70, 70), False)
 
@@ -162,7 +174,46 @@ async def test_events_that_were_parked_for_coming_first_follow_the_earlier_ones(
     reader.failing = ""
     assert await reader.backfill(**options) == 0
     assert (await reader.labels(), await reader.outputs(), await reader.backwards()) == (["ab!"], (1, 1), 0)
-    assert not await reader.sql.fetch("TABLE quarantine")
+    assert not await reader.sql.fetch("SELECT subject FROM quarantine UNION ALL SELECT id FROM parked")
+
+
+@pytest.mark.parametrize("ending", [Backfill.cancel, Backfill.run])
+async def test_parked_events_outlast_an_interruption_and_the_outbox(reader, monkeypatch, ending):
+    async def interrupt(*_):
+        raise asyncio.CancelledError
+
+    reader.failing = "b"
+    await reader.live(*(await reader.published("abc"))[1:])
+    with monkeypatch.context() as patch:
+        patch.setattr(Processor, "process", interrupt)
+        with pytest.raises(asyncio.CancelledError):
+            await reader.backfill()
+    await reader.sql.execute("DELETE FROM outbox")
+    assert await reader.backfill(ending) == (2 if ending is Backfill.run else None)
+    assert await reader.sql.fetch("TABLE quarantine")
+    reader.failing = ""
+    await reader.operate(replay, reader.consumer)
+    assert (await reader.labels(), await reader.is_paused()) == (["bc"], False)
+
+
+async def test_since_may_not_overtake_what_waits_in_the_queues(reader):
+    await reader.backfill(Backfill.pause)
+    with pytest.raises(BackfillError, match="would overtake"):
+        await reader.backfill(since=datetime.now(UTC))
+
+
+async def test_events_in_sequence_are_handled_without_reading_their_subjects_inbox_rows(reader, monkeypatch):
+    fetch, lookups = Database.fetch, []
+
+    async def counting(self, statement, parameters=None):
+        if statement is survey.LATEST or (statement is survey.MARK_LATE and parameters["ids"]):
+            lookups.append(statement)
+        return await fetch(self, statement, parameters)
+
+    monkeypatch.setattr(Database, "fetch", counting)
+    await reader.live((await reader.published("abc"))[0])
+    await reader.backfill(late=True)
+    assert len(lookups) == 1  # that of the survey
 
 
 async def test_a_bad_event_holds_up_its_subject_only(reader):
@@ -196,7 +247,7 @@ async def test_a_rebuild_repeats_no_event_effect_or_timer(reader):
     [
         ({"force": False}, "not only a read model.*effects"),
         ({"yes": False}, "--yes"),
-        ({"keep": ["x"]}, "notes, things,"),
+        ({"since": LONG_AGO}, "sequences go backwards"),
     ],
 )
 async def test_a_rebuild_deletes_nothing_unasked(reader, options, message):
@@ -206,16 +257,68 @@ async def test_a_rebuild_deletes_nothing_unasked(reader, options, message):
     assert (await reader.labels(), await reader.is_paused()) == (["!"], False)
 
 
-async def test_a_rebuild_stops_at_a_bad_event_and_spares_kept_tables(reader):
-    await reader.live(*(events := await reader.published("abc")))
-    await reader.sql.execute("INSERT INTO notes (subject, word) VALUES (gen_random_uuid(), 'kept')")
+async def test_a_rebuild_loses_older_rows_only_by_force(reader):
+    reader.consumer.contract = replace(CONTRACT, publishes=())
+    with pytest.raises(BackfillError, match="lost for good: accept that with --force"):
+        await reader.backfill(rebuild=True, yes=True, since=LONG_AGO)
+
+
+@pytest.mark.parametrize("options", [{"rebuild": True}, REBUILD | {"since": LONG_AGO}])
+async def test_a_rebuild_stops_at_a_bad_event_and_resumes_or_starts_over(reader, options):
+    await reader.live(*await reader.published("abc"))
     reader.failing = "b"
-    with pytest.raises(BackfillError, match=f"--skip {events[1].id}"):
-        await reader.backfill(**REBUILD, keep=["notes"])
+    with pytest.raises(BackfillError, match="not this one"):
+        await reader.backfill(**REBUILD)
     with pytest.raises(BackfillError, match="--rebuild is unfinished"):
         await reader.backfill()
-    await reader.backfill(rebuild=True, skip=[events[1].id])
-    assert (await reader.labels(), len(await reader.sql.fetch("TABLE notes"))) == (["ac"], 1)
+    reader.failing = ""
+    await reader.backfill(**options)
+    assert (await reader.labels(), await reader.is_paused()) == (["abc"], False)
+
+
+async def test_a_rebuild_resumes_after_ctrl_c_in_a_handler(reader):
+    async def interrupt(*_):
+        reader.hook = None
+        command.cancel()
+
+    await reader.live(*await reader.published("abc"))
+    reader.hook = interrupt
+    command = asyncio.create_task(reader.backfill(**REBUILD))
+    with pytest.raises(asyncio.CancelledError):
+        await command
+    await reader.backfill(rebuild=True)
+    assert await reader.labels() == ["abc"]
+
+
+async def test_a_rebuild_leaves_out_a_dropped_event(reader):
+    reader.failing = "b"
+    await reader.live(*(events := await reader.published("ab")))
+    await reader.operate(drop, events[1].id)
+    await reader.backfill(**REBUILD)
+    assert await reader.labels() == ["a"]
+
+
+async def test_a_rebuild_waits_for_parked_effects_and_timers_and_keeps_the_chassis_tables(reader):
+    await reader.sql.execute("""
+        CREATE TABLE timers AS SELECT unnest(ARRAY['cron:nightly', 'wake']) AS kind;
+        INSERT INTO parked (id, source, type, body, reason) VALUES (gen_random_uuid(), 'effect', 'ring', '', '')""")
+    try:
+        for message, rows in (("effect ring.*--pause", "parked"), ("timer wake", "timers WHERE kind = 'wake'")):
+            with pytest.raises(BackfillError, match=message):
+                await reader.backfill(**REBUILD)
+            await reader.sql.execute(f"DELETE FROM {rows}")  # noqa: S608  constants
+        await reader.backfill(**REBUILD)
+        assert "a rebuild deletes all rows of: notes, things" in reader.said
+        assert await reader.sql.fetchval("TABLE timers") == "cron:nightly"
+    finally:
+        await reader.sql.execute("DROP TABLE timers")
+
+
+async def test_the_inbox_may_have_dropped_the_day_before_its_first_migration(reader):
+    await reader.sql.execute("UPDATE applied_migrations SET applied_at = now() - interval '30 days'")
+    await make_days(reader.sql, datetime.now(UTC).date() - timedelta(30), 30)
+    with pytest.raises(BackfillError, match="no longer knows"):
+        await reader.backfill()
 
 
 @pytest.mark.parametrize(("options", "label"), [({"late": True}, "!ab!c"), (REBUILD, "a!b!c")])
@@ -307,15 +410,17 @@ async def test_history_reaches_as_far_as_the_retention_of_outbox_and_inbox(reade
     await make_days(reader.sql, today.date() - timedelta(34), 34)
     database = Database(reader.settings)
     await joined(Maintenance(32), database)._maintain()
-    since = await earliest("has deleted its events", **REBUILD)
+    since = await earliest("has deleted its events.*loses the older rows", **REBUILD)
     assert since == today - timedelta(32)
     await reader.backfill(since=since)
 
     await reader.sql.execute("SELECT drop_day('inbox', $1)", since.date())
-    await reader.published("!", id=first_id(since))
+    await reader.published("a", id=first_id(since))
+    reader.consumer.contract = replace(CONTRACT, publishes=())
     assert await earliest("no longer knows", since=since) == today - timedelta(31)
     await reader.backfill(**REBUILD, since=since)
-    assert (await reader.labels(), await reader.outputs()) == (["!"], (0, 0))
+    assert await reader.labels() == ["a"]
+    assert reader.said[-3].startswith("1 events replayed")
     await joined(Maintenance(), database)._maintain()
     await database.close()
 

@@ -25,10 +25,11 @@ DECLARE = """
     FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) ORDER BY seq
 """
 # The partitions tell what was dropped. The setting does not: it may have been raised since.
+# An inbox may have events of the day before its first migration.
 COMPLETE_SINCE = text("""
     SELECT CAST(max(current_date - age) + 1 AS timestamp) AT TIME ZONE 'UTC'
-    FROM generate_series(CAST(:days AS int) + 1,
-                         current_date - (SELECT CAST(min(applied_at) AS date) FROM applied_migrations)) AS age
+    FROM generate_series(CAST(:days AS int) + 1, current_date + CAST(:parent = 'inbox' AS int)
+                         - (SELECT CAST(min(applied_at) AS date) FROM applied_migrations)) AS age
     WHERE to_regclass(:parent || to_char(current_date - age, '_YYYYMMDD')) IS NULL
 """)
 LEAST_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}

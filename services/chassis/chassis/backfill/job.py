@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.backfill import history, rebuild
+from chassis.backfill import history, rebuild, withdrawal
 from chassis.backfill.history import History
 from chassis.backfill.options import BackfillError, Options, format_time
 from chassis.backfill.survey import MARK_LATE, Compared, Comparison, Survey
@@ -60,9 +60,10 @@ class Backfill:
         async with self._database.transaction("partitions") as transaction:
             before = await pause.current(transaction)
         self._check_holder(before)
+        self._check_since(before)
         await self._check_retention()
         must_empty = self._options.rebuild and not (before and before.held.holder == self._name)
-        tables = await self._check_rebuild() if must_empty else []
+        tables = await self._check_rebuild(before) if must_empty else []
         paused = None if self._options.dry_run else await self.pause()
         async with history.opened(self._consumer.contract, self._publishers, self._options.since) as events:
             try:
@@ -77,8 +78,9 @@ class Backfill:
                 raise
             self._database.shared[Held] = paused.held
             if self._options.rebuild:
-                await self._replay(events, survey.counts.total(), paused)
-            parked = await self._handle(events, survey.counts.total())
+                await self._replay(events, survey, paused)
+            parked = await self._handle(events, survey, paused)
+        parked += await withdrawal.restore(self._database, self._consumer)
         await self._release(paused)
         return parked
 
@@ -100,6 +102,11 @@ class Backfill:
         async with self._database.transaction("partitions") as transaction:
             if not (paused := await pause.current(transaction)):
                 raise BackfillError(f"{self._service} is not paused, so there is nothing to cancel")
+            paused = await pause.take(transaction, paused.held.holder)
+        self._database.shared[Held] = paused.held
+        if parked := await withdrawal.restore(self._database, self._consumer):
+            self._say(f"{parked} events are parked again: see quicksand parked list {self._service}")
+        async with self._database.transaction("partitions") as transaction:
             await pause.release(transaction, paused)
         self._say(f"{self._service} consumes again; its data may be incomplete until a {paused.held.holder} has ended")
 
@@ -110,8 +117,15 @@ class Backfill:
         self._say(f"{self._service} consumes again")
 
     def _check_holder(self, paused: Pause | None) -> None:
-        if paused and paused.held.holder not in (BACKFILL, self._name):
+        if paused and paused.held.holder != BACKFILL and not self._options.rebuild:
             raise BackfillError(f"a {paused.held.holder} is unfinished: resume it with these options, or use --cancel")
+
+    def _check_since(self, paused: Pause | None) -> None:
+        if paused and self._options.since and self._options.since > paused.since:
+            raise BackfillError(
+                f"--since would overtake the events that have waited since {format_time(paused.since)}:"
+                " choose an earlier time, or use --cancel and let the queues drain first"
+            )
 
     async def _check_retention(self) -> None:
         limits = [
@@ -124,25 +138,36 @@ class Backfill:
         since = self._options.since
         if exceeded := [(start, reason) for start, reason in limits if start and (not since or since < start)]:
             start, reason = max(exceeded)
+            loss = "A rebuild loses the older rows for good. " if self._options.rebuild else ""
             raise BackfillError(
-                f"history is missing: {reason} from before {format_time(start)}. Accept that with --since"
+                f"history is missing: {reason} from before {format_time(start)}. {loss}Accept that with --since"
                 f" {format_time(start)}, or let the publisher emit its current state (docs/how-to/backfill.md)"
             )
 
-    async def _check_rebuild(self) -> list[str]:
+    async def _check_rebuild(self, paused: Pause | None) -> list[str]:
         """The tables to empty."""
         contract, options = self._consumer.contract, self._options
-        tables = await rebuild.tables_of(self._database, options.keep)
+        if options.since:
+            loss = f"what the events before {format_time(options.since)} have written is lost for good"
+            if contract.publishes:
+                lower = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
+                if not paused or paused.held.holder == BACKFILL:  # else its versions are already deleted
+                    raise BackfillError(f"{lower}: repair its rows with snapshot events (docs/how-to/backfill.md)")
+                self._say(lower)
+            if not options.force:
+                raise BackfillError(f"with --rebuild --since, {loss}: accept that with --force")
+            self._say(loss)
+        tables = await rebuild.tables_of(self._database)
         external = sorted({*map(contract.owner, contract.consumes)} - self._publishers.keys())
         others = [*await rebuild.other_writers(self._database), *(f"events of {name}" for name in external)]
         if others and not options.force:
             raise BackfillError(
                 f"{self._service} is not only a read model: a rebuild loses what its {', '.join(others)} have written."
-                " Add --force if they write none of the emptied tables"
+                " Add --force if they write none of its tables"
             )
         self._say(f"a rebuild deletes all rows of: {', '.join(tables)}")
         if not (options.yes or options.dry_run):
-            raise BackfillError("nothing was changed: confirm with --yes, and spare a table with --keep TABLE")
+            raise BackfillError("nothing was changed: confirm with --yes if only event handlers have filled them")
         return tables
 
     def _check_overtaken(self, event: Row[Any] | None) -> None:
@@ -164,21 +189,22 @@ class Backfill:
         """The holder's name changes in the transaction that empties the tables, so that they are emptied once."""
         async with self._database.transaction("parking") as transaction:
             await pause.require(transaction, paused)
-            await survey.withdraw(transaction, survey.parked if tables else survey.blocked)
+            subjects = survey.parked if tables else survey.blocked
+            await withdrawal.withdraw(transaction, {subject: survey.parked[subject] for subject in subjects})
             if not tables:
                 return paused
             await rebuild.empty(transaction, tables)
             await pause.release(transaction, paused)
             return await pause.take(transaction, self._name)
 
-    async def _replay(self, events: History, total: int, paused: Pause) -> None:
+    async def _replay(self, events: History, survey: Survey, paused: Pause) -> None:
         """Restore what the subscriber had, before any missing event: the effects of those may depend on it.
 
         An overtaken event is replayed, too, because the later one may have had its effects in its place.
         """
         remembered = history.first_id(await history.complete_since(self._database, "inbox"))
         count = 0
-        async for batch in self._pass(events, "replaying", total):
+        async for batch in self._pass(events, "replaying", survey):
             due = await self._envelopes(
                 event
                 for event, found in batch
@@ -186,31 +212,38 @@ class Backfill:
                 or (found.handled_at and found.handled_at < paused.since)
                 or (found.state == "missing" and event.id < remembered)
             )
-            await rebuild.replay(self._database, self._consumer, due, paused.since, self._options.skip)
-            count += sum(each.id not in self._options.skip for each in due)
+            await rebuild.replay(self._database, self._consumer, due, paused.since)
+            count += len(due)
         self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
 
-    async def _handle(self, events: History, total: int) -> int:
+    async def _handle(self, events: History, survey: Survey, paused: Pause) -> int:
         processor, count, parked = Processor(self._consumer, self._database), 0, 0
-        async for batch in self._pass(events, "backfilling", total):
+        async for batch in self._pass(events, "backfilling", survey):
             self._check_overtaken(next((event for event, found in batch if found.state == "overtaken"), None))
             due = await self._envelopes(event for event, found in batch if found.state in ("missing", "overtaken"))
             await processor.process(due)
             count += len(due)
-            ids = {"ids": [event.id for event, _ in batch]}
             if self._options.late:
-                await self._database.fetch(MARK_LATE, ids)
-            parked += (await self._database.fetch(COUNT_PARKED, ids))[0][0]
+                late = [  # an interrupted run may have handled some without marking them
+                    event.id
+                    for event, found in batch
+                    if found.state in ("overtaken", "parked") or (found.handled_at and found.handled_at >= paused.since)
+                ]
+                await self._database.fetch(MARK_LATE, {"ids": late})
+            parked += (await self._database.fetch(COUNT_PARKED, {"ids": [event.id for event, _ in batch]}))[0][0]
         self._say(f"{count} events backfilled; they caused: {self._take_outputs()}")
+        if survey.counts["handled"] and not (count or self._options.rebuild):
+            self._say("no event was missing; to refill emptied tables, use --rebuild")
         return parked
 
-    async def _pass(self, events: History, activity: str, total: int | None = None) -> AsyncIterator[Compared]:
-        comparison, done, said_at = Comparison(self._database), 0, time.monotonic()
+    async def _pass(self, events: History, activity: str, survey: Survey | None = None) -> AsyncIterator[Compared]:
+        comparison = Comparison(self._database, in_sequence=bool(survey and survey.is_in_sequence))
+        done, said_at = 0, time.monotonic()
         async for batch in events.batches():
             yield await comparison.compare(batch)
             done += len(batch)
             if time.monotonic() - said_at >= self.progress_seconds:
-                self._say(f"{activity}: {done}" + (f" of {total}" if total else ""))
+                self._say(f"{activity}: {done}" + (f" of {survey.counts.total()}" if survey else ""))
                 said_at = time.monotonic()
 
     async def _envelopes(self, events: Iterable[Row[Any]]) -> list[Envelope]:

@@ -1,9 +1,8 @@
 """The command line of a backfill."""
 
 import argparse
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import UTC, datetime
-from uuid import UUID
 
 ABOUT = "let a subscriber handle past events, in sequence per subject; repeat the command to resume it"
 
@@ -22,12 +21,10 @@ class Options:
     rebuild: bool = False
     yes: bool = False
     force: bool = False
-    keep: list[str] = field(default_factory=list)
-    skip: list[UUID] = field(default_factory=list)
 
     def __post_init__(self) -> None:
-        if not self.rebuild and (self.yes or self.force or self.keep or self.skip):
-            raise BackfillError("--yes, --force, --keep and --skip belong to --rebuild: add that, or leave them out")
+        if not self.rebuild and (self.yes or self.force):
+            raise BackfillError("--yes and --force belong to --rebuild: add that, or leave them out")
         if self.since and not 0 <= self.since.timestamp() <= datetime.now(UTC).timestamp():
             raise BackfillError("--since: choose a time between 1970 and now")
 
@@ -43,9 +40,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     mode.add_argument("--cancel", action="store_true", help="give up an unfinished backfill, and end the pause")
     rebuild = parser.add_argument_group("with --rebuild")
     rebuild.add_argument("--yes", action="store_true", help="confirm that the tables are emptied")
-    rebuild.add_argument("--keep", action="append", default=[], metavar="TABLE", help="do not empty this table")
-    rebuild.add_argument("--force", action="store_true", help="accept the loss of what no event handler has written")
-    rebuild.add_argument("--skip", action="append", default=[], type=UUID, metavar="ID", help="leave out this event")
+    rebuild.add_argument("--force", action="store_true", help="accept the loss of what the replay does not restore")
 
 
 def parse_time(value: str) -> datetime:

@@ -1,9 +1,8 @@
 """Empties a read model, and replays events into it without the events, effects and timers of their handlers."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime
-from uuid import UUID
 
 from sqlalchemy import text
 
@@ -33,16 +32,17 @@ OTHER_WRITERS = text("""
     UNION ALL SELECT 'timers' WHERE to_regclass('timers') IS NOT NULL
     UNION ALL SELECT 'webhooks' WHERE EXISTS (SELECT FROM inbox WHERE source ^@ 'webhook:')
 """)
-OPEN_EFFECT = text("SELECT kind FROM effects WHERE open LIMIT 1")
+UNFINISHED_EFFECT = text("""
+    SELECT kind FROM effects WHERE open UNION ALL SELECT type FROM parked WHERE source = 'effect' LIMIT 1
+""")
+HAS_TIMERS = text("SELECT true WHERE to_regclass('timers') IS NOT NULL")
+PENDING_TIMER = text("SELECT kind FROM timers WHERE NOT kind ^@ 'cron:' LIMIT 1")
 FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handled_at < :emptied_at")
 
 
-async def tables_of(database: Database, keep: Collection[str]) -> list[str]:
-    """The service's own tables, except for these. Raises `BackfillError` for an unknown one, or if none is left."""
-    tables = [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
-    if not set(keep) < set(tables):
-        raise BackfillError(f"--keep: name some of the tables {', '.join(tables)}, but not all")
-    return [table for table in tables if table not in keep]
+async def tables_of(database: Database) -> list[str]:
+    """The service's own tables. None can be spared: a replay would apply its handlers' writes to it a second time."""
+    return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
 
 
 async def other_writers(database: Database) -> list[str]:
@@ -52,15 +52,19 @@ async def other_writers(database: Database) -> list[str]:
 
 async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
     """One statement deletes all rows, so that foreign keys hold. A service's role may not truncate."""
-    if pending := await transaction.access.fetch(OPEN_EFFECT, {}):
-        raise BackfillError(f"an effect {pending[0].kind} is pending, and needs its row: repeat this when it has ended")
+    fetch = transaction.access.fetch
+    if pending := await fetch(UNFINISHED_EFFECT, {}):
+        raise BackfillError(
+            f"an effect {pending[0].kind} is pending or parked, and needs its row:"
+            " stop new ones with --pause, and repeat this when it has ended"
+        )
+    if await fetch(HAS_TIMERS, {}) and (pending := await fetch(PENDING_TIMER, {})):
+        raise BackfillError(f"a timer {pending[0].kind} is pending, and needs its row: repeat this when none is left")
     deletions = ", ".join(f"emptied_{n} AS (DELETE FROM {table})" for n, table in enumerate(tables))  # noqa: S608  quoted by Postgres
     await transaction.execute(text(f"WITH {deletions} SELECT 1"))
 
 
-async def replay(
-    database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime, skip: Collection[UUID]
-) -> None:
+async def replay(database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime) -> None:
     """Handle each event once after `emptied_at`. Its inbox row is replaced, so a redelivery stays a duplicate.
 
     Raises `BackfillError` at the first event that fails. It is not parked, because a retry would repeat its effects.
@@ -70,14 +74,14 @@ async def replay(
         async with database.transaction("consumer") as transaction:
             transaction.is_replay = True
             await transaction.access.fetch(FORGET, {"ids": [each.id for each in batch], "emptied_at": emptied_at})
-            due = (await inbox.record(transaction, batch)).fresh.difference(skip)
+            due = (await inbox.record(transaction, batch)).fresh
             events = {position: each for position, each in enumerate(batch) if each.id in due}
             await rehandle(consumer, transaction, events, progress, spans.NO_BATCH)
 
     async def stop(event: Envelope, error: Exception) -> None:
         reason = described(error).partition("\n")[0]
         raise BackfillError(
-            f"{event.type} of {event.subject} has failed ({reason}): correct the handler, or add --skip {event.id}"
+            f"{event.type} of {event.subject} has failed ({reason}): make its handler accept or ignore it"
         )
 
     await isolating(envelopes, commit, stop, outage_seconds=database.patience_seconds)

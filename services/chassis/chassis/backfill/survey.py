@@ -1,23 +1,23 @@
 """Compares past events with the subscriber's inbox."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, Literal, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import Row, text
 
-from chassis.data import Database, Transaction
-from chassis.messaging.consuming.suspects import LETHAL
-from chassis.messaging.parked.replaying import lift
+from chassis.data import Database
 
 # `OFFSET 0` keeps each lookup on its index.
 RECEIVED = text("""
-    SELECT (SELECT handled_at FROM inbox WHERE inbox.id = event.id) AS handled_at,
+    SELECT received.handled_at, received.source ~ '/dropped$' AS dropped,
            EXISTS (SELECT FROM parked WHERE parked.id = event.id OFFSET 0) AS parked,
            EXISTS (SELECT FROM quarantine WHERE quarantine.subject = event.subject OFFSET 0) AS quarantined
-    FROM unnest(CAST(:ids AS uuid[]), CAST(:subjects AS uuid[])) WITH ORDINALITY AS event (id, subject, n) ORDER BY n
+    FROM unnest(CAST(:ids AS uuid[]), CAST(:subjects AS uuid[])) WITH ORDINALITY AS event (id, subject, n)
+    LEFT JOIN LATERAL (SELECT handled_at, source FROM inbox WHERE inbox.id = event.id OFFSET 0) AS received ON true
+    ORDER BY n
 """)
 # A parked event has overtaken nothing, because it has not taken effect.
 LATEST = text("""
@@ -25,10 +25,6 @@ LATEST = text("""
         SELECT coalesce(max(sequence), 0) FROM inbox WHERE (subject, source) = (stream.subject, stream.source)
           AND NOT EXISTS (SELECT FROM parked WHERE parked.id = inbox.id OFFSET 0)) AS sequence
     FROM unnest(CAST(:sources AS text[]), CAST(:subjects AS uuid[])) AS stream (source, subject)
-""")
-WITHDRAW = text("""
-    WITH taken AS (DELETE FROM parked WHERE id = ANY(CAST(:ids AS uuid[])) AND reason <> :lethal RETURNING id)
-    DELETE FROM inbox WHERE id = ANY(ARRAY(TABLE taken))
 """)
 # An inbox's sequence counts per source. So this keeps an accepted exception apart from a fault.
 MARK_LATE = text("""
@@ -43,7 +39,7 @@ class Found(NamedTuple):
     """What the subscriber has of an event. An `overtaken` one is missing, and a later one of its subject is handled."""
 
     state: Literal["missing", "handled", "parked", "overtaken"]
-    handled_at: datetime | None
+    handled_at: datetime | None  # a dropped event counts as handled, but has no time
     quarantined: bool
 
 
@@ -54,11 +50,13 @@ class Comparison:
     """One pass over the history.
 
     It caches each subject's latest sequence, whose lookup reads all its events. The pass itself overtakes nothing.
+    With `in_sequence` it makes no such lookup.
     """
 
     cached_subjects = 2000
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, *, in_sequence: bool) -> None:
+        self._in_sequence = in_sequence
         self._database = database
         self._latest: dict[tuple[str, UUID], int] = {}
 
@@ -68,7 +66,7 @@ class Comparison:
         if len(self._latest) > self.cached_subjects:
             self._latest.clear()
         streams = {(event.source, event.subject) for event, row in pairs if not row.handled_at}
-        if unknown := streams.difference(self._latest):
+        if not self._in_sequence and (unknown := streams.difference(self._latest)):
             sources, subjects = zip(*unknown, strict=True)
             rows = await self._database.fetch(LATEST, {"sources": sources, "subjects": subjects})
             self._latest |= {(row.source, row.subject): row.sequence for row in rows}
@@ -78,8 +76,8 @@ class Comparison:
         if row.parked:
             return Found("parked", None, row.quarantined)
         if row.handled_at:
-            return Found("handled", row.handled_at, row.quarantined)
-        overtaken = event.sequence < self._latest[event.source, event.subject]
+            return Found("handled", None if row.dropped else row.handled_at, row.quarantined)
+        overtaken = not self._in_sequence and event.sequence < self._latest[event.source, event.subject]
         return Found("overtaken" if overtaken else "missing", None, row.quarantined)
 
 
@@ -102,11 +100,10 @@ class Survey:
             elif found.state != "handled" and found.quarantined:
                 self.blocked.add(event.subject)
 
-    async def withdraw(self, transaction: Transaction, subjects: Collection[UUID]) -> None:
-        """Forget these subjects' parked events, so that the history brings them again after the earlier ones."""
-        ids = [id_ for subject in subjects for id_ in self.parked.get(subject, ())]
-        await transaction.access.fetch(WITHDRAW, {"ids": ids, "lethal": LETHAL})
-        await lift(transaction, subjects)
+    @property
+    def is_in_sequence(self) -> bool:
+        """Whether no later pass can find an overtaken event. The instances go on retrying parked ones."""
+        return not (self.counts["overtaken"] or self.counts["parked"])
 
     def __str__(self) -> str:
         """As the command prints it."""

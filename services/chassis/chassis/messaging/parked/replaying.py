@@ -43,6 +43,8 @@ TAKE = text("""
     RETURNING id
 """)
 DROP = text("DELETE FROM parked WHERE id = :id OR subject = :id RETURNING id, subject, position")
+# A rebuild (`chassis.backfill`) must not take it for handled.
+MARK_DROPPED = text("UPDATE inbox SET source = source || '/dropped' WHERE id = ANY(CAST(:ids AS uuid[]))")
 LIFT = text("""
     DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
       AND NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
@@ -119,6 +121,8 @@ async def drop(database: Database, id_: UUID) -> list[UUID]:
     """Delete what is parked under this id or subject, without handling it. Returns the ids."""
     async with database.transaction("parking") as transaction:
         rows = sorted(await transaction.execute(DROP, {"id": id_}), key=attrgetter("position"))
+        genuine = [row.id for row in rows if row.subject]  # a forged event may have the id of a handled one
+        await transaction.access.fetch(MARK_DROPPED, {"ids": genuine})
         await lift(transaction, {row.subject for row in rows})
     return [row.id for row in rows]
 
