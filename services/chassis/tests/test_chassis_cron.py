@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from chassis_kit import Noted, Thing, eventually
 from sqlalchemy import text
+from structlog.testing import capture_logs
 
 from chassis.cron import Cron
 from chassis.cron.schedule import Schedule
@@ -92,7 +93,9 @@ async def test_the_schedule_and_the_due_time_are_in_the_time_zone(site):
 @pytest.mark.parametrize(("missed", "days"), [("latest", [4]), ("all", [2, 3, 4])])
 async def test_missed_runs(site, missed, days):
     await site.at("01 12:00", site.instance())
-    assert await site.at("04 12:00", site.instance(missed=missed)) == [f"0{day} 03:00" for day in days]
+    with capture_logs() as logs:
+        assert await site.at("04 12:00", site.instance(missed=missed)) == [f"0{day} 03:00" for day in days]
+    assert any("first_skipped" in line for line in logs) == (missed == "latest")
 
 
 @pytest.mark.parametrize("error", [LookupError, asyncio.CancelledError, None])
@@ -143,6 +146,33 @@ async def test_a_new_schedule_counts_from_its_deployment_and_keeps_a_run_that_is
         assert await site.at("01 12:00", cron) == []
     assert await site.at("02 04:00", new) == []
     assert await site.at("02 06:00", site.instance("0 7 * * *")) == ["02 05:00"]
+
+
+async def test_the_schedule_of_a_version_that_is_gone_does_not_silence_a_job(site):
+    survivors = site.instance(), site.instance()
+    for instances in (survivors, [site.instance("0 0 1 * *")], survivors):
+        assert await site.at("01 12:00", *instances) == []
+    for time in ("02 03:00", "03 03:00"):
+        assert await site.at(time, *survivors) == [time]
+
+
+@pytest.mark.parametrize(
+    ("limit", "seconds", "expected"), [("10s", 30, "40s"), ("0", 30, "0"), ("10s", float("inf"), "2000000s")]
+)
+async def test_a_job_may_be_idle_for_its_whole_timeout(site, database_address, limit, seconds, expected):
+    setting, cron, seen = "idle_in_transaction_session_timeout", Cron(), []
+
+    @cron.job("idle", NIGHTLY, timeout_seconds=seconds)
+    async def work(_due, transaction):
+        seen.append((await transaction.execute(text(f"SELECT current_setting('{setting}')"))).scalar())
+
+    await site.database.fetch(text(f"ALTER DATABASE test_maker SET {setting} = '{limit}'"))
+    limited = Site(Database(settings_at(database_address, "test_maker")))
+    for time in ("01 12:00", "02 03:00"):
+        await limited.at(time, cron)
+    await limited.database.close()
+    await site.database.fetch(text(f"ALTER DATABASE test_maker RESET {setting}"))
+    assert seen == [expected]
 
 
 async def test_a_job_that_has_left_the_code_is_not_overdue(site):

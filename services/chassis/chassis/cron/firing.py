@@ -1,6 +1,7 @@
 """Finds the jobs that are due, in one statement for all, and runs them."""
 
 from collections.abc import Mapping
+from datetime import datetime
 
 from chassis.cron.job import STORED, Job
 from chassis.data import Database
@@ -12,6 +13,7 @@ class Firing:
     def __init__(self, jobs: Mapping[str, Job]) -> None:
         self._jobs = jobs
         self._adopted: set[str] = set()  # once for each start, or two versions would take turns during a rollout
+        self._foreign: dict[str, tuple[datetime, datetime]] = {}  # another version's next run, and this one's
 
     async def create(self, database: Database) -> None:
         """Store the first run of each new job."""
@@ -30,8 +32,25 @@ class Firing:
                 continue
             if stored.schedule == str(job.schedule):
                 self._adopted.add(job.kind)
+                self._foreign.pop(job.kind, None)
             if stored.next_attempt_at <= stored.now:
                 more |= await job.attempt(database)
             elif job.kind not in self._adopted:
                 await job.reschedule(database)
+            elif stored.schedule != str(job.schedule):
+                more |= await self._reclaim(database, job, stored.next_attempt_at, stored.now)
         return more
+
+    async def _reclaim(self, database: Database, job: Job, theirs: datetime, now: datetime) -> bool:
+        """Take the job back from another version, which may be gone, once it is due by this version's schedule.
+
+        Not sooner, or an instance that is being replaced would leave a run of its schedule behind.
+        """
+        if job.kind not in self._foreign or self._foreign[job.kind][0] != theirs:
+            self._foreign[job.kind] = theirs, job.schedule.after(now)
+        _, ours = self._foreign[job.kind]
+        if ours > now:
+            return False
+        await job.bring_forward(database, theirs, ours)
+        del self._foreign[job.kind]
+        return True

@@ -47,6 +47,12 @@ POSTPONE = text(f"""
         next_attempt_at = now() + least(greatest((now() - due_at) / 2, INTERVAL '1 second'), INTERVAL '1 minute')
     WHERE {THIS} AND (SELECT next_attempt_at FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED) <= now()
 """)  # noqa: S608  likewise
+# A job may spend all its time between two statements. If Postgres ended its session, another instance would start it.
+EXTEND_IDLE_TIMEOUT = text("""
+    SELECT set_config(
+        name, CAST(least(CAST(setting AS float) + ceil(1000 * CAST(:seconds AS float)), 2e9) AS text), true)
+    FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout' AND setting <> '0'
+""")
 
 
 class Run(BaseModel):
@@ -82,6 +88,13 @@ class Job:
                 if Run.model_validate_json(stored.run).due > stored.now:
                     await transaction.access.fetch(STORE, self._row(self.schedule.after(stored.now)))
 
+    async def bring_forward(self, database: Database, expected: datetime, due: datetime) -> None:
+        """Move the next run to `due`, if it is still the `expected` one."""
+        async with database.transaction("timers") as transaction:
+            for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
+                if Run.model_validate_json(stored.run).due == expected:
+                    await transaction.access.fetch(STORE, self._row(due))
+
     async def attempt(self, database: Database) -> bool:
         """Run the job if it is due, and no other instance runs it. Returns whether work was committed.
 
@@ -104,7 +117,10 @@ class Job:
             return None
         run, transaction.now = Run.model_validate_json(rows[0].run), rows[0].now
         due = run.due if run.begun or self.missed == "all" else self.schedule.latest(run.due, rows[0].now)
+        await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
         more = await self._call(due, transaction) is True
+        if due != run.due:
+            get_logger().warning("a scheduled job skipped runs", job=self.name, first_skipped=run.due.isoformat())
         await transaction.access.fetch(STORE, self._row(due if more else self.schedule.after(due), begun=more))
         return due
 
