@@ -15,6 +15,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from chassis.schema import indexes, migrations
 from chassis.testing.databases import settings_at
 from quicksand.base.errors import StackError
+from quicksand.dev.scaffold.column_types import holds
 from quicksand.dev.scaffold.migration import write
 
 FIRST = """
@@ -275,3 +276,22 @@ def test_a_column_that_a_trigger_fills_is_not_taken_for_a_renamed_one(draft, by_
     by_hand("CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.note := 'x'; RETURN NEW; END $$")
     by_hand("CREATE TRIGGER fill BEFORE INSERT ON rooms FOR EACH ROW EXECUTE FUNCTION fill()")
     assert draft(rooms(note=None, view=sa.Column(sa.String)))[0]
+
+
+def test_a_loosened_check_names_the_one_that_it_replaces(draft, by_hand):
+    by_hand("ALTER TABLE rooms ADD CHECK (id <= 10)")
+    _, [_, drop] = draft(rooms(sa.CheckConstraint("id <= 100")))
+    assert drop.endswith("ALTER TABLE rooms DROP CONSTRAINT rooms_id_check")
+
+
+def test_a_numeric_that_is_read_as_a_float_fits_its_column(draft):
+    assert draft(rooms(price=sa.Column(sa.Numeric(10, 2, asdecimal=False))))[1] == []
+
+
+@pytest.mark.parametrize(
+    ("stored", "declared"),
+    [(sa.TEXT(), sa.JSON()), (JSONB(), sa.String()), (sa.Enum(View), sa.String()), (sa.REAL(), sa.Double())],
+)
+def test_another_type_is_a_difference(stored, declared):
+    assert holds(stored, stored)
+    assert not holds(stored, declared)

@@ -27,18 +27,22 @@ def holds(stored: Any, declared: Any) -> bool:
     declared = stored_as(declared)
     if (enum := enums.native(declared)) is not None:
         return getattr(enums.native(stored), "name", None) == enum.name
-    if isinstance(stored, sa.Enum) and isinstance(declared, sa.Enum):
-        return {*declared.enums} <= {*stored.enums}
+    if isinstance(stored, sa.Enum):
+        return isinstance(declared, sa.Enum) and {*declared.enums} <= {*stored.enums}
     if isinstance(stored, sa.ARRAY) and isinstance(declared, sa.ARRAY):
         return holds(stored.item_type, declared.item_type)
     for exact in (sa.BigInteger, JSONB):
         if isinstance(declared, exact):
             return isinstance(stored, exact)
+    if isinstance(stored, sa.JSON) != isinstance(declared, sa.JSON):
+        return False
     return same_kind(stored, declared) and _within_limits(stored, declared)
 
 
 def same_kind(stored: Any, declared: Any) -> bool:
     """Whether both have the same type in Python, as far as that is known."""
+    if any(isinstance(stored, each) and isinstance(stored_as(declared), each) for each in (sa.Numeric, sa.Float)):
+        return True  # `asdecimal` only converts what is read
     try:
         kinds = {str if isinstance(each, sa.Enum) else each.python_type for each in (stored, stored_as(declared))}
     except NotImplementedError:
@@ -47,6 +51,8 @@ def same_kind(stored: Any, declared: Any) -> bool:
 
 
 def _within_limits(stored: Any, declared: Any) -> bool:
+    if isinstance(declared, sa.Double) and isinstance(stored, sa.REAL):
+        return False
     if isinstance(declared, sa.Text):
         return getattr(stored, "length", None) is None
     if isinstance(declared, sa.DateTime) and declared.timezone != getattr(stored, "timezone", declared.timezone):

@@ -16,6 +16,10 @@ CHECKS = sa.text("""
     FROM pg_constraint WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table)) ORDER BY conname
 """)
 CASTS = re.compile(r"::(?:text|character varying)(?:\[\])?")  # they change when Postgres parses a condition again
+CHECKS_OF_COLUMNS = sa.text("""
+    SELECT conname, attname FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
+    WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table))
+""")
 LITERAL = r"'(?:[^']|'')*'"
 PROBE = "chassis_probe"
 
@@ -61,14 +65,31 @@ class _Table:
         # Those that an enum's type has made are compared by their members.
         checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
         options = {"literal_binds": True, "include_table": False}
-        for check in sorted(checks, key=lambda each: str(each.sqltext)):
-            condition = str(check.sqltext.compile(dialect=self._connection.dialect, compile_kwargs=options))
-            if self._normalized(condition) not in self._stored.values():
-                statement = self._statement(check.name if isinstance(check.name, str) else None, condition)
+        conditions = {
+            check: str(check.sqltext.compile(dialect=self._connection.dialect, compile_kwargs=options))
+            for check in sorted(checks, key=lambda each: str(each.sqltext))
+        }
+        normalized = {check: self._normalized(condition) for check, condition in conditions.items()}
+        undeclared = {name for name, each in self._stored.items() if each not in normalized.values()}
+        for check, condition in conditions.items():
+            if normalized[check] not in self._stored.values():
+                name = check.name if isinstance(check.name, str) else None
                 yield (
                     f"{MANUAL}{self._model} lacks a check. Once its rows and the running code satisfy it, put into a"
-                    f" migration, and validate it in a later one: {statement}"
+                    f" migration, and validate it in a later one: {self._statement(name, condition)}"
                 )
+                if name not in self._stored:
+                    yield from self._maybe_replaced(condition, undeclared)
+
+    def _maybe_replaced(self, condition: str, undeclared: set[str]) -> Iterator[str]:
+        """A note for each of the `undeclared` checks that shares a column with the condition."""
+        rows = self._connection.execute(CHECKS_OF_COLUMNS, {"table": self._model.name})
+        related = {name for name, column in rows if re.search(rf"\b{re.escape(column)}\b", condition)}
+        for name in sorted(related & undeclared):
+            yield (
+                f"{MANUAL}CHECK ({self._stored[name]}) is in no model, and stays. If the new check replaces it:"
+                f" ALTER TABLE {self._preparer.format_table(self._model)} DROP CONSTRAINT {self._preparer.quote(name)}"
+            )
 
     def new_members(self) -> Iterator[tuple[sa.Column[Any], str, str]]:
         """For each `CHECK (column IN (..))` that lacks members of a text enum: those, and what allows them."""

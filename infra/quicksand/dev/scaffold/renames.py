@@ -58,7 +58,7 @@ def reject_likely(
             f"{old} seems to be renamed to {added}, which would start empty, so nothing was written. Choose one:\n"
             f"  keep the data, without downtime: leave the name in the database, with {keep}\n"
             f"  keep the data, and stop older instances first: --rename {old}={added.rpartition('.')[2]}\n"
-            f"  it is no rename: --new {added}"
+            f"  it is no rename: --new {added} (you are asked until a migration has dropped {old})"
         )
 
 
