@@ -7,10 +7,11 @@ import sys
 import pytest
 import sqlalchemy as sa
 from sqlalchemy.orm import registry
+from structlog.testing import capture_logs
 
 from chassis.data import Database
-from chassis.schema import drift
-from chassis.schema.migrations import NotMigratedError, check_migrated, upgrade
+from chassis.schema import branches, drift
+from chassis.schema.migrations import NotMigratedError, check_migrated, refuse_other_branch, upgrade
 from chassis.testing.databases import create, settings_at
 
 MIGRATION = """
@@ -43,14 +44,19 @@ class Lodge:
         self.registry.map_imperatively(self.classes[-1], table)
 
     async def migrate(self, *, while_serving=True):
-        return await asyncio.to_thread(upgrade, "lodge", Database(self.settings), while_serving=while_serving)
+        return await asyncio.to_thread(
+            upgrade, "lodge", Database(self.settings), while_serving=while_serving, check_models=True
+        )
 
     async def start(self):
-        await check_migrated(self.database, "lodge")
+        """Returns the warnings."""
+        with capture_logs() as logs:
+            await check_migrated(self.database, "lodge")
+        return "".join(line.get("reason", "") for line in logs)
 
     async def deploys(self):
         assert await self.migrate() is None
-        await self.start()
+        return await self.start()
 
     async def is_rejected(self, message):
         for step in (self.migrate, self.start):
@@ -64,6 +70,7 @@ async def lodge(tmp_path, monkeypatch, database_address):
     lodge = Lodge(tmp_path / "lodge" / "migrations", database_address)
     lodge.folder.mkdir(parents=True)
     (tmp_path / "lodge" / "__init__.py").touch()
+    (lodge.folder / "__init__.py").write_text("CHECK_MODELS = True")
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.setattr("sys.dont_write_bytecode", True)
     monkeypatch.setattr(drift, "registry_of", lambda _: lodge.registry)
@@ -71,7 +78,8 @@ async def lodge(tmp_path, monkeypatch, database_address):
     lodge.database = await create(database_address, "lodge")
     yield lodge
     await lodge.database.close()
-    sys.modules.pop("lodge")
+    for name in ("lodge", "lodge.migrations"):
+        sys.modules.pop(name, None)
 
 
 async def test_a_forgotten_migration_is_named_until_it_is_written(lodge):
@@ -85,12 +93,18 @@ async def test_a_forgotten_migration_is_named_until_it_is_written(lodge):
     await lodge.deploys()
 
 
-async def test_no_downtime_is_asked_for_code_that_could_not_start_after_it(lodge):
-    lodge.migration("0002_no_note", "ALTER TABLE rooms DROP note", compatible_from="0002")
+async def test_a_contract_migration_is_not_applied_for_code_that_could_not_start_after_it(lodge):
+    lodge.migration("0002_suites", "ALTER TABLE rooms RENAME TO suites", compatible_from="0002")
+    lodge.model("suites")
     assert await lodge.migrate() == "0002"
-    lodge.model("rooms", "view")
-    with pytest.raises(NotMigratedError, match=r"rooms\.view"):
-        await lodge.migrate()
+    lodge.model("guests")
+    for while_serving in (True, False):
+        with pytest.raises(NotMigratedError, match="lacks the table guests, which"):
+            await lodge.migrate(while_serving=while_serving)
+    assert await lodge.database.fetch(sa.text("SELECT 1 FROM rooms")) == []
+    lodge.migration("0003_guests", "CREATE TABLE guests (id int)", after="0002")
+    await lodge.migrate(while_serving=False)
+    await lodge.start()
 
 
 async def test_what_works_is_no_drift(lodge, capsys):
@@ -112,15 +126,27 @@ async def test_older_code_starts_on_a_schema_that_is_declared_compatible(lodge):
     newer.unlink()
     lodge.model("rooms", "note")
     await lodge.deploys()
+    lodge.model("guests")
+    await lodge.is_rejected("lacks the table guests, which")
 
 
-async def test_the_database_of_an_earlier_release_may_lack_a_table_but_no_column(lodge):
+async def test_a_service_that_has_not_opted_in_is_only_warned(lodge, monkeypatch):
+    monkeypatch.delattr("lodge.migrations.CHECK_MODELS")
+    lodge.model("unused")
+    lodge.model("rooms", "view")
+    assert "lacks the column rooms.view, the table unused" in await lodge.deploys()
+
+
+async def test_a_job_that_commits_between_two_reads_is_no_conflict(lodge):
+    lodge.migration("0002_one", "CREATE TABLE one ()")
+    await lodge.deploys()
+    refuse_other_branch("lodge", [], dict(map(tuple, await lodge.database.fetch(branches.FILES))))
+
+
+async def test_a_database_without_a_record_of_files_is_migrated(lodge):
     await lodge.database.fetch(sa.text("ALTER TABLE applied_migrations DROP file, DROP checksum"))
     await lodge.database.fetch(sa.text("DELETE FROM chassis_migrations WHERE name = '0005_migration_files'"))
-    lodge.model("unused")
-    await lodge.deploys()
-    lodge.model("rooms", "view")
-    await lodge.is_rejected("lacks the column rooms.view, which")
+    assert await lodge.deploys() == ""
 
 
 async def test_the_same_number_from_another_branch_is_rejected_until_it_comes_last(lodge):
@@ -145,4 +171,9 @@ async def test_an_applied_migration_may_be_renamed_or_reformatted(lodge):
     renamed = file.rename(file.with_name("0001_rooms.py"))
     await lodge.deploys()
     renamed.rename(file).write_text(file.read_text() + "# a comment\n")
-    await lodge.deploys()
+    assert await lodge.deploys() == ""
+
+
+async def test_another_migration_with_the_same_file_name_gets_a_warning(lodge):
+    lodge.migration("0001_first", "CREATE TABLE other ()", after=None)
+    assert "0001_first.py has changed since it was applied" in await lodge.deploys()

@@ -238,10 +238,11 @@ class _Check:
         try:
             migrations.refuse_other_branch(self._service, dict(applied), files)
             waiting = migrations.waits_for(self._service, applied, of_chassis)
-            migrations.refuse_drift(self._service, dict(applied), files, catalog)
+            warnings = [] if waiting else migrations.check_drift(self._service, dict(applied), files, catalog)
         except migrations.NotMigratedError as error:
             return Finding(ok=False, sentence=str(error))
         state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"
+        state += "".join(f"; warning: {each}" for each in warnings)
         return Finding(ok=True, sentence=f"both roles have their privileges in {self._settings.name}, and {state}")
 
     def _made_by_sql(self, lack: str) -> Finding:

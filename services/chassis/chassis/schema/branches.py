@@ -4,6 +4,7 @@
 it may be renamed or reformatted. Migrations that were applied without this record are not compared.
 """
 
+import ast
 import hashlib
 from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
@@ -34,6 +35,7 @@ def duplicate(scripts: Iterable[Script]) -> str | None:
 
 def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], files: Files) -> str | None:
     """An error message if one of the code's migrations would count as applied, and is not."""
+    known = {*applied, *files}  # a migration job may have committed between the two reads
     for script in (each for each in scripts if each.revision in files):
         name, checksum = files[script.revision]
         if name != _name(script) and checksum != _checksum(script):
@@ -41,12 +43,21 @@ def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], 
                 f"migration {script.revision} of '{service}' is {name} in the database, but {_name(script)} in this"
                 f" code: keep both files, {RENUMBER}"
             )
-        if skipped := [each for each in to_tuple(script.down_revision, default=()) if each not in applied]:
+        if skipped := [each for each in to_tuple(script.down_revision, default=()) if each not in known]:
             return (
                 f"the database of '{service}' has migration {script.revision}, but not {skipped[0]}, which this code"
                 f" puts before it: change their `down_revision` so that {skipped[0]} comes last"
             )
     return None
+
+
+def edited(scripts: Iterable[Script], files: Files) -> list[str]:
+    """A warning for each file whose code is not what was applied. It is no error: the edit may be harmless."""
+    return [
+        f"{_name(each)} has changed since it was applied, and is not applied again: move the change to a new migration"
+        for each in scripts
+        if each.revision in files and files[each.revision][1] != _checksum(each)
+    ]
 
 
 def record(connection: Connection, scripts: Iterable[Script]) -> None:
@@ -60,4 +71,5 @@ def _name(script: Script) -> str:
 
 
 def _checksum(script: Script) -> str:
-    return hashlib.sha256(Path(script.path).read_bytes().replace(b"\r\n", b"\n")).hexdigest()
+    code = ast.unparse(ast.parse(Path(script.path).read_bytes()))  # without comments and formatting
+    return hashlib.sha256(code.encode()).hexdigest()

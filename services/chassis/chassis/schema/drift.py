@@ -20,31 +20,30 @@ CATALOG = text("""
         nspname || '.' || relname, CASE WHEN pg_table_is_visible(pg_class.oid) THEN CAST(relname AS text) END]) AS name
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND name IS NOT NULL
 """)
-# SQL with these words can add a column without naming it.
-INDIRECT = re.compile(r"\b(?:CALL|DO|INHERITS|LIKE|RENAME\s+TO|SELECT|SET\s+SCHEMA)\b", re.IGNORECASE)
 MAX_NAMED = 3
 
 Catalog = Mapping[str, Sequence[str]]
 
 
+def is_enforced(service: str) -> bool:
+    """Whether drift is an error. A service opts in, because one with an unused model works despite drift."""
+    return bool(getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False))
+
+
 def import_models(service: str) -> None:
     """For a process that does not run the service. If the import fails, the service's own start does the check."""
+    if not is_enforced(service):
+        return
     with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # a job's output is its result
         importlib.import_module(f"{service}.models")
 
 
-def find(service: str, catalog: Catalog, pending_sql: str = "", *, tables: bool = True) -> str | None:
-    """An error message if the imported models need what neither the database has, nor `pending_sql` may add.
-
-    Without `tables`, only the columns of existing tables count.
-    """
-    if INDIRECT.search(pending_sql):
-        return None
+def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
+    """An error message if the imported models need what the database lacks, except for names in `exempt_sql`."""
     missing = [
         f"the column {table.fullname}.{column}" if column else f"the table {table.fullname}"
         for table, column in _missing(service, catalog)
-        if (column or tables)
-        and not re.search(rf"(?<!\w){re.escape(column or table.name)}(?!\w)", pending_sql, re.IGNORECASE)
+        if not re.search(rf"(?<!\w){re.escape(column or table.name)}(?!\w)", exempt_sql, re.IGNORECASE)
     ]
     if not missing:
         return None

@@ -11,8 +11,9 @@ import asyncio
 import importlib
 import io
 import sys
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from contextlib import redirect_stdout
+from functools import partial
 from typing import Any
 
 from alembic.config import Config
@@ -30,6 +31,7 @@ from chassis.data.database import transient
 from chassis.data.settings import MigrationSettings
 from chassis.runtime import NotYetError
 from chassis.schema import branches, chassis_migrations, drift, first_format
+from chassis.telemetry import get_logger
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
@@ -135,7 +137,7 @@ def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 
     ):
         with attempt:
             owner = MigrationSettings.load().database(service, database_of(service))
-            if left := upgrade(service, Database(owner), while_serving=while_serving):
+            if left := upgrade(service, Database(owner), while_serving=while_serving, check_models=True):
                 print(left)
 
 
@@ -145,12 +147,16 @@ def database_of(service: str) -> str:
     return name
 
 
-def upgrade(service: str, database: Database, *, while_serving: bool = False) -> str | None:
-    """Apply the service's migrations to this database, and close it. Returns the one that `while_serving` forbids."""
-    if while_serving:
+def upgrade(service: str, database: Database, *, while_serving: bool = False, check_models: bool = False) -> str | None:
+    """Apply the service's migrations to this database, and close it. Returns the one that `while_serving` forbids.
+
+    `check_models`: if drift would keep the service from starting, change nothing, and raise `NotMigratedError`.
+    """
+    if check_models:
         drift.import_models(service)
+    work = _migrate_checked if check_models and drift.is_enforced(service) else _migrate_in
     try:
-        return asyncio.run(_upgrade(service, database, while_serving=while_serving))
+        return asyncio.run(_upgrade(database, partial(work, service=service, while_serving=while_serving)))
     except DBAPIError as error:
         if not transient(error):
             raise
@@ -164,18 +170,34 @@ def upgrade(service: str, database: Database, *, while_serving: bool = False) ->
         raise NoDatabaseError(error, "owner_password") from None
 
 
-async def _upgrade(service: str, database: Database, *, while_serving: bool) -> str | None:
+async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str | None:
     try:
         async for attempt in database.retrying():
             with attempt:
                 async with database.engines["primary"].begin() as connection:
-                    left: str | None = await connection.run_sync(_migrate_in, service, while_serving)
+                    left: str | None = await connection.run_sync(work)
     finally:
         await database.close()
     return left
 
 
-def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | None:  # noqa: FBT001  run_sync knows no names
+def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> str | None:
+    def compare() -> str | None:
+        applied, catalog = (dict(connection.execute(each).all()) for each in (APPLIED, drift.CATALOG))
+        return find_drift(service, applied, catalog)
+
+    left = _migrate_in(connection, service, while_serving=while_serving)
+    if (problem := compare()) and left:  # a dry run, so that no instance is stopped for code that cannot start
+        with connection.begin_nested() as savepoint:
+            _migrate_in(connection, service, while_serving=False)
+            problem = compare()
+            savepoint.rollback()
+    if problem:
+        raise NotMigratedError(problem)
+    return left
+
+
+def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | None:
     # Two migration jobs at once: the second waits, then finds nothing to do.
     connection.execute(text("SELECT pg_advisory_xact_lock(hashtext('migrations'))"))
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
@@ -188,8 +210,6 @@ def _migrate_in(connection: Any, service: str, while_serving: bool) -> str | Non
     _refuse_newer_chassis(service, of_chassis)
     files = dict(connection.execute(branches.FILES).all())
     refuse_other_branch(service, dict(applied), files)
-    if while_serving:  # before an instance is stopped for a successor that cannot start
-        refuse_drift(service, dict(applied), files, dict(connection.execute(drift.CATALOG).all()))
     if while_serving and applied and (left := chassis_migrations.needs_downtime(of_chassis)):
         return f"chassis/{left}"
     if list(code)[-1] in dict(applied):
@@ -242,18 +262,29 @@ def refuse_other_branch(service: str, applied: Collection[str], files: branches.
         raise NotMigratedError(problem)
 
 
-def refuse_drift(service: str, applied: Collection[str], files: branches.Files, catalog: drift.Catalog) -> None:
-    """Raise `NotMigratedError` if the imported models need what the database lacks, and no pending migration adds."""
+def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -> str | None:
+    """An error message if the imported models need what the database lacks."""
+    if not (problem := drift.find(service, catalog)):
+        return None
     code = {each.revision: each for each in _scripts(service).walk_revisions()}
-    if not applied or any(each not in code for each in applied):  # for a newer schema, `compatible_from` decides
-        return
+    if all(each in code for each in applied):
+        return problem
+    # A newer migration may have dropped what the code's own have created. Then its `compatible_from` decides.
     try:
-        pending = as_sql(each for each in reversed(code.values()) if each.revision not in applied)
-    except Exception:  # noqa: BLE001  it needs a database; the service checks again when it starts
-        return
-    # Without `files`, an earlier release has applied all migrations. It allowed an unused model without a table.
-    if problem := drift.find(service, catalog, pending, tables=bool(files)):
-        raise NotMigratedError(problem)
+        own_sql = as_sql(reversed(code.values()))
+    except Exception:  # noqa: BLE001  a migration needs a database
+        return None
+    return drift.find(service, catalog, own_sql)
+
+
+def check_drift(service: str, applied: Collection[str], files: branches.Files, catalog: drift.Catalog) -> list[str]:
+    """Returns warnings about a migrated database. Raises `NotMigratedError` for drift, if the service has opted in."""
+    warnings = branches.edited(_scripts(service).walk_revisions(), files)
+    if problem := find_drift(service, applied, catalog):
+        if drift.is_enforced(service):
+            raise NotMigratedError(problem)
+        warnings.append(f"{problem}. To reject such code, set CHECK_MODELS = True in {service}/migrations/__init__.py")
+    return warnings
 
 
 def _refuse_part(service: str, connection: Any) -> None:
@@ -320,7 +351,8 @@ async def check_migrated(database: Database, service: str) -> None:
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
-    refuse_drift(service, dict(applied), files, catalog)
+    for warning in check_drift(service, dict(applied), files, catalog):
+        get_logger().warning("the schema may not match the code", reason=warning)
 
 
 def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:
