@@ -6,6 +6,7 @@ Each test leaves its changes to the next, and also runs alone.
 import os
 import re
 import shlex
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -17,7 +18,37 @@ from quicksand.base.checkout import CHECKOUT
 
 PAGE = (CHECKOUT / "docs" / "how-to" / "changing-events.md").read_text()
 PUBLISHER, CONSUMER = "booking/booking/events.py", "slot/slot/events.py"
-HOURS = "    hours: Decimal"
+BOOKINGS, SLOTS = "booking/booking/models.py", "slot/slot/models.py"
+HOURS, CREATED = "    hours: Decimal", "    created_at: Mapped[datetime]"
+REPORT = '''class Report(Base):
+    """One run of a job."""
+
+    __tablename__ = "reports"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    job: Mapped[str]
+    due: Mapped[datetime]
+'''
+JOBS = '''"""Scheduled jobs."""
+
+from datetime import datetime
+
+from booking.models import Report
+from chassis.cron import Cron
+from chassis.data import Transaction
+
+cron = Cron(timezone="Europe/London")
+
+
+@cron.job("frequent", "*/2 * * * * *", missed="all")
+async def report_often(due: datetime, transaction: Transaction) -> None:
+    transaction.session.add(Report(job="frequent", due=due))
+
+
+@cron.job("nightly", "0 {hour} * * *")
+async def report_nightly(due: datetime, transaction: Transaction) -> None:
+    transaction.session.add(Report(job="nightly", due=due))
+'''
 
 
 @pytest.fixture(scope="module")
@@ -90,4 +121,90 @@ def test_an_event_goes_from_v1_to_v2_as_the_manual_says(hotel):
         hotel.commit()
         hotel.wait_for("bookings", f"outbox WHERE type = 'booking.requested.{emitted}'")
         python(hotel.root, "-m", "ruff", "check", "services")
-    hotel.run("generate", "--check")
+
+
+def test_a_model_gets_a_column_which_is_then_widened_and_renamed(hotel):
+    hotel.edit(BOOKINGS, "import Numeric", "import Numeric, String")
+    hotel.add(BOOKINGS, CREATED, '    channel: Mapped[str] = mapped_column(String(20), default="web")')
+    assert re.search(r"bookings\.channel.*quicksand new-migration booking", hotel.stopped("up"))
+    hotel.run("new-migration", "booking", "channel")
+    hotel.deploy()
+
+    hotel.edit(BOOKINGS, "channel:", "sales_channel:")
+    assert 'mapped_column("channel")' in hotel.stopped("new-migration", "booking", "rename")
+    hotel.edit(BOOKINGS, "Numeric, String", "Numeric, Text")
+    hotel.edit(BOOKINGS, 'String(20), default="web"', '"channel", Text, default="the reception desk, by telephone"')
+    hotel.run("new-migration", "booking", "longer channel")
+    hotel.deploy()
+    hotel.wait_for("bookings", "bookings WHERE length(channel) > 20")
+    assert hotel.count("bookings", "bookings WHERE channel = 'web'") > 0
+
+    hotel.edit(BOOKINGS, "Numeric(3, 2)", "Numeric(4, 3)")
+    assert re.search(r"manual step.*bookings\.hours", hotel.run("new-migration", "booking", "scale"))
+    hotel.discard()
+
+
+def test_two_branches_each_have_the_next_migration(hotel):
+    hotel.git("branch", "other")
+    hotel.add(SLOTS, "mapped_column(primary_key=True)", "    floor: Mapped[int | None]")
+    hotel.run("new-migration", "slot", "floor")
+    hotel.deploy()
+
+    hotel.git("checkout", "other")
+    hotel.add(SLOTS, "Mapped[HoldStatus]", '    desk: Mapped[str] = mapped_column(default="front")')
+    hotel.run("new-migration", "slot", "desk")
+    hotel.commit()
+    assert "0002_floor.py in the database, but 0002_desk.py in this code" in hotel.stopped("up")
+    hotel.git("checkout", "main")
+    hotel.git("merge", "--no-edit", "other")
+    assert "are both migration 0002" in hotel.stopped("up")
+
+    old, new = (f"slot/slot/migrations/{number}_desk.py" for number in ("0002", "0003"))
+    (hotel.services / old).rename(hotel.services / new)
+    hotel.edit(new, 'revision = "0002"\ndown_revision = "0001"', 'revision = "0003"\ndown_revision = "0002"')
+    hotel.deploy()
+    hotel.wait_for("slots", "holds WHERE desk = 'front'")
+
+
+def test_a_service_joins_later_and_is_rebuilt(project):
+    project.discard()
+    with project.under_load():
+        listens = ("--listens-to", "booking.confirmed,booking.cancelled")
+        project.run("new-service", "room", *listens, "--emits", "room.held")
+        project.commit()
+        project.run("up", "--set", "room.QS_AWAIT_BACKFILL=true")
+        assert project.count("rooms", "rooms") == 0
+        assert re.search(r"[1-9]\d* missing, 0 handled, 0 parked, 0 overtaken", project.run("backfill", "room"))
+        project.wait_for("rooms", "rooms")
+        project.run("backfill", "room", "--rebuild", "--yes")
+
+    for condition in ("true", "status = 'cancelled'"):
+        assert project.count("rooms", f"rooms WHERE {condition}") == project.count(
+            "bookings", f"bookings WHERE {condition}"
+        )
+    confirmed = project.count("bookings", "outbox WHERE type = 'booking.confirmed.v1'")
+    assert project.count("rooms", "outbox") == confirmed, "each was handled before its cancellation, and emitted once"
+
+
+def test_a_job_runs_once_for_each_due_time_on_two_instances_that_restart(hotel):
+    later = datetime.now(UTC) + timedelta(hours=12)
+    (hotel.services / "booking/booking/jobs.py").write_text(JOBS.format(hour=later.hour))
+    hotel.edit(BOOKINGS, "import StateMachine", "import Base, StateMachine")
+    hotel.edit(BOOKINGS, "class Booking(", f"{REPORT}\n\nclass Booking(")
+    hotel.add("booking/booking/app.py", "import consumer, timers", "from booking.jobs import cron")
+    hotel.add("booking/booking/app.py", "    timers,", "    cron,")
+    hotel.edit("booking/service.toml", "replicas = 1", "replicas = 2")
+    hotel.run("new-migration", "booking", "reports")
+    hotel.deploy()
+    for instance in ("booking", "booking-2"):
+        hotel.run("restart", instance)
+        hotel.wait_for("bookings", "reports")
+
+    gaps = "SELECT DISTINCT job, due - lag(due, 1, due - interval '2 s') OVER (ORDER BY due) FROM reports"
+    assert hotel.stack.sql(gaps, "bookings") == "frequent|00:00:02"
+
+
+def test_the_project_still_passes_its_static_checks(project):
+    project.run("generate", "--check")
+    for check in ("ruff check", "ruff format --check", "mypy"):
+        python(project.root, "-m", *check.split())
