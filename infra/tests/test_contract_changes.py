@@ -2,11 +2,13 @@
 
 import re
 import subprocess
+from contextlib import suppress
 from dataclasses import replace
-from typing import Literal
+from decimal import Decimal
+from typing import Annotated, Literal
 
 import pytest
-from pydantic import AliasChoices, Field, create_model
+from pydantic import AliasChoices, Field, PlainSerializer, create_model
 
 from chassis.effects import Effect
 from chassis.messaging import Contract, Event
@@ -14,10 +16,12 @@ from chassis.timers import Timer
 from quicksand.base.errors import StackError
 from quicksand.contracts import committed, deployed
 from quicksand.contracts.describing import describe
-from quicksand.stack import Stack
+from quicksand.dev.scaffold import trial
+from quicksand.stack import Component, Stack
 
 TYPE = "ride.ended.v1"
 OPTIONAL = (int, 0)
+STRICT = {"__config__": {"extra": "forbid"}}
 EITHER = (int, Field(0, validation_alias=AliasChoices("bonus", "tip")))
 
 
@@ -47,6 +51,15 @@ def legs(**fields):
 def external(**writes):
     snapshot = events(writes, {})
     return replace(snapshot, payloads={TYPE: replace(snapshot.payloads[TYPE], readers={"wallet": None})})
+
+
+def from_external(**reads):
+    snapshot = events({}, reads)
+    return replace(snapshot, payloads={TYPE: replace(snapshot.payloads[TYPE], writes=None)})
+
+
+def with_v2(reads):
+    return replace(both(), payloads={**both().payloads, "ride.ended.v2": events({}, reads).payloads[TYPE]})
 
 
 class Repository:
@@ -93,6 +106,8 @@ BREAKING = {
     "renamed by the consumer": (TIP, events({"tip": int}, {"bonus": OPTIONAL}), "bonus is not read from tip"),
     "renamed by both": (TIP, both(bonus=OPTIONAL), "bonus is not read from tip"),
     "renamed in one step": (TIP, RENAME[-1], "previous version of wallet .*: tip is not written"),
+    "added under two names": (both(), events({"tip": int}, {"tips": OPTIONAL}), "tips is not read from tip"),
+    "replaced in one step": (TIP, events({"tip": int, "km": int}, {"km": OPTIONAL}), "unrelated, .* one by one"),
     "alias dropped": (*RENAME, both(bonus=OPTIONAL), "bonus is not read from tip"),
     "nested rename": (both(**legs(tip=OPTIONAL)), events(legs(bonus=int), legs(tip=OPTIONAL)), r"legs\[\].tip is no"),
     "retyped": (TIP, events({"tip": str}, {"tip": int}), "ride writes: tip can be string, but is read as integer"),
@@ -123,9 +138,15 @@ SAFE = {
     "read by no service": [events({"tip": int}, {}), events({"tip": str}, {})],
     "consumer deleted": [TIP, replace(events({"tip": int}, None), services=["ride"])],
     "external consumer": [external(), external(tip=int)],
+    "strict publisher": [external(**legs(**STRICT)), external(**legs(tip=int, **STRICT))],
+    "replaced": [TIP, events({"tip": int}, {}), events({"tip": int, "km": int}, {"km": OPTIONAL})],
+    "serialized by str": [both(tip=Annotated[Decimal, PlainSerializer(str, return_type=str)])],
+    "both versions": [both(), with_v2({})],
     "timer": [stored(Timer), stored(Timer, tip=OPTIONAL), stored(Timer)],
 }
 WARNED = {
+    "left on v1": (both(), with_v2(None), "it does not consume ride.ended.v2"),
+    "external publisher": (from_external(), from_external(tip=int), "tip is required"),
     "never written": (both(), events({}, {"tip": OPTIONAL}), "wallet always uses a default: tip"),
     "only in a backfill": (events({}, None), events({"tip": int}, None), both(tip=int), "wrote before: tip"),
     "effect widened": (stored(Effect, tip=int), stored(Effect, tip=int | None), "retries it until the new version"),
@@ -148,7 +169,7 @@ def test_safe_steps_pass(repository, case):
 
 
 @pytest.mark.parametrize("case", WARNED)
-def test_a_change_that_loses_nothing_is_only_warned_about(repository, case):
+def test_a_change_that_may_be_safe_is_only_warned_about(repository, case):
     *versions, message = WARNED[case]
     [warning] = [warning for version in versions for warning in repository.commit(version)]
     assert message in warning
@@ -170,6 +191,37 @@ def test_an_acceptance_covers_no_later_change(repository):
     repository.rejects(events({"tip": int}, None), "wallet no longer has it")
 
 
+@pytest.mark.parametrize("step", [Repository.generate, Repository.commit])
+def test_an_acceptance_expires_when_its_change_is_reverted(repository, step):
+    repository.commit(TIP)
+    step(repository, BONUS, TYPE)
+    step(repository, TIP)
+    repository.rejects(BONUS, "tip is no longer written")
+
+
+def test_a_reverted_draft_keeps_the_committed_acceptances(repository):
+    repository.commit(TIP)
+    repository.commit(BONUS, TYPE)
+    repository.generate(TIP)
+    assert repository.generate(BONUS) == []
+
+
+def test_a_trial_compares_with_the_commit_and_shows_the_findings(repository, monkeypatch):
+    repository.commit(TIP)
+    repository.file.write_text(BONUS.dump())
+    for folder in (".venv", "infra", "services"):
+        (repository.root / folder).symlink_to(trial.CHECKOUT / folder)
+    for name, path in {"CHECKOUT": "", "PACKAGE": "infra/quicksand", "CHASSIS": "services/chassis"}.items():
+        monkeypatch.setattr(trial, name, repository.root / path)
+    program = (
+        "from quicksand.contracts.committed import *\n"
+        "try: check(generated(Path()), root=Path())\n"
+        "except StackError as error: raise SystemExit(error)"
+    )
+    with trial.Trial.begin() as copy, pytest.raises(StackError, match="tip is no longer written"):
+        copy.python("-c", program)
+
+
 def test_an_uncommitted_draft_leaves_no_trace(repository):
     repository.commit(both())
     repository.generate(TIP)
@@ -180,6 +232,8 @@ def test_an_uncommitted_draft_leaves_no_trace(repository):
 def test_deleting_the_file_does_not_skip_the_check(repository):
     repository.commit(TIP)
     repository.file.unlink()
+    repository.rejects(BONUS, "tip is no longer written")
+    repository.git("commit", "--all", "--message", "delete")
     repository.rejects(BONUS, "tip is no longer written")
 
 
@@ -227,11 +281,14 @@ class Database:
     """What the check needs of a stack, on a real Postgres."""
 
     running = has_data = True
-    places = ()
+    name, places, started = "rides", (), 1
     sql = Stack.sql
 
     def __init__(self, address):
         self.address = address
+
+    def components(self):
+        return [Component("order", "ready", 0, self.started, ())]
 
     def execute(self, program, *arguments, stdin=""):
         command = [program, *arguments, "-d", f"{self.address}/postgres"]
@@ -246,11 +303,14 @@ def up(repository, database_address, monkeypatch):
     stack = Database(database_address)
     stack.sql("DROP TABLE IF EXISTS deployed_contracts")
 
-    def deploy(code, *accept, fails=False):
+    def deploy(code, *accept, fails=False, replaces=True, stopped=False):
         monkeypatch.setattr(deployed, "_of_code", lambda _: code)
-        contracts = deployed.prepare(stack, accept, print, repository.root)
-        if not fails:
-            deployed.record(stack, contracts)
+        stack.running = not stopped
+        with suppress(InterruptedError), deployed.checked(stack, accept, print, repository.root):
+            stack.running = True
+            stack.started += replaces
+            if fails:
+                raise InterruptedError
 
     return deploy
 
@@ -265,13 +325,43 @@ def test_up_stops_two_committed_steps_in_one_deployment(repository, up):
         up(version)
 
 
-def test_up_remembers_what_a_failed_rollout_may_have_written(up):
+def test_up_remembers_what_a_failed_rollout_may_have_written(up, capsys):
     up(both())
     up(TIP, fails=True)
     with pytest.raises(StackError, match="wrote before: tip can be integer"):
         up(both(tip=(str, "")))
     up(both(tip=(str, "")), TYPE)
+    for _ in range(2):
+        up(both(tip=(str, "")))
+    assert capsys.readouterr().out == ""
+
+
+def test_up_forgets_a_deployment_that_replaced_no_instance(up):
+    up(both())
+    up(TIP, fails=True, replaces=False)
     up(both(tip=(str, "")))
+
+
+def test_up_checks_a_stopped_stack_once_it_runs(repository, up):
+    up(stored(Timer))
+    repository.commit(renamed := stored(Timer, "settle"))
+    for stopped in (True, False):
+        with pytest.raises(StackError, match="a stored timer would never run"):
+            up(renamed, stopped=stopped)
+    up(renamed, "ride.timer.pay", stopped=True)
+    up(renamed)
+
+
+def test_a_stopped_stack_takes_two_steps_at_once(up):
+    up(TIP)
+    up(RENAME[-1], stopped=True)
+
+
+def test_up_says_when_it_cannot_store_the_contracts(repository, up, monkeypatch, capsys):
+    repository.commit(TIP)
+    monkeypatch.setenv("PGOPTIONS", "-c default_transaction_read_only=on")
+    up(TIP)
+    assert "checks only uncommitted changes" in capsys.readouterr().out
 
 
 def test_up_honours_a_committed_acceptance_except_that_of_a_removal(repository, up):

@@ -18,6 +18,7 @@ from outside.project import quicksand
 from quicksand.base.tokens import Signer
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import Stack
+from quicksand.topology.management import Management
 
 CUSTOMERS = 2
 PAUSE_SECONDS = 0.3
@@ -70,6 +71,10 @@ class Hotel:
         found = re.findall(r"^(booking|slot) +ready +(\d+)", self.run("status"), re.MULTILINE)
         assert len(found) == 2
         return found
+
+    def bindings(self) -> set[tuple[str, str]]:
+        broker = Management(self.stack.url("rabbitmq"), "topology", self.stack.secret("topology"))
+        return {(row["destination"], row["routing_key"]) for row in broker.get("bindings")}
 
     def count(self, database: str, rows: str) -> int:
         return int(self.stack.sql(f"SELECT count(*) FROM {rows}", database))  # noqa: S608  the test's own text

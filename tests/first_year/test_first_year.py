@@ -117,10 +117,15 @@ def test_an_event_goes_from_v1_to_v2_as_the_manual_says(hotel):
         for command in re.findall(r"quicksand ([^&\n]*)", re.search(r"```sh\n(.*?)```", step, re.DOTALL)[1]):
             if command.startswith("up --accept"):
                 assert "slot no longer has it" in hotel.stopped("up")
+                before = hotel.bindings()
+                failing = (*shlex.split(command, comments=True), "--set", "slot.QS_UNKNOWN=1")
+                assert "slot is unsubscribed" in hotel.stopped(*failing)
+                assert hotel.bindings() == before
             hotel.run(*shlex.split(command, comments=True))
         hotel.commit()
         hotel.wait_for("bookings", f"outbox WHERE type = 'booking.requested.{emitted}'")
         python(hotel.root, "-m", "ruff", "check", "services")
+    assert not any(key.endswith("requested.v1") for _, key in hotel.bindings())
 
 
 def test_a_model_gets_a_column_which_is_then_widened_and_renamed(hotel):

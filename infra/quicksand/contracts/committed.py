@@ -3,6 +3,7 @@
 The file carries its own history. So CI needs no other branch, and a draft that was never committed leaves no trace.
 """
 
+import os
 import subprocess
 from collections.abc import Collection
 from dataclasses import replace
@@ -14,6 +15,7 @@ from quicksand.contracts import rules
 from quicksand.contracts.snapshot import Snapshot
 
 FILE = "docs/contracts.json"
+ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the checkout that has the commits
 
 
 def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -> tuple[Snapshot, list[str]]:
@@ -25,20 +27,28 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     if not parents and (root / FILE).exists():
         raise StackError(f"{FILE} is not as quicksand generate wrote it: restore it from git, or move it away")
     rules.reject_unknown(accept, code, *parents)
-    lists = [own] if own else parents
+    lists = [own, *parents] if own else parents
     accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
     new = code.with_history(parents)
     # In a merge, one parent may be several safe steps behind the other.
     first, *others = (rules.findings(each, new) for each in parents or [Snapshot()])
     found = [each for each in first if all(each in other for other in others)]
     accepted |= {each.key for each in found if each.name in accept}
-    accepted -= {each.key for each in rules.removals(new)}  # it is back, and its next removal is a new decision
+    remaining = rules.findings(new, new)
+    # An acceptance outlives its finding, for `up`, but only until the payload changes again.
+    accepted = {key for key in accepted if any(each.is_in([key]) for each in (*found, *remaining))}
+    accepted |= {key for each in parents for key in each.accepted if _is_unchanged(key, each, new)}
     found = [each for each in found if not each.is_in(accepted)]
     if parents and not _came_by_merge(root):
         breaks = [each for each in found if not (each.harmless or each.is_in(known))]
         rules.reject(breaks, "committed", "quicksand generate")
-    lasting = [each.key for each in rules.findings(new, new) if not each.is_in(accepted)]
+    lasting = [each.key for each in remaining if not each.is_in(accepted)]
     return replace(new, accepted=sorted(accepted), known=lasting), rules.warnings(found)
+
+
+def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:
+    name = key.partition(",")[0]
+    return old.payloads.get(name) == new.payloads.get(name)
 
 
 def generated(root: Path = CHECKOUT) -> Snapshot | None:
@@ -48,8 +58,10 @@ def generated(root: Path = CHECKOUT) -> Snapshot | None:
 
 
 def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
-    """The file in each parent of the next commit. If git has none, the file in the working tree."""
+    """The file in each parent of the next commit. Else its last committed version, or the working tree's."""
     parents = [_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
+    if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).strip()):
+        parents = [_at(f"{deletion}^", root)]
     return [*filter(None, parents if any(parents) else [generated(root)])]
 
 
@@ -62,8 +74,12 @@ def _came_by_merge(root: Path) -> bool:
 
 
 def _at(commit: str, root: Path) -> Snapshot | None:
+    return Snapshot.parse(_git(root, "show", f"{commit}:./{FILE}"))
+
+
+def _git(root: Path, *words: str) -> str:
     try:
-        shown = subprocess.run(["git", "show", f"{commit}:./{FILE}"], cwd=root, capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
+        done = subprocess.run(["git", *words], cwd=os.environ.get(ORIGINAL, root), capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
     except OSError:
-        return None
-    return Snapshot.parse(shown.stdout.decode(errors="replace"))
+        return ""
+    return done.stdout.decode(errors="replace")

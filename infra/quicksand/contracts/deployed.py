@@ -5,52 +5,101 @@ They are stored in the stack's database `postgres`. So every clone sees them, an
 
 import subprocess
 import sys
-from collections.abc import Collection
-from contextlib import suppress
+from collections.abc import Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.ports import split_instance
+from quicksand.base.services import SERVICES
 from quicksand.contracts import committed, rules
 from quicksand.contracts.snapshot import Snapshot
 from quicksand.stack import Report, Stack, StackError
 from quicksand.topology import leftovers
+from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
+COMMAND = "quicksand up"
 
-def prepare(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Snapshot | None:
-    """Returns the code's contracts, for `record`. Raises `StackError` for a breaking change that is not accepted.
 
-    Unbinds the events that a service no longer consumes. If the stack has data, but its contracts cannot be read, the
-    committed ones take their place.
+@contextmanager
+def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Iterator[None]:
+    """Surrounds a deployment, and records its contracts. Raises `StackError` for a breaking change, unless accepted.
+
+    Unbinds the events that a service no longer consumes, and binds them again if the block fails. A stopped stack's
+    contracts can only be checked after the block. Before it, the committed ones take their place.
     """
     generated = committed.generated(root)
     if (code := _of_code(report) or generated) is None:
-        return None
+        yield
+        return
+    code = replace(code, accepted=generated.accepted if generated else [], known=[])
     stored = _load(stack)
     old = stored or (next(iter(committed.baselines(root)), None) if _has_data(stack) else None)
-    # Whether a removed payload is still written or waiting differs from stack to stack.
-    accepted = {*(generated or Snapshot()).accepted} - {each.key for each in rules.removals(old or Snapshot())}
-    found = rules.findings(old or Snapshot(), code)
-    found = [each for each in found if each.name not in accept and not each.is_in(accepted)]
-    if old:
-        known = {each.key for each in rules.findings(old, old)}
-        if breaks := [each for each in found if not (each.harmless or each.is_in(known))]:
-            rules.reject_unknown(accept, old, code)
-            rules.reject(breaks, "deployed" if stored else "committed", "quicksand up")
+    found = _unaccepted(old or Snapshot(), code, accept)
+    if old and (breaks := _breaks(old, found)):
+        rules.reject_unknown(accept, old, code)
+        rules.reject(breaks, "deployed" if stored else "committed", COMMAND)
     for warning in rules.warnings(found):
         report(warning)
-    if stored:  # a rollout that fails halfway may have written the new schemas
-        _store(stack, stored.with_history([code]), stored)
-    if old:
-        _unbind(stack, old, code, report)
-    return code.with_history([old] if old and not stored else [])
+
+    with ExitStack() as undo:
+        # A rollout that fails halfway may have written the new schemas.
+        if stored and (during := stored.with_history([code])) != stored:
+            undo.callback(_restore, stack, stored, _instances(stack))
+            _store(stack, during)
+        if old:
+            _unbind(stack, old, code, report, undo)
+        yield
+        undo.pop_all()
+
+    latest = _load(stack)
+    if latest and not stored:
+        _check_started(stack, latest, code, accept)
+    record = _record(latest or old or Snapshot(), code, accept)
+    if record != latest and not _store(stack, record) and old:
+        report("warning: the deployed contracts cannot be stored in this Postgres: up checks only uncommitted changes")
 
 
-def record(stack: Stack, code: Snapshot | None) -> None:
-    """Store these contracts as the deployed ones, unless the stack's databases are external."""
-    if code:
-        stored = _load(stack)
-        _store(stack, code.with_history([stored] if stored else []), stored)
+def _unaccepted(old: Snapshot, code: Snapshot, accept: Collection[str]) -> list[rules.Finding]:
+    # Whether a removed payload is still written or waiting differs from stack to stack.
+    accepted = {*code.accepted, *old.accepted} - {each.key for each in rules.removals(old)}
+    return [each for each in rules.findings(old, code) if each.name not in accept and not each.is_in(accepted)]
+
+
+def _breaks(old: Snapshot, found: list[rules.Finding]) -> list[rules.Finding]:
+    known = {each.key for each in rules.findings(old, old)}
+    return [each for each in found if not (each.harmless or each.is_in(known))]
+
+
+def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collection[str]) -> None:
+    """No previous version has run beside this one. After a breaking change, the old contracts stay the baseline."""
+    found = [each for each in _unaccepted(old, code, accept) if each.rule is not rules.Rule.FORWARD]
+    try:
+        rules.reject(_breaks(old, found), "deployed", COMMAND)
+    except StackError as error:
+        _store(stack, old.with_history([code]))
+        raise StackError(f"'{stack.name}' was stopped and now runs the new code, but {error}") from None
+
+
+def _record(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
+    """The code's contracts, with the stack's history and the lasting problems that were accepted for it."""
+    new = code.with_history([old])
+    accepted = [each.key for each in rules.findings(new, new) if each.name in accept or each.is_in(old.accepted)]
+    return replace(new, accepted=accepted)
+
+
+def _restore(stack: Stack, stored: Snapshot, before: set[tuple[str, float]]) -> None:
+    """Forget the schemas of a deployment that has left all instances as they were."""
+    if before and before == _instances(stack):
+        _store(stack, stored)
+
+
+def _instances(stack: Stack) -> set[tuple[str, float]]:
+    with suppress(StackError):
+        return {(each.name, each.started) for each in stack.components() if split_instance(each.name)[0] in SERVICES}
+    return set()
 
 
 def _of_code(report: Report) -> Snapshot | None:
@@ -63,20 +112,32 @@ def _of_code(report: Report) -> Snapshot | None:
     return code
 
 
-def _unbind(stack: Stack, old: Snapshot, new: Snapshot, report: Report) -> None:
+def _unbind(stack: Stack, old: Snapshot, new: Snapshot, report: Report, undo: ExitStack) -> None:
     """If the broker cannot be reached from here, the topology job lists these bindings."""
     ended = {(service, name) for service, name in old.subscriptions - new.subscriptions if service in new.services}
     with suppress(StackError, ManagementError):
         if not (ended and stack.running and "rabbitmq-management" in stack.places):
             return
         broker = Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
-        for row in broker.get("bindings"):
-            if (leftovers.owner(row), row["routing_key"].partition(".")[2]) in ended:
-                broker.delete(
-                    "bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"]
-                )
+        rows = [
+            row
+            for row in broker.get("bindings")
+            if (leftovers.owner(row), row["routing_key"].partition(".")[2]) in ended
+        ]
+        undo.callback(_bind, broker, rows, report)
+        for row in rows:
+            broker.delete("bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"])
         for service, name in sorted(ended):
             report(f"{service} is unsubscribed from {name}")
+
+
+def _bind(broker: Management, rows: list[Row], report: Report) -> None:
+    try:
+        broker.post("definitions", body={"bindings": rows})
+    except ManagementError as error:
+        report(f"warning: the broker has not restored the subscriptions ({error}): run {COMMAND} with the old code")
+    else:
+        report("the subscriptions are restored; quicksand backfill delivers the events that a service has missed")
 
 
 def _has_data(stack: Stack) -> bool:
@@ -92,9 +153,7 @@ def _load(stack: Stack) -> Snapshot | None:
     return None
 
 
-def _store(stack: Stack, snapshot: Snapshot, stored: Snapshot | None) -> None:
-    if snapshot == stored:
-        return
+def _store(stack: Stack, snapshot: Snapshot) -> bool:
     # A standby that is down must not delay the `up` that starts it.
     script = f"""
         SET LOCAL synchronous_commit = local;
@@ -104,3 +163,5 @@ def _store(stack: Stack, snapshot: Snapshot, stored: Snapshot | None) -> None:
     """  # noqa: S608  hexadecimal digits
     with suppress(StackError):
         stack.execute("psql", "-X1", "-v", "ON_ERROR_STOP=1", "-d", "postgres", "-f", "-", stdin=script)
+        return True
+    return False

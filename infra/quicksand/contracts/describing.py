@@ -63,6 +63,12 @@ class _Comparable(GenerateJsonSchema):
 
 
 class _Written(_Comparable, AsSent):
+    def generate_inner(self, schema: Any) -> Json:
+        """With `str` as its serializer, a decimal or a UUID keeps its format."""
+        if schema["type"] in ("decimal", "uuid") and schema.get("serialization", {}).get("function") is str:
+            schema = {key: value for key, value in schema.items() if key != "serialization"}
+        return super().generate_inner(schema)
+
     def field_is_required(self, field: Any, total: bool) -> bool:  # noqa: FBT001  Pydantic's signature
         """A field with a default is written, too."""
         always = field["type"] != "typed-dict-field" or field.get("required", total)

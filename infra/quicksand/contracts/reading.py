@@ -14,6 +14,7 @@ from typing import Any
 from quicksand.contracts.schema import Schema
 
 KEYS = "x-keys"  # of a reader's field with aliases: the paths that are tried before its name
+FORBIDDEN = "is written, but the reader forbids extra fields"
 TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", type(None): "null", list: "array"}
 PROMOTIONS = {("integer", "number"), ("integer", "decimal"), *((f"uuid{version}", "uuid") for version in range(1, 9))}
 # Each limit with its direction: 1 for a lower limit, -1 for an upper one.
@@ -190,7 +191,7 @@ def _others(others: Mapping[str, Schema], writer: Schema, reader: Schema, place:
     keys, expected = reader.raw.get("propertyNames"), _values(reader)
     for member, key, written in entries:
         if reader.raw.get("additionalProperties") is False:
-            yield member.problem("is written, but the reader forbids extra fields")
+            yield member.problem(FORBIDDEN)
         elif expected is not None:
             yield _read(writer.part(key), reader.part(keys), place.item("key"))
             yield _read(written, expected, member)

@@ -12,11 +12,12 @@ from itertools import groupby
 
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
-from quicksand.contracts.reading import Reading, read
+from quicksand.contracts.reading import FORBIDDEN, Reading, read
 from quicksand.contracts.schema import Schema
 from quicksand.contracts.snapshot import Payload, Raw, Snapshot
 
 PAGE = (KIT / "docs" / "how-to" / "changing-events.md").relative_to(CHECKOUT).as_posix()
+HEADING = "this change breaks the"
 
 
 class Rule(Enum):
@@ -38,11 +39,16 @@ class Rule(Enum):
         "{reader} would silently use a default",
         "keep the field's name in the JSON, or add a new {version}; remove a field from its readers first",
     )
+    RENAMED = (
+        "{reader} would silently use a default",
+        "use one name in the JSON, or add a new {version}; if the fields are unrelated, commit and deploy one by one",
+    )
     REMOVED = (
         "{reader} no longer has it",
         "keep it until no such {kind} is written or waiting, then accept its removal",
     )
     DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
+    SUPERSEDED = ("{reader} gets nothing once {writer} emits only the newer version", "")
     UNWRITTEN = ("{reader} always uses a default", "")
 
 
@@ -78,7 +84,7 @@ class Finding:
 
 def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
     """Returns the problems of the new snapshot, and those of the change to it."""
-    found = set()
+    found = {*_superseded(new)}
     for name, payload in new.with_history([old]).payloads.items():
         for reader in payload.readers:
             for rule, problem, harmless in _problems(old.payloads.get(name), payload, reader):
@@ -100,14 +106,28 @@ def removals(snapshot: Snapshot) -> set[Finding]:
     return found
 
 
+def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
+    """The consumers of an event that lack its newest version."""
+    events = {name: each for name, each in snapshot.payloads.items() if each.kind == "event"}
+    newest = {name.rpartition(".")[0]: name for name in sorted(events, key=lambda name: (len(name), name))}
+    for name, payload in events.items():
+        successor = newest[name.rpartition(".")[0]]
+        for reader in payload.readers.keys() - events[successor].readers.keys():
+            problem = f"it does not consume {successor}"
+            yield Finding(name, payload.kind, payload.writer, reader, Rule.SUPERSEDED, problem, harmless=True)
+
+
 def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple[Rule, str, bool]]:
     """Each problem with its rule, and whether it is harmless."""
-    if new.writes is None:
+    reader, previous = new.readers[service], old.readers.get(service) if old else None
+    if new.writes is None:  # an external publisher may write all that was accepted
+        problems = _read(previous, reader).problems if previous and reader and previous != reader else ()
+        yield from ((Rule.BACKWARD, each, True) for each in problems)
         return
     wrote, subscribed = (old.writes, service in old.readers) if old else (None, False)
-    if (reader := new.readers[service]) is None:  # an external consumer may depend on all that was written
+    if reader is None:  # an external consumer may depend on all that was written
         problems = _read(new.writes, wrote).problems if wrote and subscribed else ()
-        yield from ((Rule.CURRENT, each, False) for each in problems)
+        yield from ((Rule.CURRENT, each, False) for each in problems if not each.endswith(FORBIDDEN))
         return
     now = _read(new.writes, reader)
     earlier = [_read(each, reader) for each in new.earlier]
@@ -120,14 +140,22 @@ def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple
     in_rollout = _read(wrote, reader).problems if wrote else set()
     for problem in {problem for each in earlier for problem in each.problems} - now.problems:
         yield Rule.BACKWARD, problem, not subscribed and problem not in in_rollout
-    if old and wrote and (previous := old.readers.get(service)):
+    if wrote and previous:
         before, during = _read(wrote, previous), _read(new.writes, previous)
         needed = _read(wrote, reader).sources.values()
         lost = {each for each in during.defaulted - before.defaulted - gone if before.sources.get(each) in needed}
         yield from ((Rule.FORWARD, f"{each} is not written", False) for each in lost)
         rule = Rule.FORWARD if new.kind == "event" else Rule.DELAYED
         yield from ((rule, each, rule is Rule.DELAYED) for each in during.problems - before.problems - now.problems)
-        yield from ((Rule.DEFAULTED, each, False) for each in _renames(new.versions, previous, reader))
+        yield from ((Rule.RENAMED, each, False) for each in _renames(new.versions, previous, reader))
+        # A new field that is not read, and another that is not written, are probably one field with two names.
+        if unread := ", ".join(sorted(_fields(new.writes) - _fields(wrote) - {*now.sources.values()})):
+            for each in now.defaulted - during.defaulted - gone:
+                yield Rule.RENAMED, f"{each} is not read from {unread}", False
+
+
+def _fields(writer: Raw) -> set[str]:
+    return {*_read(writer, writer).sources.values()}
 
 
 def _renames(versions: Iterable[Raw], previous: Raw, reader: Raw) -> Iterator[str]:
@@ -150,7 +178,7 @@ def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
     """Raises `StackError` if there are any, with their safe steps and the command that accepts them."""
     if not breaks:
         return
-    lines = [f"this change breaks the {baseline} contracts:"]
+    lines = [f"{HEADING} {baseline} contracts:"]
     for advice, group in groupby(breaks, key=lambda each: each.advice):
         lines += [*(f"  {each}" for each in group), f"    safe: {advice}"]
     options = " ".join(f"--accept {name}" for name in sorted({each.name for each in breaks}))

@@ -42,17 +42,16 @@ def up(
     stack = implementation(runtime)(name, base_port=base_port, report=_say)
     stack.prepare()
     was_running = _runs(stack)
-    contracts = deployed.prepare(stack, accept, _say)
-    try:
-        if not stack.up(replicas=replicas, settings=settings):
-            _say(f"'{stack.name}' is up already, nothing to do")
-    except BaseException:
-        # A part of it may have started. One that ran before may be another clone's, or on other ports.
-        if not was_running and _runs(stack):
-            remembered.started(name, runtime, base_port)
-        raise
-    remembered.started(name, runtime, base_port)
-    deployed.record(stack, contracts)
+    with deployed.checked(stack, accept, _say):
+        try:
+            if not stack.up(replicas=replicas, settings=settings):
+                _say(f"'{stack.name}' is up already, nothing to do")
+        except BaseException:
+            # A part of it may have started. One that ran before may be another clone's, or on other ports.
+            if not was_running and _runs(stack):
+                remembered.started(name, runtime, base_port)
+            raise
+        remembered.started(name, runtime, base_port)
     with suppress(StackError):  # external databases cannot be queried from here
         partitions.level(stack)
     _say("\n".join(addresses.lines(stack.places)))

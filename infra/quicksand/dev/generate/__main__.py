@@ -47,12 +47,13 @@ def main() -> None:
     mode.add_argument("--accept", action="append", default=[], metavar="NAME", help=ACCEPT)
     arguments = parser.parse_args()
     if arguments.check:
+        _check_contracts(accept=[])
         if lines := list(drift()):
             raise SystemExit("\n".join(lines))
         return
     conflicts.resolve(CHECKOUT)
     try:
-        _renew_contracts(arguments.accept)
+        _check_contracts(arguments.accept)
         _renew_topology()
         files, stale = generated()
     except Exception:
@@ -65,7 +66,7 @@ def main() -> None:
     _refuse_conflicts()
 
 
-def _renew_contracts(accept: list[str]) -> None:
+def _check_contracts(accept: list[str]) -> None:
     """First, so that a breaking change leaves all files as they are."""
     snapshot, warnings = contracts.checked(accept)
     for warning in warnings:

@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 from launcher import write
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PACKAGE, RUNS
 from quicksand.base.errors import StackError
+from quicksand.contracts import committed, rules
 
 LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".reports", ".site")
 
@@ -40,19 +41,22 @@ class Trial:
             yield cls(root, _hashes(root))
 
     def python(self, *words: str) -> None:
-        """Run the copy's Python there. Raises `StackError` with its last line, without the copy's path."""
+        """Run the copy's Python there. Raises `StackError` with its last message, without the copy's path."""
         # A new service is not on the environment's own path yet, and `uv sync` puts the checkout's tools there.
         services = (file.parent for file in self.root.glob("services/*/pyproject.toml"))
         kit = (self.root / folder.relative_to(CHECKOUT) for folder in (PACKAGE.parent, CHASSIS))
         packages = map(str, (*kit, self.root / "loadtest", *services))
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(packages), "PYTHONDONTWRITEBYTECODE": "1"}
+        environment[committed.ORIGINAL] = str(CHECKOUT)
         command = [str(self.root / ".venv" / "bin" / "python"), *words]
         done = subprocess.run(  # noqa: S603  our own programs
             command, cwd=self.root, env=environment, capture_output=True, text=True, check=False
         )
         if done.returncode:
             said = (done.stderr.strip() or done.stdout.strip() or f"exit status {done.returncode}").splitlines()
-            raise StackError(said[-1].replace(f"{self.root.resolve()}/", "").replace(f"{self.root}/", ""))
+            first = next((index for index, line in enumerate(said) if line.startswith(rules.HEADING)), -1)
+            message = "\n".join(said[first:])
+            raise StackError(message.replace(f"{self.root.resolve()}/", "").replace(f"{self.root}/", ""))
 
     def changes(self) -> Changes:
         """What has changed in the copy. Raises `StackError` if one of these files has changed in the checkout, too."""
