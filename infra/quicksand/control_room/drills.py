@@ -93,7 +93,7 @@ class Drills:
         with self._failures.attempt(REPAIRING):
             with suppress(OSError, ValueError, LookupError, TypeError):  # the repair says what is wrong with the record
                 self._interrupted = Interrupted(json.loads(self._journal.read_text())["name"])
-            async with running("quicksand.drill.interactive", "--repair") as process:
+            async with running("quicksand.drill.steered", "--repair") as process:
                 _, errors = await process.communicate()
             self._journal.unlink(missing_ok=True)  # a repair that has failed for minutes is an operator's job
             if process.returncode:
@@ -107,7 +107,7 @@ class Drills:
         async with self._learning:
             while not self.offered:
                 with self._failures.attempt("Listing the drills"):
-                    self.offered = {each["name"]: each for each in await document("quicksand.drill.interactive")}
+                    self.offered = {each["name"]: each for each in await document("quicksand.drill.steered")}
                 if not self.offered:
                     await asyncio.sleep(AGAIN_SECONDS)
 
@@ -115,7 +115,7 @@ class Drills:
         """Until its alerts have ended. Cancelled, it undoes the fault first. Raises `StackError` if it fails."""
         self._interrupted = None
         self._failures.clear(REPAIRING)
-        async with running("quicksand.drill.interactive", run.name, str(told)) as process:
+        async with running("quicksand.drill.steered", run.name, str(told)) as process:
             assert process.stdout is not None
             assert process.stderr is not None
             self._process = process

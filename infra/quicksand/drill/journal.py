@@ -27,7 +27,7 @@ from quicksand.topology.management import ManagementError
 RETRY_SECONDS = 1.0
 REPAIR_SECONDS = 90.0  # the servers may be starting, too
 # The shell exits at once, which takes its background job out of our process tree. That job waits for a line or for EOF.
-WATCHDOG = 'exec 3<&0; { read -r _ <&3 || exec "$0" -m quicksand.drill.interactive --repair; } &'
+WATCHDOG = 'exec 3<&0; { read -r _ <&3 || exec "$0" -m quicksand.drill.steered --repair; } &'
 
 
 class Record(BaseModel):

@@ -1,6 +1,6 @@
 """Drills for the control room, which has its own traffic. It reads what happens, and may repair the fault.
 
-`python -m quicksand.drill.interactive` lists what it offers as a JSON document. With a name and the file of the
+`python -m quicksand.drill.steered` lists what it offers as a JSON document. With a name and the file of the
 traffic's client history it runs that drill. `--repair` undoes the fault of one that was killed: see `journal`.
 
 Steps are JSON lines on standard output. A line on standard input repairs the fault at once; its end, as when that
@@ -40,7 +40,7 @@ WHOLE_SECONDS = 120.0
 
 
 def main() -> None:
-    parser = Parser(prog="python -m quicksand.drill.interactive", description=__doc__)
+    parser = Parser(prog="python -m quicksand.drill.steered", description=__doc__)
     parser.add_argument("name", nargs="?", help="a drill, or what is done to one part")
     parser.add_argument("history", nargs="?", type=Path, help="the client history: a file of JSON lines")
     parser.add_argument("--repair", action="store_true", help="undo the fault that is recorded in ROOM_JOURNAL")
