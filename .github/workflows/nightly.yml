@@ -19,6 +19,7 @@ jobs:
           - coverage
           - test-conda-all
           - test-scale
+          - test-any-restore
           - test-scaffold
           - test-explore
           - test-faults-all

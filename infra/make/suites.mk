@@ -40,6 +40,10 @@ test-long: dev  # the tests that are too slow for CI, and in no other suite
 test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
 	@$(PY) -m pytest -s loadtest/tests/test_verify_scale.py -k test_a_million_orders
 
+.PHONY: test-any-restore
+test-any-restore: dev  # reconcile after a restore, for every pair of an order's states
+	@$(PY) -m pytest -m long tests/saga/test_any_restore.py
+
 .PHONY: test-scaffold
 test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout
 	@$(PY) -m pytest tests/scaffold

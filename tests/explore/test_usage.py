@@ -72,9 +72,10 @@ def test_one_saga_test_from_a_cold_start(project):
     print(f"{time.monotonic() - began:.1f} s, {sum(os.times()[2:4]) - cpu:.1f} s of CPU time")
 
 
-def test_a_terminal_shows_progress_and_ctrl_c_leaves_no_server(project):
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP], ids=["ctrl-c", "hangup"])
+def test_a_terminal_shows_progress_and_a_signal_leaves_no_server(project, number):
     terminal, its_end = pty.openpty()
-    command = [".venv/bin/quicksand", "explore", "--seconds", "600"]
+    command = ["env", "--default-signal=HUP", ".venv/bin/quicksand", "explore", "--seconds", "600"]
     with subprocess.Popen(
         command, cwd=project, stdout=subprocess.PIPE, stderr=its_end, start_new_session=True
     ) as search:
@@ -83,7 +84,7 @@ def test_a_terminal_shows_progress_and_ctrl_c_leaves_no_server(project):
         while b" histories, " not in shown:
             shown += os.read(terminal, 1024)
         children = psutil.Process(search.pid).children(recursive=True)
-        os.killpg(search.pid, signal.SIGINT)
+        os.killpg(search.pid, number)
         said, _ = search.communicate()
     os.close(terminal)
     assert said.startswith(b"INTERRUPTED: no violation in ")

@@ -158,6 +158,7 @@ async def restores(host, token, steps):
     return found
 
 
+@pytest.mark.timeout(1200)
 @pytest.mark.parametrize(
     ("token", "steps", "least"),
     [

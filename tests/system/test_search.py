@@ -1,19 +1,26 @@
 """The search, with the shop's services. `make test-explore` runs it at full length."""
 
+import secrets
+from datetime import timedelta
 from itertools import count
 
+import asyncpg
 import pytest
 
 from chassis.data import Verdict
+from chassis.effects import RetryableError
+from chassis.http.failures import CONSECUTIVE
+from order.models import Order
 from payment.events import OrderCancelled
 from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
-from quicksand.explore import Act, Deliver, Redeliver, action, actions, explore, report
+from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, explore, replay, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Player
 from quicksand.explore.search import Search
 from quicksand.explore.shrinking import Shrinker
 from shop.actions import place, prepare
+from shop.fakes import FakeProvider
 
 
 async def searched(host, only):
@@ -80,3 +87,40 @@ def test_a_wrong_declaration_gets_a_sentence(options, sentence):
 
     with pytest.raises(TypeError, match=sentence):
         action(**options)(book)
+
+
+async def test_a_random_code_in_a_path_is_no_nondeterminism(system_host):
+    @action()
+    async def look(system):
+        await system.user("ann").get(f"/products/ticket?code={secrets.token_hex()}")
+
+    assert (await searched(system_host, look)).startswith("PASSED")
+
+
+async def test_a_missing_column_is_a_violation_each_time(system_host, monkeypatch):
+    def fail(*_):
+        raise asyncpg.UndefinedColumnError("no such column")
+
+    monkeypatch.setattr(Order, "apply", fail)
+    steps = [Act("place", "#1", card="tok_ok"), Act("cancel", "#1")]
+    for seconds in range(CONSECUTIVE + 2):  # the time changes the idempotency key
+        history = await Player(system_host, actions.load()).replay([Wait(seconds), *steps])
+        assert history.violation.invariant == "A route of order responds 503"
+
+
+async def test_a_saga_that_begins_late_has_time_to_end(system):
+    await replay(system, Wait(40 * 86_400), Act("place", "#1", card="tok_3ds"))
+
+
+async def test_an_effect_may_wait_for_days(system):
+    ready_at = system.now + timedelta(days=2)
+
+    class Slow(FakeProvider):
+        async def void(self, *arguments):
+            if system.now < ready_at:
+                raise RetryableError("pending", alive=True)
+            return await super().void(*arguments)
+
+    system.use(Slow())
+    await replay(system, Act("place", "#1", card="tok_3ds"), Act("cancel", "#1"))
+    assert system.now >= ready_at

@@ -33,6 +33,8 @@ def main() -> None:
     search = Search(seed, seconds, arguments.histories or math.inf, _show_progress)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, partial(_interrupt, search))
+    if signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # as under nohup
+        signal.signal(signal.SIGHUP, lambda *_: setattr(search, "interrupted", True))
     try:
         if not (workload := actions.load()).actions:
             print(f"nothing to explore: {actions.PLACE} has no action yet")

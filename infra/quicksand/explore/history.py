@@ -3,12 +3,12 @@
 import inspect
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from quicksand.base.errors import StackError
 from quicksand.explore.actions import PLACE, Workload
 from quicksand.explore.clients import Act, Clients, Resend
-from quicksand.explore.scheduler import HORIZON, AnyStep, Schedule, seeded
+from quicksand.explore.scheduler import HORIZON, TIMER_HORIZON, AnyStep, Schedule, seeded
 from quicksand.system import System, ViolationError, invariants, settling
 from quicksand.system.clock import EPOCH
 from quicksand.system.host import Host
@@ -21,7 +21,7 @@ from quicksand.verify.own import shown
 
 GROWTH = 4  # of the pauses at the end, so that a timer which sets itself again costs few steps
 MAX_PAUSE = timedelta(days=1)
-MAX_RETRY_ROUNDS = 7  # in a row, which take over an hour; then the work counts as stuck
+MAX_EXTENSIONS = 3  # of the horizon, each to a timer beyond it; a subscription would go on for ever
 LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no column
 
 
@@ -85,7 +85,8 @@ async def _prepare(system: System, workload: Workload) -> None:
 
 async def _finish(world: World) -> None:
     """Let the time pass until nothing is left to do. The checks must hold whenever `verify` would run them."""
-    pause, checked, retry_rounds = timedelta(seconds=1), -1, 0
+    pause, checked = timedelta(seconds=1), -1
+    end, extensions = world.clock.now + HORIZON, 0
     jobs_may_wait = bool(settling.cron_times(world)) or any(instance.jobs for instance in world.instances.values())
     while True:
         world.ran_at.clear()  # each job runs once more
@@ -95,19 +96,26 @@ async def _finish(world: World) -> None:
         if not retries and changes != checked and not await invariants.pending(world):
             await invariants.check_services(world)
             checked = changes
-        times = [at for at in settling.deadlines(world) if at < EPOCH + HORIZON]
-        if retry_rounds < MAX_RETRY_ROUNDS:
-            times += retries
-        retry_rounds = retry_rounds + 1 if retries else 0
+        now = world.clock.now
+        times = [*retries, *(at for at in settling.deadlines(world) if at < end)] if now < end else []
+        if not times and extensions < MAX_EXTENSIONS and (timer := _distant_timer(world)):
+            times, end, extensions = [timer], timer + HORIZON, extensions + 1
         if not times and jobs_may_wait:
-            crons = (at for at in settling.cron_times(world) if at < EPOCH + HORIZON)
-            times, jobs_may_wait = [max([world.clock.now + LAST_PAUSE, *crons])], False
-        if not times or world.clock.now > EPOCH + HORIZON:
+            crons = (at for at in settling.cron_times(world) if at < end)
+            times, jobs_may_wait = [max([now + LAST_PAUSE, *crons])], False
+        if not times:
             break
-        world.clock.move_to(max(min(times), world.clock.now + pause))
+        world.clock.move_to(max(min(times), now + pause))
         pause = min(pause * GROWTH, MAX_PAUSE)
     invariants.check_progress(world)
     await invariants.check_ended(world)
+
+
+def _distant_timer(world: World) -> datetime | None:
+    """The next timer, but for those that poll or keep failing."""
+    timers = (timer for state in world.states.values() for timer in state.timers if not (timer.is_cron or timer.error))
+    earliest, latest = world.clock.now + LAST_PAUSE, EPOCH + TIMER_HORIZON
+    return min((timer.due_at for timer in timers if earliest < timer.due_at < latest), default=None)
 
 
 async def _check(system: System, workload: Workload) -> None:

@@ -17,6 +17,7 @@ from quicksand.explore.clients import Act, Clients, Resend
 from quicksand.system import settling, steps
 from quicksand.system.broker import Message
 from quicksand.system.clock import EPOCH
+from quicksand.system.fakes import NetworkFault
 from quicksand.system.steps import (
     Call,
     CallFault,
@@ -37,7 +38,9 @@ from quicksand.system.world import World
 AnyStep = steps.Step | Act | Resend
 Schedule = Callable[[World, Clients], Iterable[AnyStep]]
 
-HORIZON = timedelta(days=31)  # later timers do not fire
+HORIZON = timedelta(days=31)  # from now: how long retries and the times in rows are waited for
+TIMER_HORIZON = timedelta(days=3660)  # a later timer means "never"
+FAULTY_CALLS = (1, 1, 1, 1, 1, 1, 2, 2, 3)  # most performers make only one
 SAGAS = (1, 2, 2, 3, 4)
 STEPS_PER_SAGA = 16
 MAX_TRIES = 2  # of one action in one saga
@@ -125,9 +128,9 @@ class Scheduler:
         for name in world.instances:
             for label, effect in steps.effects(world, name).items():
                 weight = 0.1 if (name, label) in world.responses else 1  # its lease must expire first
-                yield Option(
-                    (name, effect.kind), weight, Call(name, label, self._fault(CallFault, self._call_fault_rate))
-                )
+                fault = self._fault(CallFault, self._call_fault_rate)
+                nth = self._random.choice(FAULTY_CALLS) if fault in get_args(NetworkFault) else 1
+                yield Option((name, effect.kind), weight, Call(name, label, fault, nth))
                 if effect.give_up_at:
                     weight = 0.7 if effect.due_at > world.clock.now else self._impatience / 2  # likelier after a fault
                     yield Option((name, effect.kind, "deadline"), weight, GiveUp(name, label))
@@ -135,10 +138,10 @@ class Scheduler:
         yield from (Option(("request", *key), 0.3, LateRequest(*key)) for key in world.delayed)
 
     def _of_time(self) -> Iterator[Option]:
-        world, end = self._world, EPOCH + HORIZON
+        world, end = self._world, self._world.clock.now + HORIZON
         deadlines = sorted(at for at in settling.deadlines(world) if at < end)
         for name, state in world.states.items():
-            for timer in (timer for timer in state.timers if timer.due_at < end):
+            for timer in (timer for timer in state.timers if timer.due_at < EPOCH + TIMER_HORIZON):
                 step = Fire(
                     name, world.names.label(timer.kind, timer.aggregate_id), self._fault(Crash, self._crash_rate)
                 )

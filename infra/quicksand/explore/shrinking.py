@@ -8,7 +8,7 @@ from quicksand.explore.clients import Act
 from quicksand.explore.history import History, Player
 from quicksand.explore.scheduler import AnyStep
 from quicksand.system.names import SAGA
-from quicksand.system.steps import Deliver
+from quicksand.system.steps import Call, Deliver
 
 MAX_STEPS = 10_000  # of all replays together
 
@@ -55,7 +55,7 @@ class Shrinker:
 
     def _simpler(self, step: Any) -> Iterator[list[AnyStep]]:
         if getattr(step, "fault", None):
-            yield [replace(step, fault=None)]
+            yield [Call(step.service, step.effect) if isinstance(step, Call) else replace(step, fault=None)]
         if isinstance(step, Deliver) and ", " in step.events:
             yield [replace(step, events=event) for event in step.events.split(", ")]
         if isinstance(step, Act):

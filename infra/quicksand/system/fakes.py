@@ -5,6 +5,7 @@ A fake is a subclass of its client's class. The client object stays, because per
 
 import inspect
 from collections.abc import Awaitable, Callable, Iterator
+from contextlib import suppress
 from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
@@ -14,29 +15,48 @@ from chassis.effects import RetryableError
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
+from quicksand.system.logs import described
 
 NetworkFault = Literal["request lost", "response lost", "request delayed"]
 
 
 class Fakes:
-    """The outside world. `fault` hits the next call, and `delayed` is that call if its request is still in flight."""
+    """The outside world. `fault` hits the `nth` call from now. `delayed` is that call while it is in flight."""
 
     def __init__(self) -> None:
         self._kinds: dict[type, None] = {}  # of the clients
-        self._declared = [*_declared()]
+        self._declared: list[type] = []
         self._fakes: list[object] = []
         self.fault: NetworkFault | None = None
+        self.nth = 1
         self.delayed: Callable[[], Awaitable[Any]] | None = None
         self.missing = ""  # a sentence; it is kept here because the services catch what a client raises
 
+    def load(self) -> None:
+        """Import the declared fakes. Raises `StackError`."""
+        try:
+            self._declared = [*_declared()]
+        except Exception as error:
+            raise StackError(f"a fakes.py cannot be imported: {described(error)}") from error
+
     def redirect(self, service: str, client: object) -> None:
-        """From now on, the client's public methods are those of its fake."""
-        kind = type(client)
+        """From now on, the client's public methods and attributes are those of its fake."""
+        kind: type = getattr(type(client), "__faked__", type(client))  # services may share a client
         self._kinds[kind] = None
-        for name, method in inspect.getmembers(kind, inspect.isfunction):
-            if not name.startswith("_") and hasattr(client, "__dict__"):
-                forward = self._send if inspect.iscoroutinefunction(method) else self._call
-                vars(client)[name] = partial(forward, service, kind, name)
+        members = {
+            "__slots__": (),
+            "__faked__": kind,
+            "__getattribute__": lambda _, name: self._attribute(service, client, kind, name),
+        }
+        if callable(client):
+            members["__call__"] = staticmethod(self._method(service, kind, "__call__"))
+        object.__setattr__(client, "__class__", type(kind.__name__, (kind,), members))
+
+    def check(self) -> None:
+        """Raises `StackError` if a fake was missing since the last check."""
+        missing, self.missing = self.missing, ""
+        if missing:
+            raise StackError(missing)
 
     def reset(self) -> None:
         """Create the declared fakes anew. Raises `StackError`."""
@@ -60,11 +80,28 @@ class Fakes:
     def find(self, kind: type) -> Any:
         return next((fake for fake in self._fakes if isinstance(fake, kind)), None)
 
-    def refuse_connection(self, service: str, address: str) -> None:
+    def refuse_connection(self, service: str | None, address: str) -> None:
         self.missing = (
-            f"{service} has tried to connect to {address}, and nothing was sent:"
-            f" make the call in a client of `Clients(..)`, and fake that in {_place(service)}"
+            f"{service or 'a test or a thread'} has tried to connect to {address}, and nothing was sent:"
+            f" make the call in a client of `Clients(..)`, and fake that in {_place(service or 'NAME')}"
         )
+
+    def _attribute(self, service: str, client: object, kind: type, name: str) -> Any:
+        if not name.startswith("_"):
+            if inspect.isfunction(getattr(kind, name, None)):
+                return self._method(service, kind, name)
+            with suppress(AttributeError):
+                return getattr(self.find(kind), name)
+        elif not name.startswith("__"):  # only the real client's code reads a private attribute
+            self.missing = (
+                f"{service} has bypassed the fake of {kind.__name__} to read `{name}`, and nothing was sent:"
+                " in app.py pass the client instead of its method, and give the fake each property that is used"
+            )
+        return object.__getattribute__(client, name)
+
+    def _method(self, service: str, kind: type, name: str) -> Callable[..., Any]:
+        is_async = inspect.iscoroutinefunction(getattr(kind, name))
+        return partial(self._send if is_async else self._call, service, kind, name)
 
     def _call(self, service: str, kind: type, name: str, /, *arguments: Any, **options: Any) -> Any:
         if (fake := self.find(kind)) is None:
@@ -77,9 +114,10 @@ class Fakes:
 
     async def _send(self, /, *arguments: Any, **options: Any) -> Any:
         call = partial(self._call, *arguments, **options)
-        fault, self.fault = self.fault, None
-        if fault is None:
+        self.nth -= 1
+        if self.fault is None or self.nth:
             return await call()
+        fault, self.fault = self.fault, None
         if fault == "response lost":
             await unheard(call)
         elif fault == "request delayed":

@@ -1,7 +1,7 @@
 """The services and their databases. They are set up once, and reset for each history."""
 
-from collections.abc import AsyncIterator
-from contextlib import AbstractContextManager, AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AbstractContextManager, AsyncExitStack, asynccontextmanager, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -16,18 +16,15 @@ from quicksand.system.instance import Instance
 
 
 class Host:
-    def __init__(self, instances: dict[str, Instance], secrets: Secrets) -> None:
-        self.instances = instances
+    def __init__(self, postgres: set[tuple[str, int]], secrets: Secrets) -> None:
+        self._postgres = postgres
         self.secrets = secrets
+        self.instances: dict[str, Instance] = {}
         self.fakes = Fakes()
-        for name, instance in instances.items():
-            for client in instance.clients:
-                self.fakes.redirect(name, client)
 
-    def offline(self, service: str) -> AbstractContextManager[None]:
+    def offline(self, service: str | None = None) -> AbstractContextManager[None]:
         """Inside, only Postgres can be reached. Another connection is noted in `fakes.missing`."""
-        [(_, port)] = self.instances[service].storage.settings.nodes
-        return network.closed(port, partial(self.fakes.refuse_connection, service))
+        return network.closed(self._postgres, partial(self.fakes.refuse_connection, service))
 
     def owner(self, path: str) -> str:
         """The service to which the edge routes this path. Raises `StackError`."""
@@ -42,17 +39,43 @@ class Host:
 async def hosted(address: str) -> AsyncIterator[Host]:
     """The project's services, with new databases on the Postgres at this URL. Raises `StackError`."""
     async with AsyncExitStack() as stack:
-        secrets, instances = Secrets(Path(stack.enter_context(TemporaryDirectory()))), {}
-        with logs.captured(lambda _: None):
-            for name in SERVICES:
-                database = await stack.enter_async_context(storage.created(address, name))
-                instances[name] = Instance(compose(name, database.settings, secrets), database)
-                await database.migrate(name)
-            host = Host(instances, secrets)
-            with Clock().installed():
-                host.fakes.reset()
-                for name, instance in instances.items():
-                    with host.offline(name):
-                        await instance.open(stack)
-                    await instance.storage.keep_baseline()
-        yield host
+        databases = {name: await stack.enter_async_context(storage.created(address, name)) for name in SERVICES}
+        secrets = Secrets(Path(stack.enter_context(TemporaryDirectory())))
+        host = Host({node for each in databases.values() for node in each.settings.nodes}, secrets)
+        parts = AsyncExitStack()
+        try:
+            with logs.captured(lambda _: None), host.offline():
+                await _start(host, databases, parts)
+            yield host
+        finally:
+            with host.offline(), suppress(OSError):  # a part may try to send something as it closes
+                await parts.aclose()
+
+
+async def _start(host: Host, databases: dict[str, storage.Storage], parts: AsyncExitStack) -> None:
+    for name, database in databases.items():
+        with _starting(host, name):
+            instance = host.instances[name] = Instance(compose(name, database.settings, host.secrets), database)
+            await database.migrate(name)
+            for client in instance.clients:
+                host.fakes.redirect(name, client)
+    host.fakes.load()
+    with Clock().installed():
+        host.fakes.reset()
+        for name, instance in host.instances.items():
+            with _starting(host, name):
+                await instance.open(parts)
+                await instance.storage.keep_baseline()
+
+
+@contextmanager
+def _starting(host: Host, service: str) -> Iterator[None]:
+    host.fakes.missing = ""
+    try:
+        with host.offline(service):
+            yield
+    except (Exception, SystemExit) as error:
+        host.fakes.check()
+        if isinstance(error, StackError):
+            raise
+        raise StackError(f"{service} cannot start: {logs.described(error)}") from error

@@ -23,6 +23,7 @@ from chassis.messaging import Consumer, Contract, Envelope
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.parked.retries import Retries
 from chassis.runtime import Loop, Looping, Part, Stage
+from chassis.schema.migrations import check_migrated
 from chassis.service import Clients, Service
 from quicksand.system.state import OpenEffect
 from quicksand.system.storage import Storage
@@ -54,6 +55,7 @@ class Instance:
 
     async def open(self, stack: AsyncExitStack) -> None:
         stack.push_async_callback(self.database.close)
+        await check_migrated(self.database, self.contract.service)
         if isinstance(hand_over := self.database.shared.get(HandOver), HandOver):
             self._lease_seconds = hand_over.lease_seconds
             self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)  # no call starts by itself

@@ -10,10 +10,10 @@ from quicksand.verify.own import check_own
 
 
 def check_safety(world: World) -> None:
-    """What holds after every step: no response is a 500, and nothing is dead-lettered."""
-    for entry in world.server_errors:
+    """What holds after every step: no route has failed, and nothing is dead-lettered."""
+    for status, entry in world.server_errors:
         errors = (note.detail.strip() for note in entry.notes if note.fact == "raises")
-        raise ViolationError(f"A route of {entry.service} responds 500", errors)
+        raise ViolationError(f"A route of {entry.service} responds {status}", errors)
     for service, state in world.states.items():
         for item in state.parked:
             if item.state == "dead":

@@ -32,10 +32,11 @@ class Entry:
     notes: list[Note] = field(default_factory=list)
     is_idle: bool = False  # a periodic job without an effect that can be seen
     times: int = 1
+    fact: str = ""  # what is the same in every run, if `text` is not
 
     @property
     def facts(self) -> tuple[str, ...]:
-        return (self.service, ID.sub("", self.text.partition(" {")[0]), *sorted(note.fact for note in self.notes))
+        return (self.service, self.fact or self.text, *sorted(note.fact for note in self.notes))
 
 
 def condensed(entries: Iterable[Entry]) -> list[Entry]:

@@ -1,25 +1,44 @@
 """Keeps the services from connecting to anything but their Postgres, by an audit hook on Python's sockets."""
 
+import socket
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import cache
+from pathlib import Path
 from typing import Any
 
 NOWHERE = "nowhere.invalid"  # the host of Redis and the broker; the services go on as during an outage of Redis
 
-_guards: list[tuple[int, Callable[[str], None]]] = []
+Guard = tuple[set[str], Callable[[str], None]]  # the permitted addresses, and what is told of any other
+
+_guards: list[Guard] = []
+_inherited: ContextVar[Guard | None] = ContextVar("guard", default=None)
 
 
 @contextmanager
-def closed(postgres_port: int, report: Callable[[str], None]) -> Iterator[None]:
-    """Inside, a connection or a lookup for another port raises `OSError`, and `report` gets its address."""
+def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -> Iterator[None]:
+    """Inside, a connection or a lookup for another address raises `OSError`, and `report` gets the address.
+
+    That holds for all threads. A task that is created inside stays guarded afterwards.
+    """
     _install()
-    _guards.append((postgres_port, report))
+    guard, outer = ({each for node in postgres for each in _addresses(*node)}, report), _inherited.get()
+    _guards.append(guard)
+    _inherited.set(guard)
     try:
         yield
     finally:
+        _inherited.set(outer)
         _guards.pop()
+
+
+@cache
+def _addresses(host: str, port: int) -> list[str]:
+    if host.startswith("/"):
+        return [str(Path(host, f".s.PGSQL.{port}"))]
+    return [f"{host}:{port}", *(f"{found[4][0]}:{port}" for found in socket.getaddrinfo(host, port))]
 
 
 @cache
@@ -34,7 +53,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     address = f"{target[0]}:{target[1]}" if isinstance(target, tuple) else str(target)
     if address.startswith(NOWHERE):  # also after the step: its lookup runs in a thread
         raise OSError("the in-process system has no such server")
-    for port, report in _guards:
-        if not address.endswith((f":{port}", f"/.s.PGSQL.{port}")):
+    for permitted, report in filter(None, [_inherited.get(), *reversed(_guards)]):
+        if address not in permitted:
             report(address)
             raise OSError("the in-process system has no network")

@@ -5,10 +5,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from starlette.types import Receive, Scope, Send
+
 from chassis.http.peers import PeerError
+from chassis.http.problems import SYSTEMIC_ERROR
 from chassis.testing.routes import exchange
 from quicksand.base.errors import StackError
 from quicksand.system.errors import ResponseError
+from quicksand.system.logs import described
 from quicksand.system.world import World
 
 MAX_BODY = 120  # characters in a story
@@ -34,10 +38,11 @@ async def send(world: World, request: Request, *, again: bool = False) -> Any:
         status, document = await _exchange(world, service, request)
         entry.text += f" → {status}{shown and f' {shown}'}"
         entry.arrows.append((request.sender, service, f"{line}{', retried' if again else ''}"))
-    if status == 500:
-        world.server_errors.append(entry)
+        entry.fact = f"{request.method} {status}"
+    errors = "".join(note.detail for note in entry.notes if note.fact == "raises")
+    if status == 500 or (status > 500 and errors):
+        world.server_errors.append((status, entry))
     if not 200 <= status < 300:
-        errors = "".join(note.detail for note in entry.notes if note.fact == "raises")
         detail = document.get("detail", document) if isinstance(document, dict) else document
         raise ResponseError(f"{line} has failed: {status} {errors.strip() or detail}", status)
     return document
@@ -57,7 +62,14 @@ async def ask_peer(world: World, name: str, path: str, headers: Mapping[str, str
 async def _exchange(world: World, service: str, request: Request) -> tuple[int, Any]:
     if (api := world.instances[service].api) is None:
         raise StackError(f"{service} has no routes: add the part `Http` to its app.py")
-    start, *parts = await exchange(api, request.method, request.path, request.headers, request.body)
+
+    async def observed(scope: Scope, receive: Receive, respond: Send) -> None:
+        state = scope.setdefault("state", {})
+        await api(scope, receive, respond)
+        if error := state.get(SYSTEMIC_ERROR):  # the log has only the first ones of a series
+            world.note_error(described(error))
+
+    start, *parts = await exchange(observed, request.method, request.path, request.headers, request.body)
     body = b"".join(part.get("body", b"") for part in parts)
     try:
         return start["status"], json.loads(body or b"null")

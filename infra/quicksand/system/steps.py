@@ -108,11 +108,15 @@ class Retry(Step):
 
 @dataclass(frozen=True)
 class Call(Step):
-    """The service performs an effect, and writes the outcome. After its deadline, the effect is given up instead."""
+    """The service performs an effect, and writes the outcome. After its deadline, the effect is given up instead.
+
+    A fault of the network hits the `nth` of the performer's calls to clients.
+    """
 
     service: str
     effect: str
     fault: CallFault | None = None
+    nth: int = 1
 
     async def run(self, world: World) -> bool:
         if (effect := effects(world, self.service).get(self.effect)) is None:
@@ -128,8 +132,11 @@ class Call(Step):
                 return True
             entry.arrows.append((self.service, OUTSIDE, self.effect))
             fakes.fault = cast("NetworkFault", self.fault) if self.fault in get_args(NetworkFault) else None
+            fakes.nth = self.nth
             result = await instance.perform(attempt)
-            with _injected(None if fakes.fault else self.fault, entry):  # still set: it has called no client
+            if self.nth > 1 and not fakes.fault:
+                entry.notes.append(Note(f"in its call number {self.nth}:"))
+            with _injected(None if fakes.fault else self.fault, entry):  # still set: it has made no such call
                 if fakes.delayed:
                     world.delayed[key] = fakes.delayed
                 fakes.fault = fakes.delayed = None

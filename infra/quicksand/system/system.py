@@ -176,7 +176,9 @@ async def started(host: Host) -> AsyncIterator[System]:
         await world.reset()
         Peer.transport = partial(requests.ask_peer, world)
         try:
-            yield System(world)
+            with host.offline():
+                yield System(world)
+            host.fakes.check()
         finally:
             Peer.transport = before
 

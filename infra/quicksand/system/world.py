@@ -11,7 +11,6 @@ from chassis.effects.results import Result
 from chassis.messaging import Envelope
 from chassis.messaging.publishing.message import Message
 from chassis.runtime import BaseProcessSettings
-from quicksand.base.errors import StackError
 from quicksand.clients.database import Node
 from quicksand.system.broker import Broker
 from quicksand.system.clock import TICK, Clock
@@ -43,7 +42,7 @@ class World:
         self.delayed: dict[Key, Callable[[], Awaitable[Any]]] = {}  # requests that have timed out, and may still arrive
         self.ran_at = {(name, job): self.clock.now for name, each in host.instances.items() for job in each.jobs}
         self.failed_jobs: dict[Key, str] = {}  # with the error of the last run
-        self.server_errors: list[Entry] = []
+        self.server_errors: list[tuple[int, Entry]] = []
         self.journal: list[Entry] = []
         self.reached: set[Transition] = set()
         self._entry: Entry | None = None
@@ -108,9 +107,7 @@ class World:
                     yield
         except TimeoutError:
             raise ViolationError(f"A step of {entry.service} does not end", [entry.text]) from None
-        missing, self.host.fakes.missing = self.host.fakes.missing, ""
-        if missing:
-            raise StackError(missing)
+        self.host.fakes.check()
 
     def _take(self, service: str, state: State) -> None:
         instance, self.states[service] = self.instances[service], state
