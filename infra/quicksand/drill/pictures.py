@@ -23,7 +23,7 @@ BEFORE_SECONDS, LEAST_SECONDS, MOST_SECONDS = 20.0, 30.0, 300.0  # around the be
 
 
 def draw_all(run: Path) -> int:
-    """Draw each drill of a run, up to the next one. Returns how many there were.
+    """Draw each drill of a run, up to the next one. Returns how many were drawn.
 
     Raises `StackError` where the run has no drills.
     """
@@ -42,6 +42,7 @@ def draw_all(run: Path) -> int:
     step = min(after - at for line in times for at, after in pairwise(line))
     first, last = min(line[0] for line in times if line), max(line[-1] for line in times if line)
     DIRECTORY.mkdir(parents=True, exist_ok=True)
+    drawn = 0
     for fault, following in pairwise([*faults, {"at": inf}]):
         drill, begun = drills()[fault["name"]], fault["at"] - started
         next_ = following["at"] - fault["at"]
@@ -50,10 +51,14 @@ def draw_all(run: Path) -> int:
         own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, min(next_, end), step))
         window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title
+        if title not in seen:
+            print(f"{drill.name} is not drawn: the run has not recorded its panel '{title}'")
+            continue
+        drawn += 1
         frame = Frame(panels[title], WIDTH, HEIGHT, window, own)
         panel = card(frame, draw(frame, _lines(seen[title], begun, window)), 0, 0)
         save(SVG.format(panel), DIRECTORY / f"{drill.name}.png")
-    return len(faults)
+    return drawn
 
 
 def _lines(lines: series.Lines, begun: float, window: Window) -> Lines:
