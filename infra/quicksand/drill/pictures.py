@@ -19,7 +19,7 @@ from quicksand.observe.preview.sheet import card, save
 DIRECTORY = CHECKOUT / "docs" / "drills"
 WIDTH, HEIGHT = 760, 290  # pixels
 SVG = f'<svg xmlns="http://www.w3.org/2000/svg" class="board" viewBox="0 0 {WIDTH} {HEIGHT}">{{}}</svg>'
-BEFORE_SECONDS, LEAST_SECONDS, MOST_SECONDS = 20.0, 30.0, 300.0  # around the beginning of a fault
+BEFORE_SECONDS, MOST_SECONDS = 3.0, 300.0  # around the beginning of a fault; earlier, the drill before it shows
 
 
 def draw_all(run: Path) -> int:
@@ -46,9 +46,9 @@ def draw_all(run: Path) -> int:
     for fault, following in pairwise([*faults, {"at": inf}]):
         drill, begun = drills()[fault["name"]], fault["at"] - started
         next_ = following["at"] - fault["at"]
-        end = min(max(next_, LEAST_SECONDS), MOST_SECONDS, last - begun)
+        end = min(next_, MOST_SECONDS, last - begun)
         # Until it is asked again, Prometheus has the fault of the drill before.
-        own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, min(next_, end), step))
+        own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, end, step))
         window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title
         if title not in seen:
