@@ -35,11 +35,13 @@ def project(request: pytest.FixtureRequest) -> Iterator[Stack]:
         project = Stack(NAME, base_port=free_base(), report=lambda line: say(request, line))
         project.down(volumes=True)  # what a run that was broken off has left
     have_images()
-    project.up()
-    yield project
-    if "KEEP_STACK" not in os.environ:
-        project.down(volumes=True)
-        assert not project.exists
+    try:
+        project.up()
+        yield project
+    finally:
+        if "KEEP_STACK" not in os.environ:
+            project.down(volumes=True)
+            assert not project.exists
 
 
 @pytest.fixture(scope="package", autouse=True)
