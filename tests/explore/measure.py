@@ -1,7 +1,6 @@
 """`measure.py START STOP STEP`, in a project: play the histories of these seeds, and print measurements as JSON."""
 
 import asyncio
-import gc
 import hashlib
 import json
 import sys
@@ -30,7 +29,6 @@ def cpu_seconds() -> float:
 async def measure(address: str, seeds: range) -> dict[str, object]:
     digests, violations, megabytes, steps, workload = {}, {}, [], 0, actions.load()
     async with hosted(address) as host:
-        gc.freeze()
         began, cpu = time.monotonic(), cpu_seconds()
         for number, seed in enumerate(seeds, 1):
             async with started(host) as system:

@@ -1,6 +1,7 @@
-"""2,000 histories of each project as it is. With `-s`, the measurements are printed."""
+"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 200). With `-s`, the measurements are printed."""
 
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,7 @@ from outside.checkout import python
 
 pytestmark = pytest.mark.timeout(3600)
 
+HISTORIES = int(os.environ.get("EXPLORE_HISTORIES", "2000"))
 MAX_GROWTH_MB = 10  # after the caches of the first 300 histories
 
 
@@ -23,7 +25,7 @@ def project(request):
 
 @pytest.fixture(scope="module")
 def measured(project):
-    found = measure(project, 0, 2000, 1)
+    found = measure(project, 0, HISTORIES, 1)
     print({name: value for name, value in found.items() if name != "digests"})
     return found
 
@@ -33,10 +35,10 @@ def test_there_is_no_false_alarm(measured):
 
 
 def test_memory_stays_flat(measured):
-    assert measured["megabytes"][-1] - measured["megabytes"][2] <= MAX_GROWTH_MB
+    assert measured["megabytes"][-1] - measured["megabytes"][:3][-1] <= MAX_GROWTH_MB
 
 
-def test_200_seeds_replay_identically_in_a_new_process(project, measured):
+def test_a_tenth_of_the_seeds_replay_identically_in_a_new_process(project, measured):
     """In reverse order, so that no history has the same predecessor. Ids, times and rows are compared, too."""
-    again = measure(project, 199, -1, -1)["digests"]
-    assert again == {str(seed): measured["digests"][str(seed)] for seed in range(200)}
+    again = measure(project, HISTORIES // 10 - 1, -1, -1)["digests"]
+    assert again == {str(seed): measured["digests"][str(seed)] for seed in range(HISTORIES // 10)}

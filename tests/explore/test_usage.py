@@ -11,7 +11,7 @@ import psutil
 import pytest
 
 from outside.checkout import python, run
-from outside.project import quicksand
+from outside.project import made, quicksand
 from quicksand.base.checkout import CHECKOUT
 
 PAGE = (CHECKOUT / "docs" / "tutorials" / "explore.md").read_text()
@@ -99,6 +99,10 @@ def test_scheduled_jobs_follow_the_virtual_time(project):
     (project / "tests" / "test_cron.py").write_text(CRON_TEST)
     assert "1 passed" in python(project, "-m", "pytest", "tests/test_cron.py")
     assert "PASSED" in quicksand(project, "explore", "--seed", "0", "--histories", "10")
+
+
+def test_an_empty_project_has_nothing_to_explore(tmp_path):
+    assert quicksand(made(tmp_path / "unexplored", empty=True), "explore").startswith("nothing to explore")
 
 
 def test_a_new_service_with_an_effect_has_a_fake(project):

@@ -2,7 +2,6 @@
 
 import argparse
 import asyncio
-import gc
 import math
 import os
 import secrets
@@ -65,7 +64,6 @@ def _postgres() -> AbstractContextManager[str]:
 
 async def _run(search: Search, workload: Workload, address: str) -> None:
     async with hosted(address) as host:
-        gc.freeze()  # the modules stay, and scanning them again would cost time
         await search.run(Player(host, workload))
 
 

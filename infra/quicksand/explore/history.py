@@ -12,13 +12,14 @@ from quicksand.explore.scheduler import HORIZON, TIMER_HORIZON, AnyStep, Schedul
 from quicksand.system import System, ViolationError, invariants, settling
 from quicksand.system.clock import EPOCH
 from quicksand.system.host import Host
-from quicksand.system.journal import Entry, condensed
+from quicksand.system.journal import Entry, condensed, summarized
 from quicksand.system.logs import described
 from quicksand.system.system import started
 from quicksand.system.transitions import Transition
 from quicksand.system.world import World
 from quicksand.verify.own import shown
 
+SHORT_STORY = 12  # steps; a longer one is summarized
 GROWTH = 4  # of the pauses at the end, so that a timer which sets itself again costs few steps
 MAX_PAUSE = timedelta(days=1)
 MAX_EXTENSIONS = 3  # of the horizon, each to a timer beyond it; a subscription would go on for ever
@@ -33,6 +34,12 @@ class History:
     succeeded: set[str] = field(default_factory=set)  # actions
     rejections: dict[str, str] = field(default_factory=dict)
     violation: ViolationError | None = None
+    scheduled_until: datetime = EPOCH
+
+    @property
+    def story(self) -> list[Entry]:
+        """The entries as a report shows them."""
+        return summarized(self.entries, self.scheduled_until) if self.entries[SHORT_STORY:] else self.entries
 
 
 @dataclass(frozen=True)
@@ -61,6 +68,7 @@ async def play(system: System, workload: Workload, schedule: Schedule) -> Histor
             history.steps.append(step)
             if not await (clients.run(step) if isinstance(step, Act | Resend) else step.run(world)):
                 history.steps.pop()
+            history.scheduled_until = world.clock.now
             invariants.check_safety(world)
         await _finish(world)
         await _check(system, workload)

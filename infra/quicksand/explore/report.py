@@ -16,7 +16,7 @@ def text(search: Search, command: str = "quicksand explore") -> str:
         lines = [*_nondeterminism(search.divergence, search.found), ""]
     elif search.shrunk and search.found:
         effort = f"Found in history {search.histories:,}, after {search.seconds:.0f} s."
-        size = f"Shrunk from {len(search.found.entries)} steps to {len(search.shrunk.entries)}"
+        size = f"Shrunk from {len(search.found.entries)} steps to {len(search.shrunk.story)}"
         lines = [*failure(search.shrunk), "", *_test(search.shrunk, search.seed), ""]
         lines.append(f"{effort} {size}{', until the interrupt' if search.interrupted else ''}.")
     else:
@@ -30,7 +30,7 @@ def failure(history: History) -> Iterator[str]:
     yield f"FAILED: {history.violation.invariant}"
     yield from (f"        {detail}" for detail in history.violation.details[:MAX_DETAILS])
     if history.entries:
-        yield from ("", *story.steps(history.entries), "", *story.diagram(history.entries))
+        yield from ("", *story.steps(history.story), "", *story.diagram(history.story))
 
 
 def _test(history: History, seed: int) -> Iterator[str]:

@@ -1,5 +1,6 @@
 """The services and their databases. They are set up once, and reset for each history."""
 
+import gc
 from collections.abc import AsyncIterator, Iterator
 from contextlib import AbstractContextManager, AsyncExitStack, asynccontextmanager, contextmanager, suppress
 from functools import partial
@@ -44,7 +45,7 @@ async def hosted(address: str) -> AsyncIterator[Host]:
         host = Host({node for each in databases.values() for node in each.settings.nodes}, secrets)
         parts = AsyncExitStack()
         try:
-            with logs.captured(lambda _: None), host.offline():
+            with logs.captured(lambda _: None), host.offline(), _without_collection():
                 await _start(host, databases, parts)
             yield host
         finally:
@@ -66,6 +67,17 @@ async def _start(host: Host, databases: dict[str, storage.Storage], parts: Async
             with _starting(host, name):
                 await instance.open(parts)
                 await instance.storage.keep_baseline()
+
+
+@contextmanager
+def _without_collection() -> Iterator[None]:
+    """What the start creates stays, so the garbage collector need not scan it, then or later."""
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 @contextmanager

@@ -45,6 +45,34 @@ def condensed(entries: Iterable[Entry]) -> list[Entry]:
     return [replace(first, times=1 + len(others)) for _, (first, *others) in runs]
 
 
+def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
+    """Shorter, for a reader.
+
+    An event that is only ignored or postponed joins the step before, if that has emitted it. After `since`, a step that
+    recurs with the same facts is counted at its first place.
+    """
+    kept: list[Entry] = []
+    firsts: dict[frozenset[str], Entry] = {}
+    for entry in (replace(each) for each in entries):
+        if kept and _is_unheeded(entry, kept[-1]):
+            kept[-1].notes = [
+                *kept[-1].notes,
+                *(Note(f"then {entry.service} {fact}", detail) for fact, detail in entry.notes),
+            ]
+            kept[-1].arrows = kept[-1].arrows + entry.arrows
+        elif entry.at > since and (first := firsts.setdefault(frozenset(entry.facts), entry)) is not entry:
+            first.times += entry.times
+        else:
+            kept.append(entry)
+    return kept
+
+
+def _is_unheeded(entry: Entry, before: Entry) -> bool:
+    emitted = Note(entry.text.partition(" (")[0].replace("receives", "emits", 1))
+    verbs = {note.fact.partition(" ")[0] for note in entry.notes}
+    return emitted in before.notes and verbs in ({"ignores"}, {"postpones"})
+
+
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
     """What a step has done. Subjects get their names first, so that they are the ones without a suffix."""
     work = [Note(f"emits {names.label(event.type, event.subject)}") for event in after.published]
