@@ -12,6 +12,7 @@ PATCHES = sorted(Path(__file__).with_name("bugs").glob("*.patch"))
 HISTORIES = {"shop": 150, "starter": 400}  # about a minute of CPU time
 STRIP = {"shop": "-p1", "starter": "-p4"}
 MAX_STEPS = 12  # of the printed test, and of its story
+LONGER_STORIES = {"shop-poll-only-once": 14}  # a shorter one needs another action, and shrinking adds none
 
 
 @pytest.mark.parametrize("patch", PATCHES, ids=lambda patch: patch.stem)
@@ -25,5 +26,7 @@ def test_the_bug_is_found_and_shrunk(request, patch):
         run(project, "git", "apply", "--reverse", STRIP[name], str(patch))
     steps = re.findall(r"^ {8}[A-Z]\w+\(.*\),$", said, re.MULTILINE)
     assert 0 < len(steps) <= MAX_STEPS, said
-    assert int(re.findall(r"Shrunk from \d+ steps to (\d+)", said)[0]) <= MAX_STEPS, said
+    assert int(re.findall(r"Shrunk from \d+ steps to (\d+)", said)[0]) <= LONGER_STORIES.get(patch.stem, MAX_STEPS), (
+        said
+    )
     print(f"{patch.stem}: {len(steps)} scheduled steps.", *re.findall(r"Found in .*", said))

@@ -1,4 +1,4 @@
-"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 200). With `-s`, the measurements are printed."""
+"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 200). `-s` prints the measurements."""
 
 import json
 import os

@@ -28,6 +28,19 @@ async def mark(due, transaction):
 @cron.job("often", "0 * * * *", missed="all")
 async def idle(due, transaction): ...
 """
+RACING_JOB = """
+@cron.job("closing", "0 3 * * *")
+async def close(due, transaction):
+    await transaction.execute(text("UPDATE bookings SET status = 'expired' WHERE status = 'pending'"))
+"""
+YEAR_TEST = """
+from quicksand.explore import Act, replay
+
+async def test_year(system):
+    with system.paused("slot"):
+        await replay(system, Act("book", "#1", slot="a", hours="1.00"))
+    assert system.now.year == 2031
+"""
 CRON_TEST = """
 async def test_nights(system):
     await system.user("ann").post("/bookings", {"slot": "a"})
@@ -99,6 +112,20 @@ def test_scheduled_jobs_follow_the_virtual_time(project):
     (project / "tests" / "test_cron.py").write_text(CRON_TEST)
     assert "1 passed" in python(project, "-m", "pytest", "tests/test_cron.py")
     assert "PASSED" in quicksand(project, "explore", "--seed", "0", "--histories", "10")
+
+
+def test_a_nightly_job_meets_a_pending_saga(project):
+    app = project / "services" / "booking" / "booking" / "app.py"
+    app.write_text(CRON.partition("@")[0] + RACING_JOB + app.read_text().replace("    timers,", "    timers, cron,"))
+    said = quicksand(project, "explore", "--seed", "0", "--histories", "40", status=1)
+    assert "hours are held for a booking that is not confirmed" in said
+
+
+def test_a_timer_beyond_the_horizon_ends_its_saga(project):
+    api = project / "services" / "booking" / "booking" / "api.py"
+    api.write_text(api.read_text().replace("seconds=body.timeout_seconds", "days=365"))
+    (project / "tests" / "test_year.py").write_text(YEAR_TEST)
+    assert "1 passed" in python(project, "-m", "pytest", "tests/test_year.py")
 
 
 def test_an_empty_project_has_nothing_to_explore(tmp_path):

@@ -46,6 +46,7 @@ STEPS_PER_SAGA = 16
 MAX_TRIES = 2  # of one action in one saga
 SPEEDS = (0.03, 0.3, 1, 1, 3)
 CHANGE_RATE = 0.08  # per step, of the speeds
+BEFORE_CRON_RATE = 0.5  # of histories begin just before a cron job, which otherwise comes after a saga's timeouts
 STOP_WEIGHT = 0.04  # it matters once little else can happen
 
 
@@ -72,6 +73,8 @@ class Scheduler:
 
     def __iter__(self) -> Iterator[AnyStep]:
         """Each step must have run before the next one is taken."""
+        if (crons := settling.cron_times(self._world)) and self._random.random() < BEFORE_CRON_RATE:
+            yield Wait(math.ceil((self._random.choice(crons) - EPOCH).total_seconds()) - 1)
         for _ in range(STEPS_PER_SAGA * self._sagas):
             if self._random.random() < CHANGE_RATE:
                 self._speeds.clear()
