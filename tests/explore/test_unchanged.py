@@ -1,4 +1,4 @@
-"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 200). `-s` prints the measurements."""
+"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 100). `-s` prints the measurements."""
 
 import json
 import os
