@@ -25,7 +25,10 @@ SLOW = {"aiohttp", "asyncpg", "chassis", "cryptography", "jwt", "prometheus_clie
 HELP_OF_EACH = """
 import contextlib, sys
 from quicksand.cli import program
+from quicksand.cli.commands import COMMANDS
 for name in sys.argv[1:]:
+    if not hasattr(sys.modules.get(COMMANDS[name].module), "__path__"):
+        sys.modules.pop(COMMANDS[name].module, None)  # runpy warns if an earlier command has imported it
     sys.argv = ["quicksand", *name.split(), "--help"]
     with contextlib.suppress(SystemExit):
         program.main()
