@@ -118,8 +118,8 @@ def test_an_event_goes_from_v1_to_v2_as_the_manual_says(hotel):
             if command.startswith("up --accept"):
                 assert "slot no longer has it" in hotel.stopped("up")
                 before = hotel.bindings()
-                failing = (*shlex.split(command, comments=True), "--set", "slot.QS_UNKNOWN=1")
-                assert "slot is unsubscribed" in hotel.stopped(*failing)
+                failing = [f"--set={service}.QS_UNKNOWN=1" for service in ("booking", "slot")]
+                assert "slot is unsubscribed" in hotel.stopped(*shlex.split(command, comments=True), *failing)
                 assert hotel.bindings() == before
             hotel.run(*shlex.split(command, comments=True))
         hotel.commit()
