@@ -42,7 +42,7 @@ WHOLE_SECONDS = 120.0
 def main() -> None:
     parser = Parser(prog="python -m quicksand.drill.steered", description=__doc__)
     parser.add_argument("name", nargs="?", help="a drill, or what is done to one part")
-    parser.add_argument("history", nargs="?", type=Path, help="the client history: a file of JSON lines")
+    parser.add_argument("told", nargs="?", type=Path, help="the client history: a file of JSON lines")
     parser.add_argument("--repair", action="store_true", help="undo the fault that is recorded in ROOM_JOURNAL")
     with sentences():
         _run(parser.parse_args())
@@ -51,7 +51,7 @@ def main() -> None:
 def _run(arguments: argparse.Namespace) -> None:
     found, name = Target.find(None), arguments.name
     target = replace(found, stack=with_hands(found.stack))
-    if arguments.history is None and not arguments.repair:
+    if arguments.told is None and not arguments.repair:
         print(json.dumps([asdict(offer) for offer in offers(target.stack)]))
         return
     if not os.environ.get("ROOM_JOURNAL"):
@@ -62,9 +62,9 @@ def _run(arguments: argparse.Namespace) -> None:
         return
     with alone(target.stack.name):
         if name in component_faults():
-            asyncio.run(run_component_fault(target, name, component_faults()[name][1], arguments.history, journal))
+            asyncio.run(run_component_fault(target, name, component_faults()[name][1], arguments.told, journal))
         else:
-            asyncio.run(run_drill(target, chosen([name])[0], arguments.history, journal))
+            asyncio.run(run_drill(target, chosen([name])[0], arguments.told, journal))
 
 
 async def run_drill(target: Target, drill: Drill, history: Path, journal: Journal) -> None:
