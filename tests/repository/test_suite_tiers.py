@@ -16,6 +16,7 @@ pytestmark = pytest.mark.long
 
 MANIFEST = manifest.load()
 ON_OTHER_SERVERS = {"test-compose-oldest", "test-gateways"}
+ON_OTHER_DRILLS = {"test-campaign-2", "test-campaign-3"}  # PART selects them, which the one collection does not see
 COLLECT = """
 import json, pathlib, sys, pytest
 class Listing:
@@ -80,7 +81,7 @@ def suites_by_test(tier, tests, own_folders):
         for arguments in selections(MANIFEST.suites[name]):
             chosen = selected(arguments, tests, own_folders)
             assert chosen, f"{name}: {arguments} selects no test"
-            for test in () if name in ON_OTHER_SERVERS else chosen:
+            for test in () if name in ON_OTHER_SERVERS | ON_OTHER_DRILLS else chosen:
                 found[test].append(name)
     return found
 
