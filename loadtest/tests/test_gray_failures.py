@@ -14,7 +14,7 @@ from quicksand.ops.doctor.examination import Report
 from quicksand.ops.doctor.findings import warning
 from quicksand.stack import StackError
 from shop.faults.outcomes import End, latencies
-from shop.generated import drills
+from shop.generated import measurements
 from shop.history.lines import Placed, StockSeen
 from shop.isolation import table as isolation
 from shop.isolation.measuring import first_line
@@ -118,14 +118,13 @@ def test_the_page_marks_a_miss_and_a_row_is_measured_again_alone(tmp_path, monke
     monkeypatch.setattr(isolation, "RESULTS", tmp_path / "results.json")
     isolation.store({"stock-locked": GOOD, "handler-hangs": GOOD})
     isolation.store({"stock-locked": GOOD.model_copy(update={"completed": 989, "run": "another day"})})
-    page = drills.files()["docs/concepts/fault-isolation.md"]
+    page = measurements.files()["docs/reference/measurements.md"]
     table = [line.split(" | ") for line in page.splitlines() if "LoadShed" in line]
-    assert [(len(cells), cells[2], cells[-1]) for cells in table] == [
-        (9, "99 % of 1000", "met |"),
-        (9, "98.9 % of 1000", "**missed**: completion |"),
-    ]
-    assert "- Measured on another day: stock-locked." in page
-    assert "- **One stock row is locked.** " in page
+    assert {(len(cells), cells[2], cells[-1]) for cells in table} == {
+        (8, "99 % of 1000", "met |"),
+        (8, "98.9 % of 1000", "**missed**: completion |"),
+    }
+    assert "completion |\n\n> `quicksand drill isolation`. another day." in page
 
 
 def test_a_warning_that_an_earlier_row_has_left_is_not_the_first_line():

@@ -1,8 +1,8 @@
 """The shop's own generated files: the project's module `generated`."""
 
-from shop.generated import capacity, drills, style
+from shop.generated import capacity, drills, measurements, style
 
-PARTS = (capacity, drills, style)
+PARTS = (capacity, drills, measurements, style)
 PATTERNS = [pattern for part in PARTS for pattern in part.PATTERNS]
 
 

@@ -1,4 +1,4 @@
-"""The page on capacity planning, computed from the CPU time per order that the page on performance states."""
+"""The page on capacity planning, computed from the measured CPU time per order."""
 
 import math
 import re
@@ -12,7 +12,7 @@ from quicksand.base.errors import StackError
 
 PATTERNS = ["docs/how-to/capacity-planning.md"]
 TEMPLATE = Path(__file__).with_name("capacity.md.jinja")
-SOURCE = "docs/concepts/performance.md"
+SOURCE = "docs/measurements.yml"
 POSTGRES = "Postgres, both nodes"
 SERVICES = ("order service", "payment service", "notification service")
 SERVERS = (POSTGRES, "RabbitMQ")
@@ -50,7 +50,7 @@ def files() -> dict[str, str]:
 
 
 def _cpu_ms(source: str, component: str) -> float:
-    found = re.findall(rf"^\| {re.escape(component)} \| (\d+\.\d+) \|", source, re.MULTILINE)
+    found = re.findall(rf"^ *\| {re.escape(component)} \| (\d+\.\d+) \|", source, re.MULTILINE)
     if len(found) != 1:
         raise StackError(f"{SOURCE} needs exactly one table row that begins like '| {component} | 1.0 |', in CPU ms")
     return float(found[0])

@@ -20,7 +20,7 @@ def main() -> None:
         measuring, arguments.rate = Measuring(target, rows), arguments.rate or RATE
         verdict = loaded(arguments, target, "isolation", measuring.act, options=MIX)
         measuring.conclude(verdict)
-        print(f"results: {table.RESULTS}; quicksand generate writes docs/concepts/fault-isolation.md from them")
+        print(f"results: {table.RESULTS}; quicksand generate writes docs/reference/measurements.md from them")
         sys.exit(EXIT[verdict.outcome])
 
 

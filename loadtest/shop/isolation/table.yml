@@ -8,8 +8,7 @@ customer-noisy:
   fault: {customer: noisy, orders: 20, reads: 4}
   seconds: 45
   reason: >-
-    The customer stays within the rate limit, so the load doubles, and the CPUs are nearly saturated in the calm phase
-    already. Requests within the limit are served in order of arrival, not in fair shares.
+    Requests within the rate limit are served in order of arrival, not in fair shares, so latency rises for everybody.
 handler-buggy:
   title: The handler of one event type raises, for about one order in eight
   fault: handler-buggy

@@ -1,0 +1,434 @@
+# The results that docs/reference/measurements.md shows: chapters, their sections, and each section's runs.
+# After a measurement, replace the run's entry, and run `make generate`. `results` is Markdown, with links relative to
+# that page. Drills store their own results, and the page includes them.
+
+Performance:
+  Maximum throughput:
+    - command: quicksand bench
+      hardware: two cores of an AMD EPYC
+      commit: "f640d2e"
+      results: |
+        A closed loop of 64 concurrent orders, from the first POST to the last email. The median of five rounds, with the range:
+
+        | | result |
+        |---|---:|
+        | throughput at saturation | 239 orders/s (234 to 254) |
+        | relative to the [baseline](../concepts/alternatives.md#dual-write), which saturates at 77 orders/s | 3.1 times (3.0 to 3.5) |
+        | relative to the same SQL alone | 61 % (58 to 63) |
+    - command: quicksand load ramp --rate 20 --duration 150
+      hardware: two cores, model not recorded
+      commit: "55b90b4"
+      results: |
+        In an open loop, the highest rate within the SLO is 99 orders/s. Half of the virtual users only browse, so that is
+        520 requests/s, and 22 ms of CPU time per order.
+    - command: quicksand history
+      hardware: two cores, model not recorded
+      commit: "8278619"
+      results: |
+        A million past orders do not lower the throughput.
+  Latency:
+    - command: quicksand bench --chart docs/latency.svg
+      hardware: two cores of an AMD EPYC
+      commit: "f640d2e"
+      results: |
+        ![Latency against throughput, for the POST and for the whole saga](../latency.svg)
+
+        Milliseconds under open-loop load with Poisson arrivals, as the median of five rounds with the range. At 2 orders/s a
+        round has 40 orders, so its p99 is its slowest order. It directly follows the run at saturation.
+
+        | orders/s | | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
+        |---:|---|---:|---:|---:|---:|---:|
+        | 2 | Quicksand | 200 | 9 (9–10) | 17 (14–74) | 56 (54–60) | 317 (135–416) |
+        | | baseline | 200 | 10 (9–11) | 14 (13–15) | 31 (29–33) | 41 (33–54) |
+        | 20 | Quicksand | 1,500 | 13 (11–15) | 72 (69–87) | 65 (62–70) | 138 (117–192) |
+        | | baseline | 1,500 | 10 (10–11) | 25 (24–32) | 33 (32–35) | 68 (62–79) |
+        | 50 | Quicksand | 1,500 | 49 (39–55) | 106 (99–163) | 130 (110–132) | 221 (188–394) |
+        | | baseline | 1,500 | 16 (15–19) | 80 (53–121) | 50 (47–60) | 174 (141–311) |
+        | 100 | Quicksand | 2,000 | 77 (66–82) | 157 (143–255) | 210 (197–255) | 424 (324–463) |
+        | 200 | Quicksand | 4,000 | 118 (111–137) | 266 (254–367) | 580 (465–728) | 866 (769–1,144) |
+    - command: quicksand bench --rounds 1 --orders 1200
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "3d0560c"
+      results: |
+        Under Compose, with the containers' CPU limits. This host saturates at 139 orders/s under Compose, and at 133 natively.
+
+        | orders/s | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
+        |---:|---:|---:|---:|---:|---:|
+        | 2 | 40 | 15 | 75 | 74 | 140 |
+        | 20 | 300 | 74 | 200 | 192 | 395 |
+        | 50 | 300 | 117 | 283 | 309 | 530 |
+        | 100 | 400 | 344 | 643 | 1,368 | 1,988 |
+  CPU time per order:
+    - command: quicksand bench
+      hardware: two cores of an AMD EPYC
+      commit: "f640d2e"
+      results: |
+        Milliseconds at saturation, with full batches and no browsing:
+
+        | | Quicksand | baseline | SQL alone |
+        |---|---:|---:|---:|
+        | order service | 2.0 | 7.5 | |
+        | payment service | 1.0 | 3.5 | |
+        | notification service | 1.1 | 3.1 | |
+        | Postgres, both nodes | 1.5 | 4.2 | 3.8 |
+        | RabbitMQ | 0.4 | 2.4 | |
+        | provider, mail server, edge, generator, the rest | 1.8 | 3.8 | |
+        | all | 7.7 | 24.5 | 3.8 |
+  One handler:
+    - command: quicksand bench handlers
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "b90112d"
+      results: |
+        One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, and writes a
+        child row, an inbox row and an outbox row. All three consumers keep each partition in order, and acknowledge after a
+        replicated commit. Only the chassis also publishes its outbox and records metrics. The median of three rounds:
+
+        | consumer | its transactions | events/s | relative to plain, with the range |
+        |---|---|---:|---:|
+        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 799 | 4.71 (4.04 to 4.77) |
+        | chassis, SQLAlchemy session | about 50 ms each; every event has its own `get` and flush | 179 | 1.05 (1.01 to 1.12) |
+        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 171 | 1 |
+  Product reads:
+    - command: quicksand bench reads
+      hardware: two cores, model not recorded
+      commit: "a9b0f34"
+      results: |
+        | from | the edge's cache | Redis | the replica | the primary |
+        |---|---:|---:|---:|---:|
+        | reads/s | 53,700 | 4,650 | 1,060 | 1,170 |
+  Reporting queries:
+    - command: EXPLAIN (ANALYZE, BUFFERS)
+      hardware: one core, model not recorded
+      commit: "61c146f"
+      results: |
+        Ten queries on a million rows in PostgreSQL 15, as the median of three runs. With `enable_seqscan = off`, four with
+        `GROUP BY` took 1.8 to 3.1 times the CPU time, and two of them had 61 times the buffer accesses.
+  Spike test:
+    - command: make test-surge
+      hardware: two cores, model not recorded
+      commit: "24838da"
+      results: |
+        At ten times the capacity, goodput is 87 % of normal (82 to 95). The excess is rejected with a median latency below
+        10 ms, which costs the edge 7 % of both cores.
+  Autoscaling:
+    - command: make test-compose-all
+      hardware: two cores, model not recorded
+      commit: "93f9279"
+      results: |
+        Under Compose, 2,307 orders arrive at 20 orders/s. A payment instance is limited to ten charges a second. The second
+        instance was ready after 44 s.
+
+        | | without autoscaling | with `--max 3 --pause 10 --calm 20` |
+        |---|---:|---:|
+        | payment instances | 1 | 1, 2, 3, 2, 1 |
+        | orders accepted | 1,945 | 2,144 |
+        | confirmed | 885 | 1,527 |
+        | accepted, then cancelled | 1,060 | 617 |
+        | median latency to confirmation | 5.4 s | 6.2 s |
+  Tracing:
+    - command: quicksand bench
+      hardware: not recorded
+      commit: "bf70e6b"
+      results: |
+        With `OTLP_ENDPOINT`, an order has eleven spans. The services need 20 to 25 % more CPU, and each process 8 MiB more
+        memory. Disabled, tracing costs 8 µs per order.
+
+Resources:
+  Memory:
+    - command: make test-compose-all
+      hardware: two cores, model not recorded
+      commit: "1e5c5e7"
+      results: |
+        MiB under Compose, with the offline images and without Grafana: idle after the demo, and after faults at 16 orders/s.
+
+        | | idle | load | | idle | load |
+        |---|---:|---:|---|---:|---:|
+        | Postgres, primary | 262 | 372 | order | 98 | 125 |
+        | Postgres, standby | 125 | 166 | payment | 93 | 109 |
+        | rabbitmq | 124 | 137 | notification | 99 | 103 |
+        | prometheus | 61 | 87 | provider, mail | 70 | 82 |
+        | etcd | 18 | 25 | edge | 20 | 22 |
+        | redis | 12 | 9 | alertmanager, pushgateway, exporters | 64 | 76 |
+        | | | | **sum** | **1,046** | **1,313** |
+    - command: null
+      hardware: two cores, model not recorded
+      commit: "55b90b4"
+      results: |
+        Natively, order, payment and notification use 150, 113 and 115 MB. Both Postgres nodes with Patroni use 618 MB, and
+        RabbitMQ 149 MB.
+    - command: quicksand swarm up
+      hardware: two cores, model not recorded
+      commit: "4dbae7c"
+      results: |
+        MiB in the Swarm lab. Host 3 had the primary, the simulators and the monitoring. In the second row, host 1 had no service.
+
+        | | host 1 | host 2 | host 3 |
+        |---|---:|---:|---:|
+        | after the start | 519 | 551 | 937 |
+        | after 18,000 orders | 368 | 785 | 1,429 |
+  Startup time:
+    - command: make up
+      hardware: two cores, model not recorded
+      commit: "8278619"
+      results: |
+        The first native start on a bare Debian 12 takes 33 to 38 s, including the installation of all packages. Slower downloads
+        add to that. A later start takes about 20 s.
+    - command: docker compose up --wait
+      hardware: two cores, model not recorded
+      commit: "f640d2e"
+      results: |
+        With all images present, the start takes 34 to 70 s. The first start builds images for 3 minutes, and the first use of
+        `tools` for 2 more.
+    - command: quicksand swarm up
+      hardware: two cores, model not recorded
+      commit: "b54e4de"
+      results: |
+        The Swarm lab starts in 70 to 80 s once the images are built.
+    - command: docker compose watch
+      hardware: two cores, model not recorded
+      commit: "b39ee12"
+      results: |
+        A service serves again 4 s after one of its files is saved.
+  Idle CPU and disk writes:
+    - command: quicksand bench idle
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "4c1e9fd"
+      results: |
+        As root, without Grafana. Failure detection and monitoring take most of the CPU time, and Prometheus does most writes.
+
+        | | CPU, share of a core | writes |
+        |---|---:|---:|
+        | Compose, with the engine and its health checks | 18 % | about 25 MB an hour |
+        | the native runtime | 13 % | about 25 MB an hour |
+
+Failures:
+  Postgres failover:
+    - command: pytest -s tests/faults/test_switchover.py tests/faults/test_lost_node.py
+      hardware: two cores, model not recorded
+      commit: "a4fd5fe"
+      results: |
+        | event | write downtime | synchronous standby is back after |
+        |---|---|---|
+        | planned switchover (`quicksand failover`) | 1.5 to 2.0 s | 7 to 9 s |
+        | the primary's server crashes, and its Patroni survives | 1.4 s | 8 s |
+        | Patroni alone is killed, which ends its server | 2.4 s | 9 s |
+        | the primary's node is killed and restarted (`quicksand kill`) | 2 s | 9 s |
+        | the primary's node is lost | 20.6 s, for the leader key's TTL | its return, and a rewind of some seconds |
+        | the primary's node hangs (`quicksand freeze`) | 22 s | 15 s after `quicksand resume` |
+        | the standby is killed | 1 s | 6 s |
+        | etcd is down, for any time | none (`failsafe_mode`) | it stays |
+    - command: quicksand drill primary-killed
+      hardware: two cores, model not recorded
+      commit: "ec2d8db"
+      results: |
+        At 19 orders/s, the longest gap between accepted orders is 2.0 to 2.5 s. In the drill `primary-lost` it is 21.4 to
+        23.3 s (five runs each).
+  Backup and restore:
+    - command: make test-restore RESTORE_GB=10
+      hardware: two cores, model not recorded
+      commit: "77e8ec1"
+      results: |
+        The large databases have rows that compress to a quarter. These runs replayed seconds of WAL; a day's can take far longer.
+        The last row is from the Swarm lab.
+
+        | databases | runtime | full backup | downtime of a restore in place |
+        |---:|---|---:|---:|
+        | 55 MB | native | | 28 s |
+        | 1.1 GB | native | 13 s | 38 s |
+        | 10 GB | native | 174 s | 157 s |
+        | 59 MB | Swarm, three nodes | | 145 s |
+  Kubernetes:
+    - command: RATE=20 make test-lab
+      hardware: two cores of an AMD EPYC
+      commit: "4366e82"
+      results: |
+        All three nodes share the host, at 20 orders/s. A node returns 23 to 29 s after its fault began. Clients retry every
+        rejection and timeout. No request got 500, and `verify` passed.
+
+        | fault | gap in accepted orders | longest later gap | timeouts | rejections | recovered after |
+        |---|---:|---:|---:|---:|---:|
+        | `node-1` killed, with a standby | 6 s | | 7 | 0 | 82 s |
+        | `node-2` killed, with a standby | 6 s | 10 s | 13 | 1,538 | 94 s |
+        | `node-3` killed, with the primary | 23 s | 24 s | 23 | 5,736 | 86 s |
+        | `node-1` drained, with the primary | 10 s | | 30 | 3,899 | 78 s |
+        | `node-2` drained, with the primary | 9 s | 9 s | 1 | 3,234 | 64 s |
+        | `node-3` drained, with the primary | 9 s | 31 s | 22 | 5,667 | 83 s |
+        | `node-1` partitioned, with the primary | 25 s | 10 s | 14 | 6,325 | 70 s |
+        | `node-2` partitioned, with the primary | 24 s | 5 s | 19 | 5,072 | 68 s |
+        | `node-3` partitioned, with the primary | 26 s | 13 s | 24 | 9,591 | 88 s |
+        | the primary's pod deleted | 6 s | | 0 | 696 | 42 s |
+        | the API server frozen for 35 s | 7 s | | 0 | 67 | 47 s |
+        | a version that never gets ready, then `helm rollback` | 1.4 s | | 0 | 0 | 125 s |
+        | `quicksand rotate all` | 0.8 s | | 0 | 0 | 159 s |
+        | `order` scaled to 1, 3, 1 and 2 | 0.8 s | | 0 | 0 | 61 s |
+
+        "Recovered" means that all pods are ready and orders are accepted. Later gaps, listed from 5 s on, are load shedding:
+        retries and starting pods saturate the two cores, so they say little about a real cluster. `node-3` also has the only
+        provider simulator. The frozen API server's gap comes afterwards, when Patroni restarts the primary.
+        A restore in place of 89 MB stops the services for 95 s.
+  Docker Swarm:
+    - command: make test-swarm-all
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "46c6f10"
+      results: |
+        All three hosts share the cores, at 3.5 to 5.4 orders/s. Downtime is the longest time without an accepted order.
+
+        | fault | downtime |
+        |---|---|
+        | a host without the Postgres primary is lost | 1.2 s |
+        | the primary's host is lost | 22 to 27 s; for host 3, another 33 s without the simulators |
+        | the primary's host is partitioned | 26 s, and four more gaps of 5 to 16 s |
+        | the primary's host is drained | 7.2 s |
+        | a host is replaced by an empty one | 2.7 s |
+        | `order` is updated | 2.2 s |
+        | `order` gets an image that does not start, and is rolled back | 1.9 s |
+  Time to detection:
+    - command: make test-oncall
+      hardware: two cores, model not recorded
+      commit: "4b13c8a"
+      results: |
+        Incidents that no drill covers. SettingsDiffer waits two minutes, because a rolling update looks the same.
+
+        | incident | alert | seconds until it fires |
+        | --- | --- | ---: |
+        | a privilege is revoked | [SystemicFault](../runbooks/SystemicFault.md) | 40 |
+        | the database is read-only | [SystemicFault](../runbooks/SystemicFault.md) | 43 |
+        | a password has expired | [SystemicFault](../runbooks/SystemicFault.md) | 39 |
+        | an operator policy limits a queue | [BrokerDrift](../runbooks/BrokerDrift.md) | 37 |
+        | a vhost has a connection limit | [BrokerDrift](../runbooks/BrokerDrift.md) | 36 |
+        | a database role has a connection limit | [ConnectionLimitLow](../runbooks/ConnectionLimitLow.md) | 20 |
+        | etcd is stopped | [EtcdAway](../runbooks/EtcdAway.md) | 18 |
+        | the broker's free disk is below its limit | [BrokerAlarm](../runbooks/BrokerAlarm.md) | 3 |
+        | an abandoned transaction holds a lock | [BackendWithoutServer](../runbooks/BackendWithoutServer.md) | 21 |
+        | Redis is stopped | [RedisAway](../runbooks/RedisAway.md) | 20 |
+        | an index is dropped | [IndexMissing](../runbooks/IndexMissing.md) | 26 |
+        | one instance has a different setting | [SettingsDiffer](../runbooks/SettingsDiffer.md) | 124 |
+  Random faults:
+    - command: quicksand chaos --faults crash --seed 21
+      hardware: two cores, model not recorded
+      commit: "73b57bd"
+      results: |
+        `verify` passed for the seeds 21 to 25, with 14 to 26 faults each, at 30 or 40 orders/s. A run's median recovery was 1.7
+        to 3.2 s. Its slowest was 15.6 to 25.7 s, after a killed broker or a frozen or lost primary.
+  Without the pattern:
+    - command: quicksand drill without payment-gone
+      hardware: two cores, model not recorded
+      commit: "3500bd8"
+      results: |
+        Each fault lasts 30 to 45 s, at 4 orders/s. At this light load, `provider-slow` does better without its circuit breaker.
+
+        | drill | disabled by | metric | with the pattern | without |
+        | --- | --- | --- | --- | --- |
+        | `payment-gone` | `order.QS_MAX_PENDING_SECONDS=86400` | orders that wait when the payment service comes back | 70 | 186 |
+        | `provider-slow` | `payment.QS_EFFECT_TIMEOUT_SECONDS=9` | orders confirmed while the provider is slow | 37 | 135 |
+        | `redis-frozen` | `order.QS_REDIS_TIMEOUT_SECONDS=86400` | orders accepted while Redis hangs | 112 | 0 |
+
+Alternatives:
+  Dual write:
+    - command: quicksand contrast
+      hardware: two cores, model not recorded
+      commit: "f9ef210"
+      results: |
+        1,600 orders at 40 orders/s, while order, payment and the broker are killed. The broker was down for about 25 s.
+
+        | | Quicksand | baseline |
+        |---|---:|---:|
+        | orders accepted | 1,370 | 1,478 |
+        | neither confirmed nor cancelled | 0 | 776 |
+        | paid, but not confirmed | 0 | 1 |
+        | charged twice | 0 | 6 |
+        | units oversold | 0 | 0 |
+        | finished without an email | 0 | 98 |
+        | duplicate emails | 15 | 1 |
+
+        Most lost orders were accepted while the broker was down. Quicksand resent emails whose SMTP reply had timed out.
+  Asynchronous replication:
+    - command: quicksand replication
+      hardware: two cores, model not recorded
+      commit: "f0b5505"
+      results: |
+        800 orders at 40 orders/s. The standby receives nothing for 2 s, and then the primary is lost.
+
+        | | synchronous | asynchronous |
+        |---|---:|---:|
+        | orders accepted | 768 | 800 |
+        | accepted and lost | 0 | 82 |
+        | lost, with a known email address | 0 | 37 |
+        | charges without a confirmed order, refunded | 0 | 103 |
+  Two-phase commit:
+    - command: quicksand two-phase
+      hardware: two cores, model not recorded
+      commit: "3500bd8"
+      results: |
+        Both variants are plain SQL from one process, on a busy host.
+
+        | 16 clients, 4 products | two-phase commit | saga |
+        |---|---:|---:|
+        | throughput, orders/s | 42 | 91 |
+        | median latency | 201 ms | 104 ms |
+        | p99 latency | 2,735 ms | 809 ms |
+        | **after the kill, with one order per product half done** | | |
+        | products that stay locked | 4 | 0 |
+        | later orders that waited for 5 s | 16 of 16 | 0 of 16 |
+        | maximum latency | 5,578 ms | 88 ms |
+
+Tools:
+  Verify:
+    - command: make test-scale
+      hardware: two cores of an AMD EPYC
+      commit: "bf70e6b"
+      results: |
+        | orders, with their client history | memory | CPU time of `verify` |
+        |---:|---:|---:|
+        | 100,000 | 112 MB | 65 s |
+        | 1,000,000 | 109 MB | 709 s |
+
+        Parsing an email adds about 0.5 ms.
+  Explore:
+    - command: pytest -s tests/explore
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "8defafd"
+      results: |
+        | | starter | shop |
+        |---|---:|---:|
+        | CPU time of a history, with Postgres | 0.13 to 0.18 s | 0.32 to 0.48 s |
+        | memory, constant over half an hour | 147 MB | 159 MB |
+        | CPU time of one saga test from a cold start | 7.0 s | |
+        | planted bugs found, and the most histories that one needed | 5 of 5; 18 | 7 of 7; 52 |
+
+        The ranges are those between runs on a busy host. A model wrote the twelve bugs without seeing the search. The first run
+        found eleven; the twelfth needed a slower refund in the shop's actions. Their regression tests have 2 to 6 steps.
+  Backfill:
+    - command: pytest -s -m long services/chassis/tests/test_chassis_backfill.py
+      hardware: two cores, model not recorded
+      commit: "be82d96"
+      results: |
+        With a trivial handler, 10,000 events take 4.3 s of CPU time, and 100,000 take 49 s. Both need 139 MiB.
+  Control room:
+    - command: make test-room-soak
+      hardware: two cores, model not recorded
+      commit: "2e8ba9a"
+      results: |
+        | | CPU | memory |
+        |---|---|---|
+        | without a viewer | 0.2 % of a core | 67 MB |
+        | with a viewer | 2 % of a core: 2.4 % of the stack's CPU at 20 orders/s, and 2.2 % at 50 | no growth in an hour |
+
+        A browser without a GPU needs a third of a core for the animation.
+  Simulators:
+    - command: python services/provider/tests/charge_rate.py
+      hardware: two cores, model not recorded
+      commit: "1a34db6"
+      results: |
+        With 1, 8 and 64 connections, the provider stores 2,400, 7,600 and 12,000 charges/s durably.
+    - command: python services/mailsink/tests/mail_rate.py
+      hardware: two cores, model not recorded
+      commit: "1a34db6"
+      results: |
+        With 1, 8 and 32 connections, the mail server stores 1,050, 2,400 and 2,800 emails/s durably.
+  Test suites:
+    - command: make test test-campaign-1
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "a5eeebc"
+      results: |
+        With the servers installed, the core tests take 444 s, and a third of the drill campaign 23 to 28 minutes.
