@@ -20,8 +20,9 @@ FROM ${IMAGE_PYTHON} AS runtime
 RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 
 # For the jobs `secrets` and `topology`, whose code is mounted. Compose replaces the servers when this image changes, so it
-# has nothing of a service, and of the chassis one module.
+# has nothing of a service, and of the chassis two modules.
 FROM runtime AS jobs
+COPY services/chassis/chassis/durations.py /opt/service/chassis/
 COPY services/chassis/chassis/runtime/crash_points.py /opt/service/chassis/runtime/
 RUN chmod -R go+rX /opt/service && install -d -o 10001 -g 10001 /data /rendered
 ENV PYTHONPATH=/opt/service PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 PYTHONSAFEPATH=1

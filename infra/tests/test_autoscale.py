@@ -83,7 +83,7 @@ def test_plain_processes_are_refused() -> None:
         ("--min 0", "--min and --max"),
         ("--min 3 --max 2", "--min and --max"),
         ("--max 11", "--min and --max"),
-        ("--calm nan", "--calm must be"),
+        ("--calm nan", "argument --calm: 'nan' is not a duration"),
     ],
 )
 def test_a_mistake_is_one_sentence(words: str, sentence: str, capsys: pytest.CaptureFixture[str]) -> None:

@@ -15,6 +15,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
+from chassis import durations
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.ports import HOST
 from quicksand.clients.command import Parser, positive, sentences
@@ -101,7 +102,9 @@ def main() -> None:
     parser.add_argument("drill", nargs="?", default="provider-down", help="(provider-down)")
     parser.add_argument("--during", action="store_true", help="end the pictures during the fault")
     parser.add_argument("--rate", type=positive, default=25.0, help="orders/s, well below what the host can do (25)")
-    parser.add_argument("--minutes", type=positive, default=6.0, help="the least time shown; 30 %% are calm (6)")
+    parser.add_argument(
+        "--minutes", type=durations.positive_minutes, default=6.0, help="the least time shown; 30 %% are calm (6)"
+    )
     parser.add_argument("--exporter", type=Path, help="the program postgres_exporter, for the panels that need it")
     parser.add_argument("--out", type=Path, default=CHECKOUT / "docs" / "dashboards", help="(docs/dashboards)")
     parser.add_argument("--stack", default="screenshots", help="its data is deleted afterwards (screenshots)")

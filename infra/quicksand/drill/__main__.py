@@ -12,6 +12,7 @@ from functools import partial
 from itertools import groupby
 from typing import get_args
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.cli.commands import COMMANDS, Command
@@ -167,7 +168,9 @@ def _parser() -> argparse.ArgumentParser:
     command("all", _all, "run all drills", shared)
     fault = command("fault", _fault, "inject a drill's fault, without load", where)
     fault.add_argument("name")
-    fault.add_argument("--seconds", type=positive, default=60.0, help="duration of a lasting fault (60)")
+    fault.add_argument(
+        "--seconds", type=durations.positive_seconds, default=60.0, help="duration of a lasting fault (60)"
+    )
     random = command("chaos", _chaos, f"inject random faults until enough {PROJECT.subjects} were accepted", shared)
     random.add_argument(
         f"--{PROJECT.subjects}",

@@ -10,9 +10,10 @@ import sys
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.cli.hints import BESIDE_CONTAINER
-from quicksand.clients.command import CANNOT, Parser, positive
+from quicksand.clients.command import CANNOT, Parser
 from quicksand.explore import actions, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Player
@@ -96,7 +97,11 @@ def _whole(least: int, text: str) -> int:
 def _parser() -> Parser:
     about = "Search the schedules of your sagas for a violated invariant, without a stack: docs/reference/explore.md."
     parser = Parser(prog="quicksand explore", description=about)
-    parser.add_argument("--seconds", type=positive, help=f"how long to search ({SECONDS}, unless --histories is given)")
+    parser.add_argument(
+        "--seconds",
+        type=durations.positive_seconds,
+        help=f"how long to search ({SECONDS}, unless --histories is given)",
+    )
     parser.add_argument("--histories", type=partial(_whole, 1), metavar="N", help="stop after so many histories")
     parser.add_argument("--seed", type=partial(_whole, 0), metavar="N", help="the first history's seed (random)")
     return parser

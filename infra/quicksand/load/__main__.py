@@ -8,6 +8,7 @@ import asyncio
 import sys
 from pathlib import Path
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.command import Parser, positive, sentences
@@ -111,7 +112,7 @@ def _parser() -> Parser:
     runs = commands.add_parser("run", help="run a load profile")
     runs.add_argument("profile", nargs="?", default="smoke", choices=PROFILES, help="load profile (smoke)")
     runs.add_argument("--rate", type=positive, help=f"initial {SUBJECTS}/s (default: a share of the measured capacity)")
-    runs.add_argument("--duration", type=positive, help="total duration in seconds")
+    runs.add_argument("--duration", type=durations.positive_seconds, help="total duration, such as 90s or 5m")
     runs.add_argument("--seed", default="1", help="random seed of the virtual users (1)")
     runs.add_argument("--id", help="run name (default: the time and the profile)")
     runs.add_argument("--stack", help="stack name (default: $STACK)")

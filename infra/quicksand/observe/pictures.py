@@ -14,6 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from chassis import durations
 from quicksand import runtimes
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.parser import Parser
@@ -35,7 +36,7 @@ def main() -> None:
     parser = Parser(prog="quicksand dashboards grafana", description=__doc__)
     parser.add_argument("boards", nargs="*", metavar="board", help=f"one or more of {', '.join(names)} (all)")
     parser.add_argument("--prometheus", metavar="URL", help="default: $PROMETHEUS_URL, or that of $STACK")
-    parser.add_argument("--minutes", type=float, default=15, help="time range (15)")
+    parser.add_argument("--minutes", type=durations.positive_minutes, default=15, help="time range (15)")
     parser.add_argument("--until", type=datetime.fromisoformat, help="its end, such as 2026-12-01T12:30Z (now)")
     parser.add_argument("--collapsed", action="store_true", help="leave the rows collapsed, as Grafana opens them")
     parser.add_argument("--out", type=Path, default=CHECKOUT / "grafana" / "preview", help="(grafana/preview)")

@@ -10,6 +10,7 @@ import time
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 
+from chassis import durations
 from quicksand import runtimes
 from quicksand.base.errors import StackError
 from quicksand.clients.command import Parser, sentences
@@ -70,7 +71,7 @@ def _name(pid: int) -> str:
 
 def main() -> None:
     parser = Parser(prog="quicksand bench idle", description="CPU time and disk writes of an idle stack.")
-    parser.add_argument("--seconds", type=float, default=60, help="how long to measure (60)")
+    parser.add_argument("--seconds", type=durations.seconds, default=60, help="how long to measure (60)")
     parser.add_argument("--stack", help="stack name (default: $STACK, or the default stack)")
     parser.add_argument("--json", action="store_true", help="print CPU use and bytes/s by component as JSON")
     arguments = parser.parse_args()

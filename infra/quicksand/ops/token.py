@@ -2,6 +2,7 @@
 
 import sys
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.clients.tokens import LIFETIME_SECONDS, Tokens
@@ -11,7 +12,9 @@ def main() -> None:
     parser = Parser(prog="quicksand token", description=__doc__)
     parser.add_argument("subject", help="the caller, such as a customer")
     parser.add_argument("--scope", default="", help="the token's scope, such as admin")
-    parser.add_argument("--seconds", type=float, default=LIFETIME_SECONDS, help=f"lifetime ({LIFETIME_SECONDS})")
+    parser.add_argument(
+        "--seconds", type=durations.seconds, default=LIFETIME_SECONDS, help=f"lifetime ({LIFETIME_SECONDS})"
+    )
     parser.add_argument("--stack", help="stack name (default: $STACK; or a key file in $TOKEN_SIGNING_KEY)")
     arguments = parser.parse_args()
     try:

@@ -5,6 +5,7 @@ import json
 import os
 from pathlib import Path
 
+from chassis import durations
 from chassis.runtime import crash_points
 from quicksand.topology import apply, export, users
 from quicksand.topology.files import read_definitions
@@ -24,7 +25,9 @@ def main() -> int:
     exporting.add_argument("--vhosts", default="", metavar="OURS=THEIRS,..", help="as QS_BROKER_VHOSTS of the services")
     applying = commands.add_parser("apply", help=APPLY, description=APPLY)
     applying.add_argument("--check", action="store_true", help="change nothing, only compare")
-    applying.add_argument("--wait-seconds", type=float, default=60.0, help="timeout for the broker's startup")
+    applying.add_argument(
+        "--wait-seconds", type=durations.seconds, default=60.0, help="timeout for the broker's startup"
+    )
     applying.add_argument("--brokers", type=int, default=1, help="members of the cluster, each with all queues")
     applying.add_argument("--users", type=Path, metavar="FILE", help="new users to import into a running broker")
     applying.add_argument(

@@ -8,6 +8,7 @@ import sys
 from contextlib import nullcontext
 from pathlib import Path
 
+from chassis import durations
 from quicksand.base import text
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -52,7 +53,9 @@ def _ids(file: Path) -> list[str]:
 
 def _parser() -> Parser:
     parser = Parser(prog="quicksand verify", description="Check the invariants: docs/reference/invariants.md.")
-    parser.add_argument("--wait", type=float, default=60, metavar="SECONDS", help="timeout for quiescence (60)")
+    parser.add_argument(
+        "--wait", type=durations.seconds, default=60, metavar="SECONDS", help="timeout for quiescence (60)"
+    )
     parser.add_argument("--told", type=Path, metavar="FILE", help="the client history: a load test's JSON lines")
     parser.add_argument(
         "--explained",
@@ -71,7 +74,7 @@ def _parser() -> Parser:
     unasked = f"fail if more {PROJECT.subjects} were cancelled unexpectedly, as the project's invariants count them"
     parser.add_argument("--max-unasked", type=int, metavar=PROJECT.subjects.upper(), help=unasked)
     gap = "fail if no client was served for longer than this (needs --told)"
-    parser.add_argument("--max-gap-seconds", type=float, metavar="SECONDS", help=gap)
+    parser.add_argument("--max-gap-seconds", type=durations.seconds, metavar="SECONDS", help=gap)
     parser.add_argument("--stack", help="stack name (default: $STACK, unless addresses are set)")
     parser.add_argument("--json", action="store_true", help="print the report as JSON, with every violation")
     return parser

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 import uvloop
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.tokens import Tokens
@@ -75,7 +76,9 @@ async def _client(stack: NativeStack, place: Place, until: float) -> int:
 
 def main() -> None:
     parser = Parser(prog="quicksand bench reads", description="Read throughput of each cache and node.")
-    parser.add_argument("--seconds", type=float, default=5, help="duration of each measurement (5)")
+    parser.add_argument(
+        "--seconds", type=durations.positive_seconds, default=5, help="duration of each measurement (5)"
+    )
     parser.add_argument("--stack", default=remembered.name_or_default(), help="stack name (env STACK)")
     arguments = parser.parse_args()
     with sentences():

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import aiohttp
 
+from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.client import UNANSWERED, Client
@@ -83,7 +84,7 @@ def main() -> None:
     parser.add_argument("--apply", action="store_true", help="make the repairs; the default is a dry run")
     parser.add_argument("--told", type=Path, metavar="FILE", help="the client history: a load test's JSON lines")
     waiting = "timeout for pending orders that were charged (150)"
-    parser.add_argument("--wait", type=float, default=150, metavar="SECONDS", help=waiting)
+    parser.add_argument("--wait", type=durations.seconds, default=150, metavar="SECONDS", help=waiting)
     parser.add_argument("--stack", help="stack name (default: $STACK, unless addresses are set)")
     arguments = parser.parse_args()
     with sentences(), spooling() as spool:

@@ -21,6 +21,7 @@ resilience   optional: time limits, retries, circuit breakers, bulkheads
 
 compat       what only programs of earlier releases use
 cli          `python -m chassis`: serve, migrate, parked, outbox
+durations    `5m` in the options of command lines
 testing      functions for a service's own tests
 fixtures     the pytest plugin with their fixtures
 """

@@ -7,7 +7,7 @@ gc.disable()  # modules make hardly any garbage while they are imported: this sa
 import argparse
 import importlib.util
 
-from chassis import cli
+from chassis import cli, durations
 from chassis.schema.drift import import_models
 from chassis.schema.migrations import migrate
 
@@ -28,7 +28,9 @@ def main() -> None:
         action="store_true",
         help="if a migration is incompatible with the running version, apply none and print the first",
     )
-    migrating.add_argument("--wait-seconds", type=float, default=0, help="how long to wait for the database to exist")
+    migrating.add_argument(
+        "--wait-seconds", type=durations.seconds, default=0, help="how long to wait for the database to exist"
+    )
     checking = commands.add_parser("check", help="check a service's connections and privileges")
     checking.add_argument("service")
     checking.add_argument("--definitions", metavar="COMMAND", help="how the advice gets the broker's definitions")

@@ -19,7 +19,7 @@ MAX_NAMES = 20  # in a facade, without the former ones that released programs us
 
 # A package imports from layers below its own only.
 LAYERS = (
-    {"compat", "telemetry", "values"},
+    {"compat", "durations", "telemetry", "values"},
     {"runtime", "resilience"},
     {"data"},
     {"schema", "reads"},

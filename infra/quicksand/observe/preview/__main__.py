@@ -4,6 +4,7 @@ import os
 import sys
 from pathlib import Path
 
+from chassis import durations
 from quicksand import runtimes
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.parser import Parser
@@ -16,7 +17,7 @@ def main() -> None:
     """Exit status 1 where a panel is empty that should always have data, 2 where it could not be drawn."""
     parser = Parser(prog="quicksand dashboards", description=__doc__)
     parser.add_argument("--prometheus", metavar="URL", help="default: $PROMETHEUS_URL, or that of $STACK")
-    parser.add_argument("--minutes", type=float, default=15, help="time range (15)")
+    parser.add_argument("--minutes", type=durations.positive_minutes, default=15, help="time range (15)")
     parser.add_argument(
         "--out", type=Path, default=CHECKOUT / "grafana" / "preview", help="a directory (grafana/preview)"
     )

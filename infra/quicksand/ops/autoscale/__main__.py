@@ -4,12 +4,12 @@ For Compose, Swarm and Kubernetes. It runs until it is interrupted, and leaves t
 """
 
 import argparse
-import math
 import os
 import signal
 import sys
 import time
 
+from chassis import durations
 from quicksand import runtimes
 from quicksand.base.parser import Parser
 from quicksand.base.services import SERVICES
@@ -44,11 +44,23 @@ def parse(words: list[str]) -> argparse.Namespace:
     add("--stack", help="stack name (default: $STACK, or the last one started)")
     add("--min", type=int, help="minimum instances per service (as the stack declares)")
     add("--max", type=int, default=4, help="maximum instances per service (4)")
-    add("--backlog", type=float, default=5, metavar="SECONDS", help="scale up above this time to drain (5)")
-    add("--pause", type=float, default=30, metavar="SECONDS", help="cooldown between scaling steps (30)")
+    add(
+        "--backlog",
+        type=durations.positive_seconds,
+        default=5,
+        metavar="SECONDS",
+        help="scale up above this time to drain (5)",
+    )
+    add(
+        "--pause",
+        type=durations.positive_seconds,
+        default=30,
+        metavar="SECONDS",
+        help="cooldown between scaling steps (30)",
+    )
     add(
         "--calm",
-        type=float,
+        type=durations.positive_seconds,
         default=300,
         metavar="SECONDS",
         help="scale down after this long with spare capacity (300)",
@@ -60,9 +72,6 @@ def parse(words: list[str]) -> argparse.Namespace:
         parser.error(f"there is no service '{unknown[0]}', only {', '.join(SERVICES)}")
     if not 1 <= (1 if arguments.min is None else arguments.min) <= arguments.max <= EDGE_SLOTS:
         parser.error(f"--min and --max must be from 1 to {EDGE_SLOTS}, and --min not above --max")
-    for name in ("backlog", "pause", "calm"):
-        if not 0 < getattr(arguments, name) < math.inf:
-            parser.error(f"--{name} must be a number of seconds above 0")
     return arguments
 
 
