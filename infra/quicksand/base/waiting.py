@@ -1,14 +1,20 @@
 """Waiting for a condition."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 POLL_SECONDS = 0.1
 
 
-def until(holds: Callable[[], bool], seconds: float, poll_seconds: float = POLL_SECONDS) -> bool:
-    """Wait until it holds, so long at the most. Returns whether it does."""
+def attempts(seconds: float, poll_seconds: float = POLL_SECONDS) -> Iterator[None]:
+    """Yields at once, then after each sleep of `poll_seconds`, until an attempt ends after `seconds`."""
     deadline = time.monotonic() + seconds
-    while not (held := holds()) and time.monotonic() < deadline:
+    yield
+    while time.monotonic() < deadline:
         time.sleep(poll_seconds)
-    return held
+        yield
+
+
+def until(holds: Callable[[], bool], seconds: float, poll_seconds: float = POLL_SECONDS) -> bool:
+    """Wait for a condition, for at most `seconds`. Returns whether it holds."""
+    return any(holds() for _ in attempts(seconds, poll_seconds))

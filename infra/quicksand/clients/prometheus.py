@@ -2,14 +2,12 @@
 
 import json
 import math
-import urllib.error
 import urllib.parse
-import urllib.request
 from collections.abc import Iterable
 from dataclasses import dataclass
-from http.client import HTTPException
 from typing import Any
 
+from quicksand.base import http
 from quicksand.base.errors import StackError
 
 TIMEOUT_SECONDS = 30
@@ -41,7 +39,6 @@ class Prometheus:
     def __init__(self, url: str, timeout_seconds: float = TIMEOUT_SECONDS) -> None:
         self._timeout_seconds = timeout_seconds
         self._url = url.rstrip("/")
-        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
     def over(self, expr: str, window: Window) -> list[Series]:
         """The expression's values over the window; NaN where it has none, so that gaps are seen."""
@@ -65,16 +62,18 @@ class Prometheus:
     def _get(self, what: str, **parameters: object) -> Any:
         url = f"{self._url}/api/v1/{what}?{urllib.parse.urlencode(parameters)}"
         try:
-            with self._opener.open(url, timeout=self._timeout_seconds) as answer:
-                return json.load(answer)["data"]
-        except urllib.error.HTTPError as error:
-            is_json = error.headers.get_content_type() == "application/json"  # one that starts answers in plain text
-            said = json.load(error).get("error", error.reason) if is_json else error.reason
-            raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {said}") from None
+            response = http.request("GET", url, timeout_seconds=self._timeout_seconds)
+            if response.ok:
+                return json.loads(response.body)["data"]
+        except (ValueError, LookupError, TypeError, http.NotHttpError):  # no URL, or another server's response
+            raise StackError(f"{self._url} is not a Prometheus: give its URL, as in http://localhost:9090") from None
         except OSError as error:
             raise StackError(f"no Prometheus responds at {self._url} ({error}): start a stack first") from None
-        except (ValueError, LookupError, TypeError, HTTPException):  # no URL, or another server's response
-            raise StackError(f"{self._url} is not a Prometheus: give its URL, as in http://localhost:9090") from None
+        try:
+            reason = json.loads(response.body)["error"]
+        except (ValueError, LookupError, TypeError):  # while it starts, it responds in plain text
+            reason = response.reason
+        raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {reason}")
 
 
 def substitute(expr: str) -> str:

@@ -1,11 +1,12 @@
 """The way to the Pushgateway: plain text over HTTP. Nobody's work fails because it cannot be told."""
 
 import json
-import urllib.request
 from typing import Any
 from urllib.parse import quote
 
 from prometheus_client import CollectorRegistry, generate_latest
+
+from quicksand.base import http
 
 TIMEOUT_SECONDS = 2
 
@@ -34,11 +35,8 @@ def _path(group: dict[str, str]) -> str:
 
 
 def _ask(url: str, method: str, body: bytes | None = None) -> bytes | None:
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     try:
-        request = urllib.request.Request(url, data=body, method=method)  # noqa: S310  the stack's own address
-        with opener.open(request, timeout=TIMEOUT_SECONDS) as answer:
-            found: bytes = answer.read()
-            return found
-    except (OSError, ValueError):  # the second: there is no address
+        response = http.request(method, url, body=body, timeout_seconds=TIMEOUT_SECONDS)
+    except OSError:
         return None
+    return response.body if response.ok else None

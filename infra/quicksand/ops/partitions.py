@@ -5,7 +5,6 @@ Exits 1 if a partition has no consumer, 2 if the partitions cannot be read or ch
 
 import asyncio
 import sys
-import time
 from collections.abc import Iterator, Mapping
 
 import asyncpg
@@ -14,6 +13,7 @@ from quicksand import runtimes
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import EXTERNAL
+from quicksand.base.waiting import attempts
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
@@ -118,11 +118,11 @@ def _declare(management: Management, count: int) -> set[str]:
 
 
 def _wait_for_consumers(management: Management, queues: set[str]) -> None:
-    deadline = time.monotonic() + CONSUMED_SECONDS
-    while unused := queues - {QUEUE.format_map(row) for row in management.get("queues") if row.get("consumers")}:
-        if time.monotonic() > deadline:
-            raise StackError(f"no instance consumes {', '.join(sorted(unused))}: see quicksand status")
-        time.sleep(POLL_SECONDS)
+    for _ in attempts(CONSUMED_SECONDS, POLL_SECONDS):
+        unused = queues - {QUEUE.format_map(row) for row in management.get("queues") if row.get("consumers")}
+        if not unused:
+            return
+    raise StackError(f"no instance consumes {', '.join(sorted(unused))}: see quicksand status")
 
 
 def main() -> None:

@@ -1,11 +1,10 @@
 """Asking a process whether it serves: one question, a short timeout, yes or no."""
 
-import base64
-import http.client
 import json
 import socket
 from typing import NamedTuple
 
+from quicksand.base import http
 from quicksand.base.ports import HOST
 
 TIMEOUT_SECONDS = 1.0
@@ -23,17 +22,12 @@ def http_status(port: int, path: str, *, user: str = "", password: str = "") -> 
 
 def http_answer(port: int, path: str, *, user: str = "", password: str = "") -> tuple[int, bytes] | None:
     """The same, with the body."""
-    connection = http.client.HTTPConnection(HOST, port, timeout=TIMEOUT_SECONDS)
-    credentials = base64.b64encode(f"{user}:{password}".encode()).decode()
-    headers = {"Authorization": f"Basic {credentials}"} if user else {}
+    url, headers = f"http://{HOST}:{port}{path}", {"Authorization": http.basic(user, password)} if user else {}
     try:
-        connection.request("GET", path, headers=headers)
-        response = connection.getresponse()
-        return response.status, response.read()
-    except (OSError, http.client.HTTPException):
+        response = http.request("GET", url, headers=headers, timeout_seconds=TIMEOUT_SECONDS)
+    except OSError:
         return None
-    finally:
-        connection.close()
+    return response.status, response.body
 
 
 class Waiting(NamedTuple):

@@ -5,10 +5,10 @@ A signal to the process group is not enough: every PostgreSQL backend is a group
 
 import os
 import signal
-import time
 from collections.abc import Iterable
 from pathlib import Path
 
+from quicksand.base.waiting import attempts
 from quicksand.runtimes.native.reaper import PROC, left_in, parents, send, stat
 
 MARK = "QUICKSAND_SUPERVISED"
@@ -59,10 +59,10 @@ def of_directory(directory: Path) -> list[int]:
 
 def wait_gone(pids: Iterable[int], timeout_seconds: float) -> list[int]:
     """Wait until they are gone; returns those that are not."""
-    deadline = time.monotonic() + timeout_seconds
     left = list(pids)
-    while (left := [pid for pid in left if stat(pid)[:1] not in ([], ["Z"])]) and time.monotonic() < deadline:
-        time.sleep(0.05)
+    for _ in attempts(timeout_seconds, 0.05):
+        if not (left := [pid for pid in left if stat(pid)[:1] not in ([], ["Z"])]):
+            break
     return left
 
 

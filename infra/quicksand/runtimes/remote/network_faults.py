@@ -5,17 +5,16 @@ restarts a Postgres node or lets the other one lead. The control room breaks con
 engine.
 """
 
-import base64
 import json
 import os
 import socket
-import urllib.request
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import partial
 from threading import Event, Thread
 from urllib.parse import urlsplit
 
+from quicksand.base import http
 from quicksand.base.addresses import URLS
 from quicksand.base.ports import instance, split_instance
 from quicksand.base.services import SERVICES
@@ -137,9 +136,9 @@ class ReachedStack(stack.RemoteStack):
 
     def restart(self, component: str) -> None:
         """A Postgres node's server, by its Patroni."""
-        login = base64.b64encode(f"patroni:{self.secret('patroni')}".encode()).decode()
+        login = http.basic("patroni", self.secret("patroni"))
         try:
-            _ask("POST", f"{component}:{PATRONI_PORT}/restart", f"Basic {login}", RESTART_SECONDS)
+            _ask("POST", f"{component}:{PATRONI_PORT}/restart", login, RESTART_SECONDS)
         except OSError as error:
             raise StackError(f"Patroni has not restarted {component} ({error}): see its log") from None
         self.wait_ready(component)
@@ -218,7 +217,7 @@ def _patroni(node: str) -> Node:
 def _ask(method: str, place: str, authorization: str = "", seconds: float = ANSWER_SECONDS) -> bytes:
     """What is answered there, past any proxy. Raises `OSError` where that is no success, or nothing."""
     headers = {"Authorization": authorization} if authorization else {}
-    request = urllib.request.Request(f"http://{place}", method=method, headers=headers)
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=seconds) as answer:
-        found: bytes = answer.read()
-        return found
+    response = http.request(method, f"http://{place}", headers=headers, timeout_seconds=seconds)
+    if not response.ok:
+        raise OSError(f"HTTP {response.status} {response.reason}")
+    return response.body

@@ -6,10 +6,10 @@ The bridge is in a namespace, too, so that no firewall rule of the host sees wha
 import os
 import shutil
 import subprocess
-import time
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
+from quicksand.base.waiting import attempts
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.machine import VISITOR, Machine
@@ -89,11 +89,11 @@ def manager() -> Machine:
 
     Raises `StackError` where none answers.
     """
-    deadline = time.monotonic() + ELECTION_SECONDS
-    while len(there := list(filter(connected, MACHINES))) > len(MACHINES) / 2 and time.monotonic() < deadline:
+    for _ in attempts(ELECTION_SECONDS, POLL_SECONDS):
+        if len(there := list(filter(connected, MACHINES))) <= len(MACHINES) / 2:
+            break
         if leader := next(filter(_leads, there), None):
             return leader
-        time.sleep(POLL_SECONDS)
     raise StackError("no Swarm manager of the lab responds: start it with: quicksand swarm up")
 
 

@@ -1,10 +1,9 @@
 """Repeating a step while the swarm is not ready for it."""
 
-import time
 from collections.abc import Callable
-from contextlib import suppress
 from typing import TypeVar
 
+from quicksand.base.waiting import attempts
 from quicksand.stack import StackError
 
 T = TypeVar("T")
@@ -16,9 +15,9 @@ POLL_SECONDS = 2.0
 
 def insist(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:
     """Repeat a step until it raises no `StackError`, for at most `seconds`."""
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
-        with suppress(StackError):
+    for _ in attempts(seconds, POLL_SECONDS):
+        try:
             return step()
-        time.sleep(POLL_SECONDS)
-    return step()
+        except StackError as error:
+            failure = error
+    raise failure

@@ -2,14 +2,13 @@
 
 import os
 import time
-import urllib.request
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from http.client import HTTPException
 from typing import NoReturn
 
+from quicksand.base import http
 from quicksand.base.services import SERVICES
-from quicksand.base.waiting import until
+from quicksand.base.waiting import attempts, until
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import engine, preflight
 from quicksand.runtimes.docker import images as sets
@@ -116,17 +115,16 @@ class SwarmStack(deployed.DeployedStack):
 
     def _wait(self, look: Callable[[], str]) -> None:
         """Until nothing is lacking. Reports once what an instance has been waiting for."""
-        deadline = time.monotonic() + START_SECONDS
         next_look, reported = time.monotonic() + WAITING_SECONDS, set[str]()
-        while lacking := look():
-            if time.monotonic() > deadline:
-                raise StackError(f"'{self.name}' did not come up within {START_SECONDS:.0f} s: {lacking}")
+        for _ in attempts(START_SECONDS, POLL_SECONDS):
+            if not (lacking := look()):
+                return
             if time.monotonic() > next_look:  # asking every machine for its containers is expensive
                 next_look = time.monotonic() + WAITING_SECONDS
                 for line in sorted(self._waiting_lines() - reported):
                     reported.add(line)
                     self._report(line)
-            time.sleep(POLL_SECONDS)
+        raise StackError(f"'{self.name}' did not come up within {START_SECONDS:.0f} s: {lacking}")
 
     def _waiting_lines(self) -> set[str]:
         long = (one for one in self.containers.values() if one.waiting.seconds >= WAITING_SECONDS)
@@ -303,7 +301,6 @@ class SwarmStack(deployed.DeployedStack):
 def _routes(metrics_address: str) -> bool:
     """Whether the edge has a ready instance of the first service. Its public port cannot tell that from overload."""
     try:
-        with urllib.request.urlopen(f"http://{metrics_address}/routes", timeout=PROBE_SECONDS):
-            return True
-    except (OSError, HTTPException):
+        return http.request("GET", f"http://{metrics_address}/routes", timeout_seconds=PROBE_SECONDS).ok
+    except OSError:
         return False

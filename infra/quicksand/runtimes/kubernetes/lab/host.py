@@ -4,7 +4,6 @@ import os
 import shutil
 import subprocess
 import sys
-import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -12,6 +11,7 @@ from pathlib import Path
 from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
+from quicksand.base.waiting import attempts
 from quicksand.runtimes.kubernetes.lab.layout import HOME
 
 PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/local/sbin", "/usr/sbin", "/sbin"])
@@ -48,13 +48,11 @@ def locked(name: str) -> Iterator[None]:
     """Excludes other processes and threads that use the same name. Raises `StackError` without root."""
     require_root()
     HOME.mkdir(exist_ok=True)
-    deadline = time.monotonic() + LOCK_SECONDS
-    while time.monotonic() < deadline:
+    for _ in attempts(LOCK_SECONDS):
         with try_lock(HOME / f"{name}.lock") as held:
             if held:
                 yield
                 return
-        time.sleep(0.1)
     raise StackError(f"another command has held {HOME / name}.lock for {LOCK_SECONDS:.0f} s: end it, and try again")
 
 

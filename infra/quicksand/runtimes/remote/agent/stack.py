@@ -3,13 +3,12 @@
 import json
 import os
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
 from quicksand import stack
+from quicksand.base import http
 from quicksand.base.ports import split_instance
 from quicksand.runtimes.docker import PAUSE_SECONDS, TRIES
 from quicksand.runtimes.remote import network_faults
@@ -88,12 +87,10 @@ class AgentStack(network_faults.ReachedStack):
 
 def _ask(method: str, path: str) -> Any:
     """What the hands answer. Raises `StackError` with their words where they refuse."""
-    request = urllib.request.Request(os.environ["HANDS_URL"] + path, method=method)  # noqa: S310  the stack's own
     try:
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, None, ANSWER_SECONDS) as answer:
-            return json.load(answer)
-    except urllib.error.HTTPError as error:
-        with error:
-            raise StackError(error.read().decode(errors="replace")) from None
+        response = http.request(method, os.environ["HANDS_URL"] + path, timeout_seconds=ANSWER_SECONDS)
     except OSError as error:
         raise StackError(f"the fault-injection agent is unreachable ({error}): see docker compose logs hands") from None
+    if not response.ok:
+        raise StackError(response.text)
+    return json.loads(response.body)

@@ -1,0 +1,63 @@
+"""One blocking HTTP request to a component of a stack, past any proxy that the environment names."""
+
+import base64
+import urllib.error
+import urllib.request
+from collections.abc import Mapping
+from functools import cache
+from http.client import HTTPException
+from typing import NamedTuple
+
+
+class NotHttpError(OSError):
+    """The URL is malformed, or the server's response is not valid HTTP."""
+
+
+class Response(NamedTuple):
+    status: int
+    reason: str
+    body: bytes
+
+    @property
+    def ok(self) -> bool:
+        return 200 <= self.status < 300
+
+    @property
+    def text(self) -> str:
+        return self.body.decode(errors="replace")
+
+
+def request(
+    method: str,
+    url: str,
+    *,
+    timeout_seconds: float,
+    body: bytes | None = None,
+    headers: Mapping[str, str] | None = None,
+) -> Response:
+    """The response after any redirects, whatever its status. Raises `OSError` if no whole response arrives."""
+    try:
+        prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  the stack's
+        try:
+            response = _opener().open(prepared, timeout=timeout_seconds)
+        except urllib.error.HTTPError as error:
+            response = error
+        with response:
+            return Response(response.status, response.reason, response.read())
+    except urllib.error.URLError as error:
+        raise (error.reason if isinstance(error.reason, OSError) else NotHttpError(error.reason)) from None
+    except ConnectionError:  # `RemoteDisconnected` is an `HTTPException`, too
+        raise
+    except (ValueError, HTTPException) as error:
+        raise NotHttpError(repr(error)) from None
+
+
+def basic(user: str, password: str) -> str:
+    """The value of `Authorization` for HTTP Basic authentication."""
+    return "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()
+
+
+@cache
+def _opener() -> urllib.request.OpenerDirector:
+    """Built once, because that may load the system's certificates."""
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}))
