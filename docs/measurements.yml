@@ -110,6 +110,11 @@ Performance:
       results: |
         At ten times the capacity, goodput is 87 % of normal (82 to 95). The excess is rejected with a median latency below
         10 ms, which costs the edge 7 % of both cores.
+    - command: null
+      hardware: two cores, model not recorded
+      commit: "72572be"
+      results: |
+        A spike on a single product keeps 71 to 89 %.
   Autoscaling:
     - command: make test-compose-all
       hardware: two cores, model not recorded
@@ -282,6 +287,11 @@ Failures:
         | a host is replaced by an empty one | 2.7 s |
         | `order` is updated | 2.2 s |
         | `order` gets an image that does not start, and is rolled back | 1.9 s |
+    - command: RUNTIME=swarm quicksand drill machine-lost
+      hardware: two cores, model not recorded
+      commit: "16d1289"
+      results: |
+        The recovery takes 17.4 s. It takes 3.7 s in `machine-cut`, and 58.2 s in `machine-drained`.
   Time to detection:
     - command: make test-oncall
       hardware: two cores, model not recorded

@@ -1,4 +1,4 @@
-"""A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (see CONTRIBUTING.md)."""
+"""A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (see docs/testing.md)."""
 
 import gc
 import os

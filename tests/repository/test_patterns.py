@@ -22,4 +22,4 @@ def test_a_pattern_has_all_parts(name: str) -> None:
 
 @pytest.mark.parametrize("drill", OURS.values(), ids=OURS)
 def test_the_pattern_that_a_drill_breaks_names_the_drill(drill: Drill) -> None:
-    assert f"(../how-to/drills.md#{drill.name})" in PATTERNS[drill.pattern]
+    assert f"(../reference/drills.md#{drill.name})" in PATTERNS[drill.pattern]

@@ -21,7 +21,7 @@ def files(manifest: Manifest) -> dict[str, str]:
         ".github/workflows/checks.yml": {"suites": _jobs(manifest, manifest.tier("ci"))},
         ".github/workflows/nightly.yml": {"suites": _nightly_jobs(manifest)},
         ".github/workflows/release.yml": {"suites": [f"- {name}" for name in suites if suites[name].on_tag]},
-        "CONTRIBUTING.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
+        "docs/testing.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
     }
     texts = {path: filled(path, lines) for path, lines in regions.items()}
     return texts | {"infra/make/suites.mk": "\n".join([*_targets(manifest), ""])}
