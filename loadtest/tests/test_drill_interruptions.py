@@ -187,6 +187,7 @@ def test_a_signal_starts_the_undo_and_a_second_one_does_not_end_it(number):
 @pytest.mark.parametrize(("typed", "goes_on"), [("shop", True), ("yes", False), (None, True)])
 def test_a_user_confirms_a_fault_in_production_and_a_script_is_warned(monkeypatch, capsys, typed, goes_on):
     monkeypatch.setenv("CONFIRM", "")
+    monkeypatch.setattr("quicksand.cli.guard._confirmed", set())
     monkeypatch.setattr("sys.stdin", SimpleNamespace(isatty=lambda: typed is not None))
     monkeypatch.setattr("builtins.input", lambda _: typed)
     confirm_production(SimpleNamespace(name="lab", in_production=False))

@@ -11,7 +11,7 @@ from quicksand.base import output
 from quicksand.base.checkout import CHASSIS, CHECKOUT
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.parser import CANNOT, Parser
-from quicksand.cli import commands, environment, hints
+from quicksand.cli import commands, environment, guard, hints
 from quicksand.cli.commands import COMMANDS, Command
 
 HELP = {"help", "--help", "-h"}
@@ -55,6 +55,7 @@ def _run(words: Sequence[str], *, in_container: bool) -> None:
     elif not command.container:
         instead = hints.BESIDE_CONTAINER.get(command.name, f"quicksand {command.name}")
         raise StackError(f"'{command.name}' cannot be done from this container: on its host, use {instead}")
+    guard.before(command.impact, rest)
     program = hints.CONTAINER if in_container else hints.PROGRAM
     hint = hints.WITH_DOCKER if in_container else hints.for_make()
     try:

@@ -15,6 +15,12 @@ from quicksand.base.errors import StackError
 SYSTEMS = {"Linux": ("linux",), "Linux or macOS": ("linux", "darwin")}
 CLONE = "a clone"
 NEEDS = (*SYSTEMS, CLONE)
+# The impacts that need a confirmation in production: the risk, and the outcome without one.
+GUARDED = {
+    "writes": ("this command adds test data, which stays and may reach external systems", "nothing was written"),
+    "disturbs": ("faults fail real requests, and some delete messages or rows", "nothing was injected"),
+}
+IMPACTS = ("none", "operates", *GUARDED)
 NAME = re.compile(r"(?!help( |$))[a-z][a-z0-9-]*( [a-z][a-z0-9-]*)?")
 
 
@@ -31,6 +37,7 @@ class Command(NamedTuple):
     needs: Sequence[str] = ()
     container: bool = False
     rare: bool = False
+    impact: str = "operates"
 
     @property
     def module(self) -> str:
@@ -62,6 +69,7 @@ SWITCH = ("true or false", lambda value: isinstance(value, bool))
 FIELDS: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "does": ("one line of help", _matches(r"\S.*")),
     "runs": ('a module, such as "scenarios.seed"', _matches(r"\w+(\.\w+)*( .*)?")),
+    "impact": (f"one of {json.dumps(IMPACTS)}", lambda value: value in IMPACTS),
     "takes": ('its arguments, such as "SERVICE [COUNT]"', _matches(".*")),
     "make": ("the name of a make target", _matches("[a-z0-9-]*")),
     "libraries": ('"tools" or "dev"', _matches("tools|dev")),

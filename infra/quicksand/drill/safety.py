@@ -3,13 +3,13 @@
 import asyncio
 import os
 import signal
-import sys
 from collections.abc import Awaitable
 from contextlib import suppress
 from types import FrameType
 from typing import TypeVar
 
-from quicksand.stack import Stack, StackError
+from quicksand.cli import guard
+from quicksand.stack import Stack
 
 T = TypeVar("T")
 
@@ -18,18 +18,9 @@ UNDOING = b"\nundoing the faults; Ctrl-\\ ends at once, and leaves them active\n
 
 
 def confirm_production(stack: Stack) -> None:
-    """Raises `StackError` unless a user at a terminal types a production stack's name. A script gets a warning."""
-    if os.environ.get("CONFIRM") == stack.name or not stack.in_production:
-        return
-    warning = f"'{stack.name}' is in production: faults fail real requests, and some delete messages or rows"
-    if not (sys.stdin and sys.stdin.isatty()):
-        print(f"warning: {warning}", file=sys.stderr)
-        return
-    with suppress(EOFError):
-        if input(f"{warning}. To continue, type {stack.name}: ").strip() == stack.name:
-            os.environ["CONFIRM"] = stack.name  # one command may run several loads
-            return
-    raise StackError(f"nothing was injected: type the stack's name, or set CONFIRM={stack.name}")
+    """The dispatcher's guard, for `python -m` and for a project's command that declares no impact."""
+    if stack.in_production:
+        guard.confirm(stack.name, "disturbs")
 
 
 def run_to_undo(work: Awaitable[T]) -> T:

@@ -1,0 +1,57 @@
+"""Asks before a command writes test data to a production stack, or injects faults into one."""
+
+import argparse
+import os
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+
+from quicksand.base import login
+from quicksand.base.errors import StackError
+from quicksand.cli.table import GUARDED
+
+_confirmed: set[str] = set()  # one command may run several loads
+
+
+def before(impact: str, arguments: Sequence[str]) -> None:
+    """Guard the stack that a command's arguments select. Raises `StackError` as `confirm` does."""
+    if impact in GUARDED and not {"--help", "-h"} & {*arguments} and (name := _production_stack(arguments)):
+        confirm(name, impact)
+
+
+def confirm(stack: str, impact: str) -> None:
+    """Raises `StackError` unless a user at a terminal types the stack's name. A script gets a warning."""
+    if os.environ.get("CONFIRM") == stack or stack in _confirmed:
+        return
+    risk, outcome = GUARDED[impact]
+    warning = f"'{stack}' is in production: {risk}"
+    if not (sys.stdin and sys.stdin.isatty()):
+        print(f"warning: {warning}", file=sys.stderr)
+    elif _ask(f"{warning}. To continue, type {stack}: ") != stack:
+        raise StackError(f"{outcome}: type the stack's name, or set CONFIRM={stack}")
+    _confirmed.add(stack)
+
+
+def _ask(prompt: str) -> str:
+    print(prompt, end="", file=sys.stderr, flush=True)  # standard output may go to a file
+    with suppress(EOFError, KeyboardInterrupt):
+        return input("").strip()
+    return ""
+
+
+def _production_stack(arguments: Sequence[str]) -> str | None:
+    from quicksand.runtimes import select  # noqa: PLC0415  the help works without the libraries
+    from quicksand.stack import remembered  # noqa: PLC0415  likewise
+
+    parser = argparse.ArgumentParser(add_help=False)
+    for option in ("--stack", "--runtime"):
+        parser.add_argument(option, nargs="?")
+    given, _ = parser.parse_known_args(arguments)
+    if given.runtime in select.RUNTIMES:
+        os.environ["RUNTIME"] = given.runtime
+    name = given.stack or remembered.name_or_default()
+    try:
+        stack = select.running(name)
+    except StackError:  # the command may start it, or reach it by its addresses
+        return name if login.given("ENVIRONMENT").get("ENVIRONMENT") == "production" else None
+    return name if stack.in_production else None
