@@ -37,10 +37,10 @@ from chassis.data.database import unavailable
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
 from chassis.effects.results import Result, Results
+from chassis.http.attempts import run_alone
 from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, transact
 from chassis.http.idempotency import Key
-from chassis.http.routes import _alone
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.publishing.outbox import emit
@@ -79,7 +79,7 @@ async def command(database: Database) -> Run:
     shared.put(database)
     app = SimpleNamespace(state=SimpleNamespace(shared=shared))
     request = JsonRequest({"type": "http", "app": app})
-    return partial(_alone, request, lambda request: endpoint(request.state.changes), Cause.new(), key)
+    return partial(run_alone, request, lambda request: endpoint(request.state.changes), Cause.new(), key)
 
 
 async def shared_commit(database: Database) -> Run:

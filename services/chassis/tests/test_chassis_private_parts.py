@@ -47,7 +47,7 @@ def test_every_library_has_bounds_that_the_tested_version_is_within() -> None:
 
 
 async def test_fastapi_closes_a_functions_dependencies_with_the_scopes_fastapi_function_astack() -> None:
-    """`http/routes.py` puts a stack there for each attempt."""
+    """`http/attempts.py` puts a stack there for each attempt."""
     seen = []
 
     async def dependency() -> AsyncIterator[None]:
@@ -67,7 +67,7 @@ async def test_fastapi_closes_a_functions_dependencies_with_the_scopes_fastapi_f
 
 
 def test_fastapi_recognizes_generators_by_is_gen_callable_and_is_async_gen_callable() -> None:
-    """`http/routes.py` finds streams and dependencies with `yield` by them."""
+    """`http/dependencies.py` finds streams and dependencies with `yield` by them."""
 
     def blocking() -> Iterator[None]:
         yield

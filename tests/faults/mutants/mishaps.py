@@ -90,7 +90,7 @@ def _hold_back(scenario: ScenarioOf) -> None:
             return []
         return events[::-1] if befallen == "overtaken" else events
 
-    around(routes, "_alone", attempting)
+    around(routes, "run_alone", attempting)
     relayed(sent)
 
 

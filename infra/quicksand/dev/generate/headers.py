@@ -6,8 +6,10 @@ from fastapi.routing import RouteContext
 
 from chassis.data import consistency
 from chassis.http import idempotency
+from chassis.http.attempts import SERVED_BY_HEADER
+from chassis.http.decorators import ANONYMOUS, KEYED
+from chassis.http.dependencies import admin_of, depends_on, is_query
 from chassis.http.middleware import MAX_BODY_BYTES
-from chassis.http.routes import ANONYMOUS, KEYED, SERVED_BY_HEADER, admin_of, depends_on, is_query
 
 TEXT = {"type": "string"}
 UUID = {"type": "string", "format": "uuid"}

@@ -18,7 +18,7 @@ from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Changes, Database, Transaction
 from chassis.data.cluster import TIMELINE
 from chassis.data.reading import Reads
-from chassis.http.routes import shared_of
+from chassis.http.dependencies import shared_of
 from chassis.runtime import Loop, Looping, Shared
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import age_seconds, preset

@@ -5,10 +5,8 @@ from typing import TYPE_CHECKING
 from chassis.compat.names import former_names
 from chassis.http import former
 from chassis.http.caching import cacheable
-from chassis.http.part import Http
-from chassis.http.peers import Peer
-from chassis.http.problems import ProblemError
-from chassis.http.routes import (
+from chassis.http.decorators import anonymous, idempotent
+from chassis.http.dependencies import (
     Admin,
     AdminId,
     CallerId,
@@ -18,11 +16,12 @@ from chassis.http.routes import (
     CurrentReading,
     CurrentTransaction,
     FreshQuery,
-    ServiceRoute,
-    anonymous,
-    idempotent,
     provided,
 )
+from chassis.http.part import Http
+from chassis.http.peers import Peer
+from chassis.http.problems import ProblemError
+from chassis.http.routes import ServiceRoute
 
 __all__ = [
     "Admin",

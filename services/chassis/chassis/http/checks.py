@@ -5,7 +5,8 @@ from collections.abc import Collection, Sequence
 from fastapi.routing import APIRoute, iter_route_contexts
 from starlette.routing import BaseRoute, Mount, WebSocketRoute
 
-from chassis.http.routes import ServiceRoute, needs_service_route
+from chassis.http.dependencies import needs_service_route
+from chassis.http.routes import ServiceRoute
 
 
 def check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None:

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, TypeAlias
 
-from chassis.http.routes import CallerId, CurrentChanges, CurrentQuery, FreshQuery
+from chassis.http.dependencies import CallerId, CurrentChanges, CurrentQuery, FreshQuery
 
 if TYPE_CHECKING:
     from chassis.data.former import Session

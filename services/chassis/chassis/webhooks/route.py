@@ -18,11 +18,11 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 
 from chassis.data import Cause, Database, DomainError, Transaction
+from chassis.http.dependencies import shared_of
 from chassis.http.failures import RETRY_KEY
 from chassis.http.metrics import TRANSACTION_RETRIES
 from chassis.http.middleware import OWN_BODY_LIMIT
 from chassis.http.problems import MAX_MESSAGE, problem, shortened
-from chassis.http.routes import shared_of
 from chassis.telemetry import bound, get_logger
 from chassis.telemetry.metrics import preset
 from chassis.values import printable

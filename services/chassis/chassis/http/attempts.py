@@ -1,0 +1,112 @@
+"""The attempts of a command or a query, and how their dependencies with `yield` end.
+
+The route class owns the transaction, with an exit stack for each attempt. FastAPI's dependencies with `yield` would
+commit too late: after the response, so that a failed commit answers 200, or outside the route, where it cannot be
+repeated.
+"""
+
+from collections.abc import AsyncIterator, Callable, Coroutine
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
+from functools import partial
+from typing import Any
+
+from fastapi import Request
+from starlette.responses import Response
+
+from chassis.data import Cause, Changes, Database, consistency
+from chassis.data.database import transient
+from chassis.data.reading import Reading, Reads
+from chassis.http.bodies import JsonRequest
+from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, principal_of, shared_of
+from chassis.http.idempotency import Key, once
+
+SERVED_BY_HEADER = "X-Served-By"
+# In the scope: an attempt's transient error, and what a dependency with `yield` has raised in its place.
+TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
+SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
+
+Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
+Attempts = Callable[[JsonRequest], Coroutine[Any, Any, Response]]
+
+
+@asynccontextmanager
+async def own_dependencies(request: Request) -> AsyncIterator[None]:
+    """An attempt's dependencies with `yield` end with its error, before a retry; after a success, with the request."""
+    outer: AsyncExitStack = request.scope[REQUEST_STACK]
+    stack = request.scope[REQUEST_STACK] = AsyncExitStack()
+    try:
+        yield
+    except BaseException as error:  # noqa: BLE001  every branch raises
+        original = request.scope.pop(TRANSIENT, error)
+        try:
+            await stack.__aexit__(type(error), error, error.__traceback__)
+            raise
+        except Exception as raised:
+            if transient(raised) or not transient(original):
+                raise
+            request.scope[TRANSLATED] = original, raised
+        raise original from original.__cause__
+    else:
+        outer.push_async_exit(stack)
+    finally:
+        request.scope[REQUEST_STACK] = outer
+
+
+async def record_transient(endpoint: Endpoint, request: Request) -> Response:
+    """Keep a transient error for `own_dependencies`, because those of the scope `function` may replace it first."""
+    try:
+        return await endpoint(request)
+    except Exception as error:
+        if transient(error):
+            request.scope[TRANSIENT] = error
+        raise
+
+
+async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Response:
+    """A dependency's translation of a transient error applies only when no retry is left."""
+    try:
+        return await attempts(request)
+    except Exception as error:
+        original, translated = request.scope.pop(TRANSLATED, (None, None))
+        if error is original:
+            raise translated from error
+        raise
+
+
+async def run_command(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Response:
+    request.rewind()
+    async with AsyncExitStack() as stack:
+        request.scope[FUNCTION_STACK] = stack
+        request.state.changes = changes
+        return await endpoint(request)
+    raise RuntimeError(SWALLOWED)
+
+
+async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key: Key | None) -> Response:
+    database = shared_of(request).get(Database)
+    async with database.command(cause) as transaction:
+        run = partial(run_command, request, endpoint, transaction)
+        response = await (run() if key is None else once(transaction, key, run))
+    response.headers[consistency.HEADER] = database.token(transaction)
+    return response
+
+
+async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool) -> Response:
+    reads = shared_of(request).get(Reads)
+    need = consistency.needed(request.headers.get(consistency.HEADER), reads.database.cluster.identifier)
+    return await reads.run(need, partial(_answer, request, endpoint, yields=yields))
+
+
+async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool) -> Response:
+    request.rewind()
+    request.scope[REQUEST_STACK].callback(reading.close)
+    async with own_dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:
+        request.scope[FUNCTION_STACK] = stack
+        request.state.reading = reading
+        reading.caller = principal_of(request)
+        response = await endpoint(request)
+        reading.end_attempt()
+        if reading.served_by is not None:
+            response.headers[SERVED_BY_HEADER] = reading.served_by
+        return response
+    raise RuntimeError(SWALLOWED)
