@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from chassis.personal import ERASED
 from provider import charges
 from provider.cards import SlowRefund
 from quicksand.explore import action
@@ -11,6 +12,13 @@ from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
 EMAIL = "ann@shop.example"
 REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}  # the slow one outlasts a poll
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
+SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}
+ADDRESSES = """
+    SELECT DISTINCT subject FROM (
+        SELECT subject, data::text FROM outbox UNION ALL SELECT subject, effects::text FROM effects
+        UNION ALL SELECT {1}, {0}s::text FROM {0}s) AS copy
+    WHERE subject <= $1 AND data ~ '[a-z]@'
+"""
 UNBALANCED = """
     SELECT sku, available, reserved, sold FROM stock
     WHERE reserved <> 0 OR available + sold <> stocked OR sold <> (
@@ -41,6 +49,14 @@ async def place(system: System, card: str, quantity: int = 1, refund: str = "at 
 @action(after=place)
 async def cancel(system: System, order: str) -> None:
     assert (await system.user("ann").post(f"/orders/{order}/cancel"))["status"] == "cancelled"
+
+
+@action(after=place)
+async def erase(system: System, order: str) -> str:
+    """Staff erase the order's customer, with all orders so far."""
+    [[customer]] = await system.fetch("order", "SELECT customer FROM orders WHERE id::text = $1", order)
+    erasure: str = (await system.user("admin").post("/erasures", {"user": customer}))["id"]
+    return erasure
 
 
 def _waits_for_customer(system: System, order: str) -> bool:
@@ -95,14 +111,28 @@ async def check_emails(system: System) -> Iterable[str]:
     due = {(id_, f"order_{status}") for id_, status in orders.items()}
     due |= {(str(event.subject), "order_confirmed") for event in system.events if event.type == "order.confirmed.v1"}
     due |= {(id_, "payment_refunded") for id_, status in payments.items() if status == "refunded"}
+    erased = (event for event in system.events if event.data.get("email") == ERASED)
+    unsendable = {(str(event.subject), event.type.removesuffix(".v1").replace(".", "_")) for event in erased}
+    given = {str(event.subject): event.data["email"] for event in system.events if event.type == "order.placed.v1"}
     sent = b"".join(mail.message for mail in system.fake(FakeMailer).sent)
-    rows = await system.fetch("notification", "SELECT id::text, order_id::text, kind, status, email FROM notifications")
+    rows = await system.fetch("notification", "SELECT id::text, order_id::text, kind, status FROM notifications")
     done = {
         (order, kind)
-        for id_, order, kind, status, email in rows
-        if (status == "failed" if email == UNKNOWN_RECIPIENT else status == "sent" and id_.encode() in sent)
+        for id_, order, kind, status in rows
+        if (status == "failed" if given[order] == UNKNOWN_RECIPIENT else status == "sent" and id_.encode() in sent)
     }
-    return [f"{kind} of {order} is {'missing' if (order, kind) in due else 'wrong'}" for order, kind in due ^ done]
+    wrong = (due ^ done) - {(order, kind) for order, kind in unsendable if kind != "order_confirmed"}
+    return [f"{kind} of {order} is {'missing' if (order, kind) in due else 'wrong'}" for order, kind in wrong]
+
+
+async def check_erasures(system: System) -> Iterable[str]:
+    """An erasure is not complete, or has left an address."""
+    erasures = await system.fetch("order", "SELECT id, last_subject, completed_at FROM chassis_erasures")
+    wrong = [f"erasure {id_} is pending" for id_, _, completed_at in erasures if not completed_at]
+    for service, subject in SUBJECTS.items() if erasures else ():
+        rows = await system.fetch(service, ADDRESSES.format(service, subject), max(row[1] for row in erasures))
+        wrong += [f"{service} has the address of {id_}" for [id_] in rows]
+    return wrong
 
 
 async def _statuses(system: System, service: str) -> dict[str, str]:

@@ -85,11 +85,11 @@ class Hotel:
         assert until(lambda: self.count(database, rows) >= wanted, TIMEOUT_SECONDS, poll_seconds=0.5), rows
 
     @contextmanager
-    def under_load(self) -> Iterator[None]:
+    def under_load(self, *, reads_slots: bool = True) -> Iterator[None]:
         """Inside, customers book. No request and no booking may fail, and `verify` must pass afterwards."""
         over = threading.Event()
         with ThreadPoolExecutor(CUSTOMERS) as pool:
-            customers = [pool.submit(self._book, over) for _ in range(CUSTOMERS)]
+            customers = [pool.submit(self._book, over, reads_slots=reads_slots) for _ in range(CUSTOMERS)]
             try:
                 self.wait_for("slots", "holds")
                 yield
@@ -103,22 +103,29 @@ class Hotel:
         assert self.count("bookings", "bookings WHERE status NOT IN ('confirmed', 'cancelled')") == 0
         assert self.count("bookings", "parked") == self.count("slots", "parked") == 0
 
-    def _book(self, over: threading.Event) -> Counter[int]:
-        """Book free slots, and cancel every third booking. No request is retried."""
-        statuses, edge, signer = Counter[int](), urlsplit(self.stack.url("edge")).netloc, Signer(self.stack.signing_key)
+    def request(self, user: str, method: str, path: str, body: object = None) -> tuple[int, Any]:
+        """The status, and the JSON of a successful response."""
+        token = Signer(self.stack.signing_key).header(user)
+        headers = {**token, "Idempotency-Key": uuid4().hex, "Content-Type": "application/json"}
+        with closing(HTTPConnection(urlsplit(self.stack.url("edge")).netloc, timeout=TIMEOUT_SECONDS)) as connection:
+            connection.request(method, path, json.dumps(body) if body else None, headers)
+            response = connection.getresponse()
+            return response.status, json.loads(response.read()) if response.status < 300 else None
 
-        def request(customer: str, method: str, path: str, body: str | None = None) -> Any:
-            headers = {**signer.header(customer), "Idempotency-Key": uuid4().hex, "Content-Type": "application/json"}
-            with closing(HTTPConnection(edge, timeout=TIMEOUT_SECONDS)) as connection:
-                connection.request(method, path, body, headers)
-                response = connection.getresponse()
-                statuses[response.status] += 1
-                return json.loads(response.read()) if response.status < 300 else None
+    def _book(self, over: threading.Event, *, reads_slots: bool) -> Counter[int]:
+        """Book free slots, and cancel every third booking. No request is retried."""
+        statuses = Counter[int]()
+
+        def request(*arguments: Any) -> Any:
+            status, document = self.request(*arguments)
+            statuses[status] += 1
+            return document
 
         while not over.wait(PAUSE_SECONDS):
             name = uuid4().hex
-            request(name, "GET", f"/slots/{name}")
-            booking = request(name, "POST", "/bookings", json.dumps({"slot": name, "hours": "0.25"}))
+            if reads_slots:
+                request(name, "GET", f"/slots/{name}")
+            booking = request(name, "POST", "/bookings", {"slot": name, "hours": "0.25"})
             if booking and statuses[202] % 3 == 0:
                 request(name, "POST", f"/bookings/{booking['id']}/cancel")
         return statuses

@@ -1,5 +1,7 @@
 """The figures in docs/concepts/alternatives.md are those of the services' own contracts, state tables and handlers."""
 
+from dataclasses import replace
+
 import pytest
 
 from order.models import TRANSITIONS
@@ -75,8 +77,16 @@ async def test_what_goes_on_without_the_order_service(system, moment, begin):
     assert line in PAGE.splitlines(), f"the line should be:\n{line}"
 
 
+def without_erasure(contract):
+    def own(events):
+        return tuple(each for each in events if "erasure" not in each.type)
+
+    consumes = {vhost: own(events) for vhost, events in contract.consumes.items()}
+    return replace(contract, publishes=own(contract.publishes), consumes=consumes)
+
+
 def test_who_knows_what() -> None:
-    contracts = load()
+    contracts = [without_erasure(each) for each in load()]
     heard = {
         (event.type, contract.service)
         for contract in contracts

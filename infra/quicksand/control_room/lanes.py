@@ -21,7 +21,8 @@ WAITS_SECONDS = 1.0
 RATE_SECONDS = 10.0
 KEPT_SECONDS = 86400.0
 OVERDUE_SECONDS = 600.0  # an older unhandled event may predate its subscriber
-STARTS = "causation_id IS NULL AND sequence = 1"  # an outbox row that is the first event of a saga
+# An outbox row that is the first event of one of the project's own sagas.
+STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
 EVENTS = f"SELECT id, shard, type, subject, {STARTS} FROM outbox WHERE id >= $1 ORDER BY id DESC LIMIT $2"  # noqa: S608  a constant
 HANDLED = "SELECT id FROM inbox WHERE id = ANY($1)"
 # By subject, because an external service's ids need not sort by time.

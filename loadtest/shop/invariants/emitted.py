@@ -27,7 +27,7 @@ def check_versions(facts: Facts) -> Result:
     for row in facts.notifications.values():
         emitted["notification"][row.order_id] += row.version
     for service, versions in emitted.items():
-        kept = Counter(event.subject for event in facts.published[service])
+        kept = Counter(event.subject for event in facts.published[service] if "erasure" not in event.type)
         wrong = [
             f"order {id_}: {count} emitted, {kept[id_]} in the outbox"
             for id_, count in versions.items()

@@ -74,6 +74,8 @@ NOTIFICATIONS = """
 STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
 MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
+HAS_ERASURES = "SELECT to_regclass('chassis_erasures') IS NOT NULL"  # not in a stack of version 1.1
+ERASURES = "SELECT user_id, last_subject FROM chassis_erasures WHERE last_subject IS NOT NULL ORDER BY last_subject"
 STOCK = """
     WITH ordered AS (
         SELECT item ->> 'sku' AS sku, status, sum(CAST(item ->> 'quantity' AS bigint)) AS quantity
@@ -199,6 +201,7 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
                 since=since,
                 orders=await order.fetchval("SELECT count(*) FROM orders"),
                 stock=[rows.Stock._make(row) for row in await order.fetch(STOCK)],
+                erasures=await _erasures(order),
                 failures=witnesses.failures,
                 at_stripe=stripe is not None,
                 charges_listed=listed and stripe is None,
@@ -211,6 +214,10 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
                 statements=[row for name in STATED for row in await read_statements(primary[name], name, since)],
             )
         yield Reading(whole, snapshot, spool)
+
+
+async def _erasures(order: Connection) -> dict[str, UUID]:
+    return {row[0]: row[1] for row in await order.fetch(ERASURES)} if await order.fetchval(HAS_ERASURES) else {}
 
 
 async def _absent(primary: Node, explained: Collection[str]) -> set[str]:

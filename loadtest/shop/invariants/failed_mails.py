@@ -4,7 +4,7 @@ import re
 from collections import deque
 
 from quicksand.verify.report import Result
-from shop.invariants.rows import Facts, Notification
+from shop.invariants.rows import ERASED, Facts, Notification
 
 RECENT = 100  # emails, so that a long history does not hide an outage
 MANY = 10  # fewer failures may all be misspelt addresses
@@ -30,7 +30,10 @@ class FailedMails:
             _name(row)
             for row in ended
             # Without attempts, retention has deleted the email's content, so nobody can resend it.
-            if row.status == "failed" and row.attempts and OF_SENDER.search(NAMES.sub("", row.reason or ""))
+            if row.status == "failed"
+            and row.email != ERASED
+            and row.attempts
+            and OF_SENDER.search(NAMES.sub("", row.reason or ""))
         )
 
     def result(self) -> Result:

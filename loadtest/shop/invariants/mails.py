@@ -15,7 +15,7 @@ from uuid import UUID, uuid5
 from quicksand.verify.report import Result
 from shop.history.spellings import address, shows
 from shop.invariants.amounts import USUAL_DECIMALS, with_decimals, written
-from shop.invariants.rows import Facts, Mail, Notification, Order
+from shop.invariants.rows import ERASED, Facts, Mail, Notification, Order
 
 DOMAIN = "quicksand.example"
 ON_CALL = f"on-call@{DOMAIN}"  # alerts come by mail, too
@@ -60,13 +60,14 @@ def check_mails(facts: Facts) -> Result:
     """5. The expected mails were each sent once, to whoever ordered, or refused by the mail server; no copies.
 
     Those of an order that is excused may not have been asked for yet, or not have been sent.
+    An erased address gets none.
     """
     result = Result(5, "mails")
     expected, mails, notifications = _expected(facts), facts.mails, facts.notifications
     absent = [
         f"{kind} of order {order.id}"
         for id_, (order, kind) in expected.items()
-        if id_ not in notifications and not facts.excused(order.id)
+        if id_ not in notifications and not facts.excused(order.id) and not facts.is_erasing(order.id)
     ]
     result.blame("an expected email was never requested", absent)
     result.blame(
@@ -133,7 +134,7 @@ def _unwitnessed(facts: Facts) -> set[UUID]:
         return set()
     refusals, found = log.refusals, set()
     for row in facts.notifications.values():
-        if row.status != "failed":
+        if row.status != "failed" or row.email == ERASED:
             continue
         code = (row.reason or "")[:3]
         witness = next((key for key in ((row.email, code), ("", code)) if refusals[key]), None)
@@ -147,7 +148,7 @@ def _unwitnessed(facts: Facts) -> set[UUID]:
 def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notification) -> Iterator[str]:
     order, placed = expected.get(row.id, (None, ""))[0], facts.record.accepted.get(row.order_id)
     copies = facts.mails.get(message_id(row.id), [])
-    recipient = address((placed or order or row).email)
+    given = (placed or order or row).email
     if row.status == "sent" and not copies:
         yield "sent, but it never arrived at the mail server"
     if row.status == "failed" and not SMTP_REFUSAL.match(row.reason or ""):
@@ -164,9 +165,10 @@ def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notif
         yield "more duplicates than its attempts explain"
     elif placed and not explained:  # what others ordered may have been broken before the record began
         yield "an unexplained duplicate"
-    if address(row.email) != recipient:
+    if not facts.has_address(row.order_id, row.email, given):
         yield "requested for an address other than the customer's"
-    if any({shows(shown, recipient) for shown in mail.recipients} != {True} for mail in copies):
+    is_known = given != ERASED or not facts.is_erasing(row.order_id)
+    if is_known and any({shows(shown, address(given)) for shown in mail.recipients} != {True} for mail in copies):
         yield "delivered to the wrong recipient"
     if order:
         told = placed if placed and placed.total_cents is not None else order

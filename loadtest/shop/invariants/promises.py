@@ -8,7 +8,6 @@ from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.history.lines import Placed
-from shop.history.spellings import address
 from shop.invariants.amounts import written
 from shop.invariants.rows import Facts, Key, Order
 
@@ -57,7 +56,7 @@ def check_indeterminate(facts: Facts) -> Result:
     result.blame(
         "the request created an order with different contents", {o.id for told, o in made if not _agrees(told, o)}
     )
-    result.blame(OTHER_ADDRESS, {order.id for told, order in made if address(order.email) != address(told.email)})
+    result.blame(OTHER_ADDRESS, {o.id for told, o in made if not facts.has_address(o.id, o.email, told.email)})
     return result
 
 
@@ -120,7 +119,7 @@ def _differences(told: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
         return
     if not _agrees(told, order):
         yield "acknowledged (202), but the order differs from the request", str(order.id)
-    if address(order.email) != address(told.email):
+    if not facts.has_address(order.id, order.email, told.email):
         yield OTHER_ADDRESS, f"{order.id}: {order.email}, not {told.email}"
     if (told.total_cents, told.currency) != (order.total_cents, order.currency):
         amounts = f"acknowledged {written(told.total_cents or 0, told.currency)}, stored {order.total}"

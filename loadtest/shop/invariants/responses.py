@@ -11,7 +11,7 @@ from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.history.lines import ActionShown, Cancelled, NotificationShown, OrderSeen, OrderShown, Overview, PaymentShown
-from shop.invariants.rows import Facts, Notification, Order, Payment
+from shop.invariants.rows import ERASED, Facts, Notification, Order, Payment
 
 BEFORE = {  # by the status of a payment or a notification, those that it may have had before
     "requires_action": ("pending",),
@@ -72,6 +72,7 @@ def _overview_faults(facts: Facts, id_: UUID, line: Overview) -> Found:
 def _order_faults(facts: Facts, order: Order, shown: OrderShown) -> Found:
     true = order._asdict() | {
         "items": json.loads(order.items),
+        "email": shown.email if order.email == ERASED and facts.is_erasing(order.id) else order.email,
         "status": shown.status if had_status(facts, order, shown.status) else order.status,
         "reason": order.reason if shown.status == "cancelled" else None,
     }

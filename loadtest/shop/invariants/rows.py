@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import cached_property
 from typing import NamedTuple
@@ -13,8 +13,10 @@ import asyncpg
 from quicksand.verify.deliveries import Event
 from shop.history.client_record import Record
 from shop.history.lines import Placed
+from shop.history.spellings import address
 from shop.invariants.amounts import written
 
+ERASED = "[erased]"
 CLOCKS = timedelta(seconds=1)  # what hosts' clocks may differ
 
 
@@ -236,6 +238,7 @@ class Whole:
     mail_log: MailLog | None  # `None` where the mail server keeps none
     forgotten: list[asyncpg.Record]  # what is wrong, in words, and whom it concerns
     statements: list[asyncpg.Record]  # likewise
+    erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that one covers
     at_stripe: bool = False  # then no log has the provider's requests, and a void can leave no ledger entry
 
 
@@ -260,6 +263,14 @@ class Facts:
     asked: dict[str, list[Asked]]  # likewise
     mails: dict[str, list[Mail]]  # by Message-ID, the oldest copy first
     unheard: Counter[str]  # by Message-ID, the replies whose sender had left
+
+    def is_erasing(self, order_id: UUID) -> bool:
+        """Whether an erasure covers the order. Only then may a service have `ERASED` for its address."""
+        order = self.orders.get(order_id)
+        return order is not None and order_id <= self.whole.erasures.get(order.customer, UUID(int=0))
+
+    def has_address(self, order_id: UUID, stored: str, given: str) -> bool:
+        return address(stored) == address(given) or (ERASED in (stored, given) and self.is_erasing(order_id))
 
     def excused(self, order_id: UUID) -> bool:
         return bool(self.whole.excused) and str(order_id) in self.whole.excused

@@ -15,6 +15,7 @@ schema       the chassis' tables, migrations, maintenance
 reads        optional: queries from the replica
 cache        optional: cache-aside in Redis
 cron         optional: scheduled jobs
+personal     optional: erasure of personal data
 webhooks     optional: signed webhooks from other systems
 overload     optional: rate limit, load shedding
 resilience   optional: time limits, retries, circuit breakers, bulkheads

@@ -15,11 +15,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Mapped
 
 from chassis.backfill import survey
-from chassis.backfill.history import first_id
 from chassis.backfill.job import Backfill
 from chassis.backfill.options import BackfillError, Options, parse_time
 from chassis.data import Aggregate, Database, ParkError, Transaction
-from chassis.data.ids import uuid7
+from chassis.data.ids import first_id, uuid7
 from chassis.effects import Effect, request
 from chassis.messaging import Consumer, Contract, emit
 from chassis.messaging.consuming.processing import Processor

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from chassis.messaging import Contract, Event
+from chassis.personal import ErasureRequested, erasure_report
 
 
 class NotificationSent(Event, type="notification.sent.v1"):
@@ -60,7 +61,7 @@ class MailRefused:
 CONTRACT = Contract(
     service="notification",
     vhost="notifications",
-    publishes=(NotificationSent, NotificationFailed),
-    consumes={"orders": (OrderConfirmed, OrderCancelled), "payments": (PaymentRefunded,)},
+    publishes=(NotificationSent, NotificationFailed, erasure_report("notification")),
+    consumes={"orders": (OrderConfirmed, OrderCancelled, ErasureRequested), "payments": (PaymentRefunded,)},
     owners={"orders": "order", "payments": "payment"},
 )

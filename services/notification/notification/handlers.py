@@ -5,6 +5,7 @@ from uuid import UUID
 from chassis.data import Changes
 from chassis.effects import request
 from chassis.messaging import Consumer, Envelope
+from chassis.personal import ERASED, ErasureParticipant
 from notification.effects import SendMail
 from notification.events import CONTRACT, OrderCancelled, OrderConfirmed, PaymentRefunded
 from notification.models import Kind, Notification, notification_id
@@ -21,6 +22,7 @@ def _key(envelope: Envelope) -> UUID:
 
 
 consumer = Consumer(CONTRACT, Notification, key=_key, timeout_seconds=1)
+erasures = ErasureParticipant(consumer, subjects=[Notification.order_id])
 
 
 @consumer.on(OrderConfirmed)
@@ -44,7 +46,9 @@ async def _notify(
     amount_cents: int,
     reason: str | None = None,
 ) -> None:
-    """Send the mail, unless there is one of this kind about this order."""
+    """Send the mail, unless there is one of this kind about this order, or the address is erased."""
+    if event.email == ERASED:
+        return
     kind, order_id = KINDS[event.type], event.subject
     notification = await changes.locked_or_draft(
         Notification,

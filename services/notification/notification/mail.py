@@ -16,6 +16,7 @@ import aiosmtplib
 
 from chassis.effects import RateLimitedError, RetryableError, Unanswered
 from chassis.runtime import NotOfferedError
+from chassis.telemetry import mask_addresses
 from chassis.values import printable
 from notification.message import Mail
 from notification.replies import PERMANENT, Cause, Step, classify
@@ -116,7 +117,7 @@ class Mailer:
         client.close()  # it may have reached the server's limit of mails for one session
         cause = classify("sender", code, text)
         if reused and cause is not Cause.RATE:  # only a new connection shows whether the reply is about the sender
-            raise RetryableError(f"the mail server replied {code} {printable(text)} on a reused connection", alive=True)
+            raise RetryableError(f"the mail server replied {code} {_quoted(text)} on a reused connection", alive=True)
         raise _error(cause, code, text)
 
     async def _finish(self, client: aiosmtplib.SMTP, recipient: bytes, message: bytes) -> str | None:
@@ -197,15 +198,20 @@ class Mailer:
         else:
             self._idle.append(client)
         if cause is Cause.EMAIL and code >= PERMANENT:
-            return f"{code} {printable(message)}"
+            return f"{code} {_quoted(message)}"
         raise _error(cause, code, message)
+
+
+def _quoted(reply: str) -> str:
+    """A reply as it may be stored, published and traced. Servers repeat the recipient's address in it."""
+    return printable(mask_addresses(reply))
 
 
 def _error(cause: Cause, code: int, message: str) -> RetryableError:
     """The error for a reply that is not final. The circuit breaker counts rejections that may concern all mails."""
     if code < REFUSAL:
-        return RetryableError(f"the mail server does not speak SMTP: {printable(message)}")
-    reason = f"the mail server replied {code} {printable(message)}"
+        return RetryableError(f"the mail server does not speak SMTP: {_quoted(message)}")
+    reason = f"the mail server replied {code} {_quoted(message)}"
     if cause is Cause.RATE:
         return RateLimitedError(reason)
     if cause is Cause.SENDER:

@@ -17,6 +17,7 @@ from sqlalchemy.exc import DBAPIError
 
 from chassis.data import Cause, ConnectError, Database
 from chassis.effects import request
+from chassis.personal import ERASED
 from notification.effects import SendMail
 from notification.models import Notification, ResendRequested
 from notification.settings import Settings
@@ -24,14 +25,14 @@ from notification.settings import Settings
 BATCH = 100
 QUEUED, SELECTED = "queued again", "would be queued again"
 OUTDATED = "skipped: a confirmation of an order that is cancelled by now"
-EXPIRED = "skipped: its content was deleted after 30 days"
+EXPIRED = "skipped: its content was erased, or deleted after 30 days"
 CHANGED = "skipped: resent meanwhile"
 
 # Only the effect has an email's content. The emails of an order keep their sequence.
 FAILED = text("""
     SELECT * FROM (
         SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.reason, seq, done_at,
-            CAST(payload AS text) AS payload, correlation_id, causation_id,
+            nullif(CAST(payload AS text), '{}') AS payload, correlation_id, causation_id,
             failed.kind = 'order_confirmed' AND EXISTS (
                 SELECT FROM notifications WHERE order_id = failed.order_id AND kind = 'order_cancelled') AS outdated
         FROM notifications AS failed
@@ -72,7 +73,7 @@ async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
         await transaction.lock(Notification, results)
         for row in rows:
             notification = await transaction.locked(Notification, row.id)
-            if notification and notification.apply(ResendRequested(), transaction):
+            if notification and notification.email != ERASED and notification.apply(ResendRequested(), transaction):
                 transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
                 request(transaction, notification, _effect(row), tenant=notification.customer)
                 results[row.id] = QUEUED

@@ -21,6 +21,7 @@ from chassis.http import (
     provided,
 )
 from chassis.messaging import Partitions, emit
+from chassis.personal import erasure_router
 from chassis.values import MINOR_UNIT, Code, plain, typed
 from order import metrics
 from order.email import Email
@@ -71,6 +72,7 @@ class OrderRoute(ServiceRoute):
 OrderId = Annotated[UUID, typed(plain)]
 
 router = APIRouter(prefix="/orders", route_class=OrderRoute)
+erasures = erasure_router()
 
 
 class Line(BaseModel, extra="forbid"):

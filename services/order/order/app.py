@@ -9,7 +9,7 @@ from chassis.reads import ReplicaReads
 from chassis.service import Clients, Service
 from order import api, metrics, products, timeline
 from order.events import CONTRACT
-from order.handlers import consumer
+from order.handlers import consumer, erasures
 from order.models import PENDING, UNFINISHED
 from order.samples import SampleProducts
 from order.settings import Settings
@@ -22,8 +22,9 @@ service = Service(
     settings,
     CONTRACT,
     Clients(timeline.Peers(settings.payment_url, settings.notification_url)),
-    Http(api.router, timeline.router, products.router),
+    Http(api.router, api.erasures, timeline.router, products.router),
     Consumers(consumer),
+    erasures,
     PartitionDepths(PENDING),
     Every(PACE_SECONDS, expire_orders, "expiry"),
     Every(metrics.PACE_SECONDS, metrics.show_waiting, "waiting orders"),

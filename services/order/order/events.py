@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from chassis.messaging import Contract, Event
+from chassis.personal import ErasureRequested, erasure_report
 
 
 class OrderPlaced(Event, type="order.placed.v1"):
@@ -80,10 +81,17 @@ class CancelRequested:
 CONTRACT = Contract(
     service="order",
     vhost="orders",
-    publishes=(OrderPlaced, OrderConfirmed, OrderCancelled),
+    publishes=(OrderPlaced, OrderConfirmed, OrderCancelled, ErasureRequested),
     consumes={
-        "payments": (PaymentActionRequired, PaymentCaptured, PaymentDeclined, PaymentVoided, PaymentRefunded),
-        "notifications": (NotificationSent, NotificationFailed),
+        "payments": (
+            PaymentActionRequired,
+            PaymentCaptured,
+            PaymentDeclined,
+            PaymentVoided,
+            PaymentRefunded,
+            erasure_report("payment"),
+        ),
+        "notifications": (NotificationSent, NotificationFailed, erasure_report("notification")),
     },
     owners={"payments": "payment", "notifications": "notification"},
 )

@@ -2,6 +2,7 @@
 
 from chassis.data import Changes
 from chassis.messaging import Consumer, Event, emit
+from chassis.personal import ErasureCoordinator
 from order.events import (
     CONTRACT,
     NotificationFailed,
@@ -17,6 +18,7 @@ from order.events import (
 from order.models import Order
 
 consumer = Consumer(CONTRACT, Order, timeout_seconds=1)
+erasures = ErasureCoordinator(consumer, users=[Order.customer], unfinished=[Order.status == "pending"])
 
 
 @consumer.on(PaymentCaptured)

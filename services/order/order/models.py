@@ -9,6 +9,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
+from chassis.personal import personal
 from chassis.values import amount
 from order import stock
 from order.errors import OrderRejectedError
@@ -85,7 +86,7 @@ class Order(StateMachine):
     transitions = TRANSITIONS
 
     customer: Mapped[str]
-    email: Mapped[str]
+    email: Mapped[str] = mapped_column(info=personal())
     reason: Mapped[str | None]
     items: Mapped[list[Item]] = mapped_column(JSONB)
     total_cents: Mapped[int] = mapped_column(BigInteger)

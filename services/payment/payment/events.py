@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from chassis.messaging import Contract, Event
+from chassis.personal import ErasureRequested, erasure_report
 
 
 class PaymentActionRequired(Event, type="payment.action_required.v1"):
@@ -121,7 +122,14 @@ class CallRejected:
 CONTRACT = Contract(
     service="payment",
     vhost="payments",
-    publishes=(PaymentActionRequired, PaymentCaptured, PaymentDeclined, PaymentVoided, PaymentRefunded),
-    consumes={"orders": (OrderPlaced, OrderCancelled)},
+    publishes=(
+        PaymentActionRequired,
+        PaymentCaptured,
+        PaymentDeclined,
+        PaymentVoided,
+        PaymentRefunded,
+        erasure_report("payment"),
+    ),
+    consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},
 )

@@ -3,6 +3,7 @@
 from chassis.data import Changes
 from chassis.effects import request
 from chassis.messaging import Consumer, emit
+from chassis.personal import ErasureParticipant
 from chassis.timers import Timers
 from chassis.webhooks import Delivery
 from payment.effects import ChargeCard, CheckCharge, RefundCharge, VoidCharge
@@ -12,6 +13,7 @@ from payment.polling import Poll
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
+erasures = ErasureParticipant(consumer, subjects=[Payment.id])
 
 
 @consumer.on(OrderPlaced)

@@ -48,6 +48,7 @@ def mutants() -> list[Mutant]:
         mutant
         for contract in CONTRACTS
         for event in contract.publishes
+        if "erasure" not in event.type
         for mutant in (_left_out(contract, event), *(_misled(contract, event, field) for field in _fields(event)))
     ]
 

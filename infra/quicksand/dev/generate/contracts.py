@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from quicksand.contracts import committed, describing
 from quicksand.contracts.snapshot import Snapshot
+from quicksand.dev.generate import erasures
 from quicksand.topology.contracts import load, refuse_contradictions
 
 PATTERNS: list[str] = []
@@ -18,4 +19,5 @@ def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:
     """Returns the code's contracts, and the warnings about them. Raises `StackError` or `ContractError`."""
     contracts = load()
     refuse_contradictions(contracts)
-    return committed.check(describing.of_services(contracts), accept)
+    snapshot, warnings = committed.check(describing.of_services(contracts), accept)
+    return snapshot, [*warnings, *erasures.check(contracts, erasures.declared())]

@@ -58,6 +58,7 @@ class Differences:
         renamed = renames.apply(connection, models, ignored, intent.rename)
         options = {
             "include_name": lambda name, kind, _: kind != "table" or name not in ignored,
+            "include_object": lambda _, name, kind, *__: kind != "table" or name not in ignored,
             "compare_type": lambda *asked: not column_types.holds(*asked[-2:]),
         }
         with warnings.catch_warnings():  # SQLAlchemy warns when it reflects a CHECK that is NOT VALID

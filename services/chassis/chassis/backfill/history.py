@@ -5,12 +5,12 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import datetime
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import Row, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Database
+from chassis.data.ids import first_id
 from chassis.messaging.consuming.processing import BATCH
 from chassis.messaging.events import Contract
 from chassis.messaging.publishing.barrier import pass_barrier
@@ -40,11 +40,6 @@ async def complete_since(database: Database, table: str) -> datetime | None:
     [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": LEAST_DAYS[table]})
     since: datetime | None = row[0]
     return since
-
-
-def first_id(time: datetime | None) -> UUID:
-    """The least UUIDv7 of this time."""
-    return UUID(int=int(time.timestamp() * 1000) << 80 if time else 0)
 
 
 class History:

@@ -12,6 +12,7 @@ from chassis.backfill.history import History
 from chassis.backfill.options import BackfillError, Options, format_time
 from chassis.backfill.survey import MARK_LATE, Compared, Comparison, Survey
 from chassis.data import Changes, Database
+from chassis.data.ids import first_id
 from chassis.effects.requests import Requests
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
@@ -202,7 +203,7 @@ class Backfill:
 
         An overtaken event is replayed, too, because the later one may have had its effects in its place.
         """
-        remembered = history.first_id(await history.complete_since(self._database, "inbox"))
+        remembered = first_id(await history.complete_since(self._database, "inbox"))
         count = 0
         async for batch in self._pass(events, "replaying", survey):
             due = await self._envelopes(

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -31,3 +32,8 @@ def generated_by(generator: Callable[[], UUID]) -> Iterator[None]:
 def age_of(id_: UUID) -> float:
     """Seconds since this UUIDv7 was created, with millisecond precision."""
     return max(0.0, time.time() - (id_.int >> 80) / 1000)
+
+
+def first_id(moment: datetime | None) -> UUID:
+    """The least UUIDv7 of this time, or of all."""
+    return UUID(int=int(moment.timestamp() * 1000) << 80 if moment else 0)

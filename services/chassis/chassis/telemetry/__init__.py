@@ -5,5 +5,6 @@ Traces are in `chassis.telemetry.tracing` and the export of logs is in `log_expo
 
 from chassis.telemetry import metrics
 from chassis.telemetry.logging import bound, configure, get_logger
+from chassis.telemetry.masking import mask_addresses
 
-__all__ = ["bound", "configure", "get_logger", "metrics"]
+__all__ = ["bound", "configure", "get_logger", "mask_addresses", "metrics"]

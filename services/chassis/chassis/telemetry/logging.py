@@ -10,6 +10,7 @@ from contextvars import ContextVar, Token
 
 import structlog
 
+from chassis.telemetry.masking import masked
 from chassis.telemetry.problems import count
 
 _BOUND: ContextVar[dict[str, object]] = ContextVar("log fields")
@@ -44,6 +45,10 @@ def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> struc
     return {**_BOUND.get({}), **fields}
 
 
+def _mask(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
+    return {name: value if name == "_record" else masked(value) for name, value in fields.items()}
+
+
 def _tell_listeners(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
     record: logging.LogRecord | None = fields.get("_record")
     for listener in listeners:
@@ -63,6 +68,7 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
         structlog.processors.TimeStamper(fmt="iso", utc=True, key="time"),
         lambda _, __, fields: {**fields, "service": service},
         structlog.processors.format_exc_info,
+        _mask,
         _tell_listeners,
     ]
     render = structlog.processors.JSONRenderer(default=str)

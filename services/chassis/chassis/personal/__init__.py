@@ -1,0 +1,17 @@
+"""Personal data: mark it once, and erase a user's in all services with one request."""
+
+from chassis.personal.api import erasure_router
+from chassis.personal.coordinator import ErasureCoordinator
+from chassis.personal.events import ErasureRequested, erasure_report
+from chassis.personal.marks import ERASED, personal
+from chassis.personal.participant import ErasureParticipant
+
+__all__ = [
+    "ERASED",
+    "ErasureCoordinator",
+    "ErasureParticipant",
+    "ErasureRequested",
+    "erasure_report",
+    "erasure_router",
+    "personal",
+]

@@ -1,0 +1,62 @@
+"""Finds out whether sagas have ended in all services (*termination detection*).
+
+Each service reports its unfinished work, and the events that it has sent and received, from one snapshot. The snapshots
+are taken at different times. But if no service had work, and no event was sent on one side of them and received on the
+other, then nothing was left that could continue a saga.
+"""
+
+from collections.abc import Iterator, Mapping
+from uuid import UUID
+
+from sqlalchemy import text
+
+from chassis.data import Transaction
+from chassis.data.ids import first_id
+from chassis.personal.events import ErasureRequested, Report
+
+# A service may have another table that is called `timers`.
+SERVICE = text("""
+    SELECT (SELECT min(applied_at) FROM applied_migrations), count(*) = 2 FROM pg_attribute
+    WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
+""")
+ACTIVITY = text("""
+    SELECT 'sent' AS kind, id, type AS name FROM outbox WHERE subject = ANY(CAST(:subjects AS uuid[])) AND id >= :since
+    UNION ALL SELECT 'received', id, source FROM inbox WHERE subject = ANY(CAST(:subjects AS uuid[])) AND id >= :since
+    UNION ALL SELECT 'unpublished', subject, type FROM (
+        SELECT * FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) OFFSET 0) AS own WHERE published_at IS NULL
+    UNION ALL SELECT 'parked', subject, type FROM parked WHERE subject = ANY(CAST(:ids AS uuid[]))
+    UNION ALL SELECT 'pending', subject, 'the effect ' || kind FROM effects
+        WHERE subject = ANY(CAST(:ids AS uuid[])) AND done_at IS NULL
+""")
+WITH_TIMERS = text(f"""{ACTIVITY.text}
+    UNION ALL SELECT 'pending', aggregate_id, 'the timer ' || kind FROM timers
+        WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
+""")  # noqa: S608  a constant
+
+
+async def read(transaction: Transaction, request: ErasureRequested, ids: list[UUID]) -> Report:
+    """`ids` are the request's subjects, and the ids of this service's aggregates that belong to them."""
+    [[created_at, has_timers]] = await transaction.access.fetch(SERVICE, {})
+    report = Report(joined=first_id(created_at))
+    parameters = {"subjects": request.subjects, "ids": ids, "since": request.since}
+    for kind, id_, name in await transaction.access.fetch(WITH_TIMERS if has_timers else ACTIVITY, parameters):
+        if kind == "sent":
+            report.sent[id_] = name
+        elif kind == "received":
+            report.received[id_] = name
+        else:
+            report.unfinished.append(f"{name} of {id_} is {kind}")
+    return report
+
+
+def unfinished(reports: Mapping[str, Report]) -> Iterator[str]:
+    """Why the sagas may not have ended, by the reports of all services."""
+    for service, report in sorted(reports.items()):
+        yield from (f"{service}: {each}" for each in report.unfinished)
+    for service, report in sorted(reports.items()):
+        for id_, type_ in (each for other in reports.values() for each in other.sent.items()):
+            if type_ in report.consumes and id_ >= report.joined and id_ not in report.received:
+                yield f"{service}: {type_} {id_} has not arrived"
+        for id_, source in report.received.items():
+            if source in reports and id_ not in reports[source].sent:
+                yield f"{source}: its report lacks the event {id_}"

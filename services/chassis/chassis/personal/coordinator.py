@@ -1,0 +1,186 @@
+"""Runs an erasure as an orchestrated saga, in batches of the user's subjects. It has no compensation.
+
+In each *round* the coordinator emits a request, and every service reports. Once a round shows that the batch's sagas
+have ended, the next one erases. The batch is done after a round in which they have ended and nobody has found anything.
+So an event that carries personal data past an erasing round only costs another one.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from functools import partial
+from itertools import islice
+from typing import Any
+from uuid import UUID
+
+from pydantic import BaseModel
+from sqlalchemy import ColumnElement, func, select, text
+
+from chassis.data import Database, Transaction
+from chassis.data.ids import first_id, uuid7
+from chassis.messaging import Consumer, emit
+from chassis.messaging.parked.parking import described
+from chassis.personal import activity
+from chassis.personal.events import ErasureReported, ErasureRequested, Report
+from chassis.personal.inventory import Columns, Inventory, aggregate_of, column_of
+from chassis.personal.participant import take_part
+from chassis.personal.rows import has_id
+from chassis.personal.table import StoredErasure
+from chassis.runtime import Loop, Looping, Shared, Stage
+from chassis.schema.tables import OUTBOX_RETENTION_DAYS
+from chassis.telemetry import get_logger
+
+BATCH = 25  # subjects; a participant erases them within the timeout of one handler
+POLL_SECONDS = 1.0
+PAUSE_SHARE = 0.2  # of the time that a batch has taken so far
+MIN_PAUSE, MAX_PAUSE = timedelta(seconds=1), timedelta(hours=1)
+WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox has all events of this time
+MAX_REASONS = 10
+
+# Few at a time, so that a backlog of erasures does not crowd the participants' other events out.
+NEXT = text("SELECT id, due_at <= now() AS due FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at LIMIT 10")
+
+
+class Batch(BaseModel):
+    """What the next round requests."""
+
+    subjects: list[UUID]
+    before: datetime  # when the batch began
+    fields: dict[str, Any]
+    erase: bool = False
+
+
+class ErasureCoordinator(Looping):
+    """Erases users in this service and in each whose `erasure_report` it consumes. A project has one coordinator.
+
+    Assign it to a variable in `handlers.py`, and pass it to `Service`. The aggregates that a column in `users` finds
+    are the user's sagas. The arguments are those of `ErasureParticipant`.
+
+    Raises `ValueError` if there are participants, and the contract does not publish `ErasureRequested`.
+    """
+
+    stage = Stage.SCHEDULE
+
+    def __init__(
+        self,
+        consumer: Consumer,
+        *,
+        users: Columns,
+        subjects: Columns = (),
+        also: Sequence[str] = (),
+        keep: Columns = (),
+        unfinished: Sequence[ColumnElement[bool]] = (),
+    ) -> None:
+        contract = consumer.contract
+        self._service = contract.service
+        self._sagas = [(model.id, column_of(each)) for each in users if (model := aggregate_of(each))]
+        others = [each for each in users if not aggregate_of(each)]
+        subjects = [*(id_ for id_, _ in self._sagas), *subjects]
+        self.inventory = Inventory(consumer, subjects, others, also, keep, unfinished)
+        self.participants: list[str] = []
+        for vhost, events in contract.consumes.items():
+            for event in (each for each in events if issubclass(each, ErasureReported)):
+                self.participants.append(contract.owner(vhost))
+                consumer.on(event)(partial(self._collect, contract.owner(vhost)))
+        if self.participants and ErasureRequested not in contract.publishes:
+            raise ValueError(f"{self._service} coordinates erasures: add ErasureRequested to CONTRACT.publishes")
+
+    def join(self, shared: Shared) -> None:
+        shared.put(self)
+        self.loops = [Loop("erasures", partial(self._run_due, shared.get(Database)), POLL_SECONDS)]
+
+    async def start(self, transaction: Transaction, user: str, *, requested_by: str) -> UUID:
+        """Request a user's erasure in this transaction, and return its id. It continues after any crash.
+
+        It covers the sagas that exist now. It is safe to erase a user again, or an unknown one.
+        """
+        erasure = StoredErasure(id=uuid7(), partition=0, user_id=user, requested_by=requested_by, waiting_for=[])
+        erasure.requested_at = erasure.due_at = transaction.now
+        erasure.reports = dict.fromkeys([self._service, *self.participants])
+        highest = [
+            await transaction.scalar(select(id_).where(has_id(owner, user)).order_by(id_.desc()).limit(1))
+            for id_, owner in self._sagas
+        ]
+        erasure.last_subject = max(filter(None, highest), default=None)
+        batch = await self._batch(transaction, erasure, UUID(int=0), self.inventory.fields({}))
+        erasure.batch = batch.model_dump(mode="json")
+        get_logger().info("an erasure is requested", subject=erasure.id, user=user)
+        return transaction.create(erasure).id
+
+    async def _batch(
+        self, transaction: Transaction, erasure: StoredErasure, after: UUID, fields: dict[str, Any]
+    ) -> Batch:
+        """The last one has no subjects."""
+        ids: set[UUID] = set()
+        for id_, owner in self._sagas if erasure.last_subject else ():
+            query = select(id_).where(has_id(owner, erasure.user_id), id_ > after, id_ <= erasure.last_subject)
+            ids.update(await transaction.scalars(query.order_by(id_).limit(BATCH)))
+        return Batch(subjects=sorted(ids)[:BATCH], before=transaction.now, fields=fields)
+
+    async def _run_due(self, database: Database) -> None:
+        for id_ in [row.id for row in await database.poll(NEXT, ages=bool) if row.due]:
+            try:
+                async with database.transaction("erasures") as transaction:
+                    if erasure := await _due(transaction, id_):
+                        await self._begin_round(transaction, erasure)
+            except Exception as error:  # noqa: BLE001  one erasure must not stop the others
+                await self._postpone(database, id_, error)
+
+    async def _postpone(self, database: Database, id_: UUID, error: Exception) -> None:
+        reason = described(error).partition("\n")[0]  # Postgres' details would quote the row
+        get_logger().error("a round of an erasure failed, and will be retried", subject=id_, error=reason)
+        async with database.transaction("erasures") as transaction:
+            if erasure := await _due(transaction, id_):
+                _wait(erasure, transaction.now, [f"{self._service}: {reason}"])
+
+    async def _begin_round(self, transaction: Transaction, erasure: StoredErasure) -> None:
+        erasure.round += 1
+        erasure.reports = dict.fromkeys([self._service, *self.participants])
+        erasure.due_at = transaction.now + MAX_PAUSE  # if a report never comes, as from a service that was removed
+        since = first_id(transaction.now - WINDOW)
+        request = ErasureRequested.of(erasure, user=erasure.user_id, since=since, **erasure.batch)
+        erasure.batch = {**erasure.batch, "erase": False}
+        report = await take_part(transaction, self.inventory, request)
+        if self.participants:
+            emit(transaction, erasure, request)
+        await self._note(transaction, erasure, self._service, report)
+
+    async def _collect(self, service: str, event: ErasureReported, transaction: Transaction) -> None:
+        erasure = await transaction.locked(StoredErasure, event.subject)
+        if erasure and erasure.round == event.round and erasure.reports.get(service, "not asked") is None:
+            await self._note(transaction, erasure, service, event.report)
+
+    async def _note(self, transaction: Transaction, erasure: StoredErasure, service: str, report: Report) -> None:
+        """Store a report. The last one of a round decides what follows."""
+        erasure.reports = {**erasure.reports, service: report.model_dump(mode="json")}
+        if None in erasure.reports.values():
+            return
+        reports = {name: Report.model_validate(each) for name, each in erasure.reports.items()}
+        if reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
+            _wait(erasure, transaction.now, reasons)
+            return
+        erasure.due_at = transaction.now
+        batch = Batch.model_validate(erasure.batch)
+        fields = {name: value for each in reports.values() for name, value in each.fields.items()} | batch.fields
+        if fields != batch.fields:  # a participant has marks of its own, which the others must learn first
+            batch.fields = fields
+        elif any(each.found for each in reports.values()):
+            batch.erase = True
+        elif batch.subjects:
+            erasure.waiting_for = []
+            batch = await self._batch(transaction, erasure, batch.subjects[-1], fields)
+        else:
+            erasure.due_at, erasure.completed_at, erasure.waiting_for = None, transaction.now, []
+        erasure.batch = batch.model_dump(mode="json")
+
+
+async def _due(transaction: Transaction, id_: UUID) -> StoredErasure | None:
+    """The locked erasure, unless another instance has it or was faster."""
+    query = select(StoredErasure).where(StoredErasure.id == id_, StoredErasure.due_at <= func.now())
+    erasure: StoredErasure | None = await transaction.scalar(query.with_for_update(skip_locked=True))
+    return erasure
+
+
+def _wait(erasure: StoredErasure, now: datetime, reasons: list[str]) -> None:
+    pause = (now - Batch.model_validate(erasure.batch).before) * PAUSE_SHARE
+    erasure.due_at, erasure.waiting_for = now + min(max(pause, MIN_PAUSE), MAX_PAUSE), reasons
+    erasure.batch = {**erasure.batch, "erase": False}

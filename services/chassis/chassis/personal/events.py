@@ -1,0 +1,50 @@
+"""The two events of an erasure's round: the coordinator's request, and each service's report."""
+
+from datetime import datetime
+from functools import cache
+from typing import Any
+from uuid import UUID
+
+from pydantic import BaseModel, Field, create_model
+
+from chassis.messaging import Event
+
+
+class ErasureRequested(Event, type="erasure.requested.v1"):
+    """Asks each participant to report on some of a user's personal data, and perhaps to erase it."""
+
+    round: int
+    user: str
+    subjects: list[UUID] = Field(description="a batch of the user's sagas; empty for the data that belongs to none")
+    fields: dict[str, Any] = Field(description="the replacement of each personal field, by its name")
+    erase: bool = Field(description="whether to erase, unless the service has unfinished work")
+    before: datetime = Field(description="responses that were stored later are left alone")
+    since: UUID = Field(description="the least id of the events to report")
+
+
+class Report(BaseModel):
+    """The state of a batch in one service, before it has erased anything in this round."""
+
+    found: int = Field(default=0, description="rows that have personal data")
+    unfinished: list[str] = Field(default=[], description="what the erasure must wait for")
+    sent: dict[UUID, str] = Field(default={}, description="the type of each emitted event")
+    received: dict[UUID, str] = Field(default={}, description="the source of each handled event")
+    consumes: list[str] = []
+    joined: UUID = Field(default=UUID(int=0), description="events with a lower id are older than the service")
+    fields: dict[str, Any] = Field(default={}, description="the personal fields that it knows")
+
+
+class ErasureReported(Event, type=""):
+    round: int
+    report: Report
+
+
+@cache
+def erasure_report(service: str) -> type[ErasureReported]:
+    """The event `<service>.erasure_reported.v1`. That participant publishes it, and the coordinator consumes it."""
+    return create_model(
+        f"{service.title().replace('_', '')}ErasureReported",
+        __base__=ErasureReported,
+        __doc__=f"What {service} has found in one round of an erasure.",
+        __cls_kwargs__={"type": f"{service}.erasure_reported.v1"},
+    )

@@ -1,0 +1,47 @@
+"""Marks a column as personal, and says what replaces its values."""
+
+from typing import Any
+
+from sqlalchemy import Column, Enum, String, UniqueConstraint
+
+ERASED = "[erased]"
+"""What an erased text reads, unless its mark names another replacement."""
+
+MARK = "chassis.personal"
+
+
+def personal(replacement: object = ...) -> dict[str, object]:
+    """Mark a column as personal data: `phone: Mapped[str] = mapped_column(info=personal())`.
+
+    The mark also covers the fields of that name in events and stored responses, and the columns of that name in the
+    services that read such a field. An erasure writes `replacement`. By default that is `ERASED` for text, and `NULL`
+    for a unique column and for other types. A value that is `NULL` stays so. A mark needs no migration.
+    """
+    return {MARK: replacement}
+
+
+def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
+    """`inherited` is that of the mark which an unmarked column follows. Raises `ValueError` if nothing fits."""
+    name = f"{column.table.name}.{column.name}"
+    if column.primary_key:
+        raise ValueError(f"{name} is personal and a primary key: give the table a key that identifies nobody")
+    value = column.info.get(MARK, ...)
+    if value is ...:
+        text = inherited if isinstance(inherited, str) else ERASED
+        value = text if _holds(column, text) and not _is_unique(column) else None
+    if value is None and not column.nullable:
+        advice = "" if _is_unique(column) else ", or mark it with personal(replacement)"
+        raise ValueError(f"{name} is personal, and has no value for an erased row: make it nullable{advice}")
+    return value
+
+
+def _holds(column: Column[Any], text: str) -> bool:
+    kind = column.type
+    is_text = isinstance(kind, String) and not isinstance(kind, Enum) and len(text) <= (kind.length or len(text))
+    return is_text and not column.foreign_keys
+
+
+def _is_unique(column: Column[Any]) -> bool:
+    constraints = [each.columns for each in column.table.constraints if isinstance(each, UniqueConstraint)]
+    indexes = [each.columns for each in column.table.indexes if each.unique]
+    return any(columns.contains_column(column) for columns in (*constraints, *indexes))

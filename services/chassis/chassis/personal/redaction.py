@@ -1,0 +1,49 @@
+"""Replaces personal values inside JSON and text."""
+
+import re
+from collections.abc import Iterable
+from typing import Any
+
+from chassis.personal.inventory import Fields
+from chassis.personal.marks import ERASED
+from chassis.telemetry.masking import ADDRESS
+
+
+class Redaction:
+    """`values` are those that the user's personal fields are known to have.
+
+    Only an address is recognized under any name and inside a text. Another value, such as the name "EUR", may equal
+    something that must stay. So does the user's id, even if it is an address.
+    """
+
+    def __init__(self, fields: Fields, values: Iterable[Any], user: str) -> None:
+        self._fields, self._user = fields, user
+        self._values = [each for each in values if each is not None and each not in fields.values()]
+        addresses = {each for each in self._values if isinstance(each, str) and ADDRESS.fullmatch(each)}
+        choices = "|".join(map(re.escape, sorted(addresses))) or "(?!)"
+        self._quoted = re.compile(rf"(?<![\w.+-])(?:{choices})(?![\w-]|\.\w)", re.IGNORECASE)
+
+    def event(self, data: dict[str, Any]) -> dict[str, Any]:
+        """The data of an event. Its own fields are personal by their names alone."""
+        own = {name: value for name, value in self._fields.items() if data.get(name) is not None}
+        return {**self.value(data), **own}
+
+    def value(self, value: Any) -> Any:
+        """A nested field is personal if its name and its value are."""
+        if isinstance(value, dict):
+            return {
+                name: self._fields[name] if name in self._fields and each in self._values else self.value(each)
+                for name, each in value.items()
+            }
+        if isinstance(value, list):
+            return [self.value(each) for each in value]
+        return self._quoted.sub(ERASED, value) if type(value) is str and value != self._user else value
+
+
+def redact_response(value: Any, fields: Fields) -> Any:
+    """Without any address, and without personal fields at any depth. Only a late retry reads it."""
+    if isinstance(value, dict):
+        return {name: fields[name] if name in fields else redact_response(each, fields) for name, each in value.items()}
+    if isinstance(value, list):
+        return [redact_response(each, fields) for each in value]
+    return ADDRESS.sub(ERASED, value) if isinstance(value, str) else value

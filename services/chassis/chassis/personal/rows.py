@@ -1,0 +1,104 @@
+"""A user's personal data in the service's own tables."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from pydantic_core import to_jsonable_python
+from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or_, select, tuple_, update
+
+from chassis.data import Transaction
+from chassis.personal.events import ErasureRequested
+from chassis.personal.inventory import Inventory, aggregate_of, column_of
+from chassis.personal.redaction import Redaction
+
+MAX_ROWS = 200  # of a table that is searched by user, in one round
+UNFINISHED = "chassis_unfinished"
+
+
+@dataclass(frozen=True)
+class Rows:
+    """Rows of one table. `ids` are theirs if they are aggregates."""
+
+    table: Table
+    replacements: Mapping[Column[Any], object]
+    rows: Sequence[RowMapping]
+    ids: list[UUID]
+
+    @property
+    def unfinished(self) -> list[str]:
+        keys = (" ".join(map(str, self._key(row))) for row in self.rows if row[UNFINISHED])
+        return [f"{self.table.name} {key} has not ended" for key in keys]
+
+    @property
+    def values(self) -> list[Any]:
+        """Those of the personal columns, as JSON."""
+        values = [row[column] for row in self.rows for column in self.replacements]
+        return [to_jsonable_python(each, serialize_unknown=True, bytes_mode="base64") for each in values]
+
+    async def redact(self, transaction: Transaction, redaction: Redaction, *, write: bool) -> int:
+        """Returns how many have personal data. Rows that need the same change share a statement."""
+        changed, keys = {}, defaultdict(list)
+        for row in self.rows:
+            if changes := self._changes(row, redaction):
+                changed[repr(changes)] = changes
+                keys[repr(changes)].append(self._key(row))
+        for name, changes in changed.items() if write else ():
+            values = {column: null() if value is None else value for column, value in changes.items()}
+            await transaction.execute(
+                update(self.table).where(tuple_(*self.table.primary_key).in_(keys[name])).values(values)
+            )
+        return sum(map(len, keys.values()))
+
+    def _changes(self, row: RowMapping, redaction: Redaction) -> dict[str, Any]:
+        changes = {}
+        for column in self.table.columns:
+            if (old := row[column]) is None or column.primary_key or column.computed is not None:
+                continue
+            new = self.replacements[column] if column in self.replacements else redaction.value(old)
+            if new is not old and new != old:
+                changes[column.key] = new
+        return changes
+
+    def _key(self, row: RowMapping) -> tuple[Any, ...]:
+        return tuple(row[column] for column in self.table.primary_key)
+
+
+async def read(transaction: Transaction, inventory: Inventory, request: ErasureRequested) -> list[Rows]:
+    """The rows of the request's subjects, or else of its user. They are locked if they are to be erased."""
+    replacements, found = inventory.replacements(request.fields), []
+    for attribute in inventory.subjects if request.subjects else inventory.users:
+        link = column_of(attribute)
+        table = link.table
+        own = {column: value for column, value in replacements.items() if column.table is table}
+        unfinished = or_(false(), *(each for each in inventory.unfinished if table in select(each).get_final_froms()))
+        query = select(table, unfinished.label(UNFINISHED)).order_by(*table.primary_key)
+        if request.subjects:
+            query = query.where(has_id(link, *request.subjects))
+        else:
+            left = or_(false(), *(_is_left(column, value) for column, value in own.items()))
+            query = query.where(has_id(link, request.user), left).limit(MAX_ROWS)
+        result = await transaction.execute(query.with_for_update(key_share=True) if request.erase else query)
+        rows = result.mappings().all()
+        found.append(Rows(table, own, rows, [row["id"] for row in rows] if aggregate_of(attribute) else []))
+    return found
+
+
+def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:
+    return column.in_([_stored(column, each) for each in ids])
+
+
+def _stored(column: Column[Any], id_: UUID | str) -> Any:
+    """An id as the column stores it: text, a UUID or a number. `None` if it can be no value of the column."""
+    try:
+        return column.type.python_type(str(id_))
+    except NotImplementedError:  # a custom type
+        return id_
+    except ValueError:
+        return None
+
+
+def _is_left(column: Column[Any], replacement: object) -> ColumnElement[bool]:
+    return column.is_not(None) if replacement is None else column != replacement
