@@ -20,7 +20,7 @@ ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
 VERBATIM = {".gif", ".html", ".png", ".svg"}  # browsers show these themselves
 UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"
 DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # for pages that mention many topics, and explain few
-MOVED = MANUAL / "your-own-service.md"  # it only forwards, for services that earlier releases generated
+MOVED = re.compile(r"# .+\n\nThis page is now \[[^]]+\]\((?P<page>[^)#]+)\.md(?P<anchor>[^)]*)\)")
 
 
 def on_config(config: MkDocsConfig) -> None:
@@ -43,7 +43,8 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     site = Files([file for file in files if file.src_dir != config.docs_dir])
     for name in ("questions.js", "theme.css"):
         site.append(File.generated(config, name, abs_src_path=str(Path(__file__).with_name(name))))
-    waiting, added = [HOME, *MANUAL.rglob("*.md")], {MOVED}
+    waiting = [HOME, *MANUAL.rglob("*.md")]
+    added: set[Path] = set()
     while waiting:
         path = waiting.pop()
         if path not in added:
@@ -58,6 +59,10 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
         return File.generated(config, _uri(path), abs_src_path=str(path))
     if path.suffix != ".md":
         text = f"{UNLISTED}# `{path.relative_to(ROOT)}`\n\n{_source(path)}\n"
+        return File.generated(config, _uri(path), content=text, inclusion=InclusionLevel.NOT_IN_NAV)
+    if moved := MOVED.match(path.read_text()):
+        redirect = f'<meta http-equiv="refresh" content="0; url={moved["page"]}.html{moved["anchor"]}">'
+        text = f"{UNLISTED}{moved.string}\n{redirect}\n"
         return File.generated(config, _uri(path), content=text, inclusion=InclusionLevel.NOT_IN_NAV)
 
     def to_site(link: re.Match[str]) -> str:

@@ -57,7 +57,7 @@ ELSEWHERE = (
     ),
     *("infra/generated.txt", "services/carrier", "services/NAME", "services/pager", "invariants.py", "faults.py"),
 )
-FORWARDING = CHECKOUT / "docs" / "your-own-service.md"  # services that earlier releases generated link to it
+MOVED = {page for page in PAGES if "\n\nThis page is now [" in page.read_text()}  # they keep old links working
 TUTORIAL = {"shipping"}  # the service that its reader makes
 
 
@@ -131,7 +131,7 @@ def test_links_lead_to_a_page_and_a_heading(page: Path) -> None:
 
 
 def test_every_page_is_two_clicks_from_the_readme() -> None:
-    near = linked(CHECKOUT / "README.md") | {FORWARDING}
+    near = linked(CHECKOUT / "README.md") | MOVED
     near |= {page for first in near for page in linked(first)}
     assert [page.name for page in PAGES if page.is_relative_to(CHECKOUT / "docs") and page not in near] == []
 

@@ -8,7 +8,7 @@ const node = { does: "A Postgres node. The synchronous standby has every commit 
 const SERVERS = {
   edge: { title: "The edge", does: "The reverse proxy and load balancer. It routes each request to a ready instance, and also serves this page.", board: "overview", page: "docs/reference/http-api.md" },
   broker: { title: "RabbitMQ", does: "The message broker. It keeps each event in its subscribers' queues until they have handled it.", board: "messaging", page: "docs/concepts/messaging.md" },
-  redis: { title: "Redis", does: "The cache, and the counters of the rate limits. No data is lost if it fails.", board: "data", page: "docs/concepts/cache.md" },
+  redis: { title: "Redis", does: "The cache, and the counters of the rate limits. No data is lost if it fails.", board: "data", page: "docs/concepts/consistency.md#redis-cache" },
 };
 
 function aboutService(name, { external, paths, simulators }) {
