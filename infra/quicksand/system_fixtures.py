@@ -23,7 +23,19 @@ async def system_host(database_address: str) -> "AsyncIterator[Host]":
 
 @pytest.fixture
 async def system(request: pytest.FixtureRequest, system_host: "Host") -> "AsyncIterator[System]":
-    """All services in this process, as after their first start, in virtual time. It needs no stack."""
+    """A `System`: all services in this process, in virtual time, with fresh databases. It needs no stack.
+
+    A failed test prints every step with its changes.
+
+    ```python
+    async def test_a_late_hold_is_released(system) -> None:
+        with system.paused("slot"):
+            await system.user("ann").post("/bookings", {"slot": "a"})
+            await system.advance(minutes=10)
+        await system.verify()
+        assert system.events[-1].type == "slot.released.v1"
+    ```
+    """
     from quicksand.system.system import started  # noqa: PLC0415  see above
 
     async with started(system_host) as system:

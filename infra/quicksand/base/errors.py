@@ -2,7 +2,7 @@
 
 
 class StackError(Exception):
-    """The stack cannot do what was asked. The message is for the person who asked; the command line exits with 1."""
+    """An operation on the stack has failed. A command prints the message without a traceback, and fails."""
 
 
 class DeclarationError(SystemExit):

@@ -35,7 +35,17 @@ JOINED = f"""
 """  # noqa: S608  a constant
 
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
-Node = dict[str, Connection]  # by service
+Node = dict[str, Connection]
+"""The argument of a service's check: a read-only asyncpg connection to each database, by service name.
+
+A check returns the violations, as ids or rows. The first line of its docstring is their heading in the report.
+
+```python
+async def check_bookings_end(databases: Node) -> list[asyncpg.Record]:
+    "A booking is still pending."
+    return await databases["booking"].fetch("SELECT id FROM bookings WHERE status = 'pending'")
+```
+"""
 
 # The table `parked`, with its `state`: retrying, waiting or dead. A database of version 1.1 lacks that column and
 # `failing_since`. There, Postgres finds these names in the outer query.

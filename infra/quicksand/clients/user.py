@@ -13,9 +13,10 @@ TIMEOUT_SECONDS = 60
 
 
 class User:
-    """Sends the token of `name`, and reads its own writes. The user "admin" has the scope `admin`.
+    """An HTTP client of a running stack. It sends its user's bearer token, and reads its own writes.
 
-    Each method returns the response's JSON. It raises `StackError` if there is no response, or its status is not 2xx.
+    Each method returns the response's JSON, or `None` for any other body. It raises `StackError` if there is no
+    response, or its status is not 2xx. The user "admin" has the scope `admin`.
     """
 
     def __init__(self, client: Client, name: str) -> None:
@@ -23,20 +24,25 @@ class User:
         self.name = name
 
     async def get(self, path: str) -> Any:
+        """Send a GET request."""
         return await self.request("GET", path)
 
     async def post(self, path: str, body: object = None) -> Any:
+        """Send a POST request with a JSON body and a new idempotency key."""
         return await self.request("POST", path, body)
 
     async def request(self, method: str, path: str, body: object = None) -> Any:
-        """Any method. A POST gets a new idempotency key."""
+        """Send a request with any method. Only a POST gets an idempotency key."""
         response = await self._send(method, path, body)
         if not 200 <= response.status < 300:
             raise StackError(f"{method} {path} has failed: {_described(response)}")
         return response.document
 
     async def until(self, path: str, /, **fields: object) -> Any:
-        """GET until the JSON object has these values, for at most a minute. A 404 means "not yet"."""
+        """Poll with GET until the JSON object has the values in `fields`, and return it.
+
+        Raises `StackError` after a minute, or for a status other than 200 and 404.
+        """
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while True:
             response = await self._send("GET", path)

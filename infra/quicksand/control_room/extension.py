@@ -22,7 +22,7 @@ PAGE = CHECKOUT / FOLDER / "page"  # project.js, project.css, and what they impo
 
 @dataclass(frozen=True, kw_only=True)
 class Extension:
-    """Every field is optional: docs/how-to/control-room.md#extensions."""
+    """A project's changes to the control room. Assign it to `EXTENSION`. Every field is an optional keyword."""
 
     client: type[Client] = ScriptClient  # starts a saga
     options: type[BaseModel] | None = None  # the form's further fields, for the client; drills use their defaults

@@ -6,7 +6,10 @@ from quicksand.base.services import SERVICES
 
 
 class Rule(NamedTuple):
-    """`broken` is said on top of the page when it does not hold."""
+    """The texts for one invariant: a `short` label, a `long` description, and the headline while it is `broken`.
+
+    A `main` invariant is always visible on the page.
+    """
 
     short: str
     long: str

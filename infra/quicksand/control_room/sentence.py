@@ -13,9 +13,9 @@ SUBJECTS = PROJECT.subjects
 
 
 class Sentence(NamedTuple):
-    """`bad` is what is broken, `rest` its consequence, or that all is well. `soft` is said in passing.
+    """A headline. `bad` says what is broken, `rest` its consequence or that all is well, and `soft` is a side note.
 
-    `degraded`: `bad` is no outage, since every component is up.
+    With `degraded`, the problem is no outage, because every component is up.
     """
 
     bad: str = ""
@@ -25,11 +25,14 @@ class Sentence(NamedTuple):
 
 
 class Sentences:
-    """A project's subclass may override the words below, `cuts` and `outages`."""
+    """Writes the control room's headline. A subclass says what an outage means for the project's users."""
 
     whole = "The stack"
+    """The name of the whole system, at the start of a sentence."""
     invitation = f"Start {PROJECT.a_subject}, and watch its events travel."
-    called: ClassVar[Mapping[str, str]] = {}  # simulators, by name
+    """The side note while the system is healthy and idle."""
+    called: ClassVar[Mapping[str, str]] = {}
+    """What a headline calls each simulator, by the simulator's name."""
 
     def say(self, seen: Seen, broken_rules: Sequence[str] = ()) -> Sentence:
         """What matters most to a client now. A violated invariant comes before everything."""
@@ -45,7 +48,7 @@ class Sentences:
         return next((found for part in parts for found in part(seen)), None) or self._calm(seen)
 
     def cuts(self, seen: Seen) -> Iterator[Sentence]:
-        """Network partitions. Both sides run, so only the drill's declaration tells them from other trouble."""
+        """Yield a headline for each network partition that the running drill declares."""
         cuts, pending = seen.fault.cuts if seen.fault else (), seen.flow.pending
         for name, other in cuts:
             if other == "broker":
@@ -59,7 +62,7 @@ class Sentences:
                 yield Sentence(f"{name.title()} cannot reach Postgres.", f"No accepted {PROJECT.subject} is lost.")
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:
-        """Of the broker, of whole services and of simulators; the most important first."""
+        """Yield a headline for each outage of the broker, a whole service or a simulator, the most important first."""
         flow = seen.flow
         if words := server(seen.broker):
             yield Sentence(f"RabbitMQ {words}.", waiting(flow.pending, "in Postgres"))

@@ -54,9 +54,10 @@ COUNTS = "SELECT (SELECT count(*) FROM outbox WHERE id >= $1) AS events, (SELECT
 
 
 class Subjects:
-    """A project's subclass may override `ends`, `describe`, `count`, `backlog`, `overdue` and `is_timed`.
+    """Reads the control room's list of sagas, and its totals. By default they come from the chassis' tables.
 
-    Reads raise `AwayError`.
+    A subclass queries with `await self.databases.ask(service, sql, *arguments)`, which raises `AwayError` if no
+    Postgres node responds.
     """
 
     def __init__(self, databases: Databases) -> None:
@@ -73,31 +74,31 @@ class Subjects:
         self._counts: dict[str, int] = {}
 
     def ends(self) -> Collection[str]:
-        """The event types that complete a saga. Without any, it is complete when nothing of it is pending."""
+        """Return the event types that complete a saga. Without any, a saga is complete when nothing is pending."""
         with suppress(StackError):  # starting a saga reports what is wrong with the script
             return script().ends
         return ()
 
     async def describe(self, subjects: Sequence[UUID]) -> dict[UUID, str]:
-        """A few words about each, for the list."""
+        """Return a short description of each subject, for the list."""
         return dict.fromkeys(subjects, "")
 
     async def count(self) -> dict[str, int]:
-        """The totals, for the page. The longer this takes, the less often it is called."""
+        """Return the page's totals by name. The longer this takes, the less often it is called."""
         rows = await self._of_all(COUNTS, least_id(time.time() - 60 * COUNTED_MINUTES))
         return {name: sum(row[name] for _, row in rows) for name in ("events", "parked")}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
-        """`Flow.pending` and `Flow.waiting`, given the rest of the flow."""
+        """Return the number of incomplete sagas, and the number with any work left, which the chart shows."""
         pending = self._lanes.delayed + sum(flow.calls.values())
         return pending, pending
 
     async def overdue(self) -> int:
-        """How many sagas have had an unhandled event or a pending effect for longer than `SLOW_SECONDS`."""
+        """Return the number of sagas with an overdue event or effect."""
         return len(self._lanes.overdue | {row["subject"] for _, row in await self._of_all(STALLED, SLOW_SECONDS)})
 
     def is_timed(self, subject: Subject) -> bool:
-        """Whether its duration is the system's latency. That of a saga which has waited for a person is not."""
+        """Whether this saga counts towards the displayed latency. Exclude those that have waited for a person."""
         return True
 
     def show(self, subject: UUID) -> None:

@@ -37,7 +37,10 @@ THREADS = ThreadPoolExecutor(MOST_AT_ONCE, "load script")
 
 
 class Client:
-    """Starts sagas at the edge, and records each exchange. Every new client history gets a new client."""
+    """Starts sagas for the control room. Each client history gets a new instance.
+
+    A subclass sends its requests with the aiohttp session `self.http`, and records them with `self.recorder`.
+    """
 
     def __init__(self, http: aiohttp.ClientSession, places: Places, recorder: Recorder) -> None:
         self.http = http
@@ -45,7 +48,7 @@ class Client:
         self.recorder = recorder
 
     async def prepare(self) -> None:
-        """Called before each `start`, one call at a time. Raises `StackError`."""
+        """Set up what a saga needs. It runs before each `start`, never concurrently, and may raise `StackError`."""
 
     async def start(self, options: Any) -> UUID | None:
         """Start a saga with the extension's `options`. Returns its subject, if known. Raises `StackError`."""

@@ -17,7 +17,7 @@ SKEW_SECONDS = 30.0  # an id that is further from its row's time comes from a wr
 
 @dataclass(frozen=True)
 class Bar:
-    """UNIX times. `end` is `None` while it lasts."""
+    """An interval in a `Step`, in Unix times. `end` is `None` while it lasts."""
 
     kind: Literal["commit", "outbox", "queue", "handler", "call"]
     start: float
@@ -26,7 +26,7 @@ class Bar:
 
 @dataclass(frozen=True)
 class Step:
-    """A row of the waterfall. `lane` is a service or a simulator."""
+    """A row in the waterfall chart of a saga's history. `lane` is the name of a service or a simulator."""
 
     lane: str
     name: str

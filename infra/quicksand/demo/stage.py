@@ -20,7 +20,17 @@ from quicksand.stack import Stack, StackError
 
 @dataclass(frozen=True)
 class Demo:
-    """A running stack. `stack` is `None` where faults cannot be injected, as in the tools' container."""
+    """The running stack, as `quicksand demo` passes it to the project's `play`.
+
+    The attribute `stack` is a `Stack`, or `None` where the demo cannot inject faults: on Swarm, on Kubernetes, and in
+    the tools' container.
+
+    ```python
+    async def play(demo: Demo) -> None:
+        booking = await demo.user("ann").post("/bookings", {"slot": "a"})
+        await demo.show(booking["id"])
+    ```
+    """
 
     addresses: Addresses
     tokens: Tokens
@@ -30,7 +40,7 @@ class Demo:
     stack: Stack | None
 
     def user(self, name: str = "demo") -> User:
-        """A user whose requests are in the client history that `verify` checks afterwards."""
+        """Return a `User`. Its requests go into the client history, which `verify` checks after the demo."""
         return User(Client(self.http, self.addresses.edge, self.tokens, recorder=self.recorder), name)
 
     async def show(self, subject: UUID | str) -> None:
@@ -39,7 +49,7 @@ class Demo:
 
     @contextmanager
     def frozen(self, service: str) -> Iterator[None]:
-        """All instances of the service are frozen inside the block. Raises `StackError` if `stack` is `None`."""
+        """Freeze all instances of a service for the block. Raises `StackError` if `stack` is `None`."""
         if self.stack is None:
             raise StackError(f"{service} cannot be frozen from here: leave that out if demo.stack is None")
         self.recorder.add(Fault(at=time.time(), name=f"{service} frozen"))

@@ -24,7 +24,11 @@ for name in [name for name in os.environ if name.startswith("PG")]:
 
 @pytest.fixture(scope="session")
 def stack() -> Iterator[NativeStack]:
-    """All servers and services, on the native runtime, once for the run. Its teardown verifies the invariants."""
+    """A running `Stack` with all servers and services, on the native runtime.
+
+    After the last test, `quicksand verify` must pass, and the stack is deleted with its data. `KEEP_STACK=1` leaves it
+    running for the next run. `TEST_STACK` sets its name.
+    """
 
     def up(stack: NativeStack, _: object) -> None:
         stack.prepare()
@@ -36,13 +40,25 @@ def stack() -> Iterator[NativeStack]:
 
 @pytest.fixture(scope="session")
 def tokens(stack: NativeStack) -> Tokens:
-    """Bearer tokens, signed with the stack's own key."""
+    """Issues bearer tokens for the fixture `stack`.
+
+    `tokens.of("ann", scope="admin")` returns a token, and `tokens.header("ann")` a dict with the `Authorization`
+    header.
+    """
     return Tokens.load(stack.name)
 
 
 @pytest.fixture
 async def user(stack: NativeStack, tokens: Tokens) -> AsyncIterator[User]:
-    """A user who sends requests to that stack's edge."""
+    """A `User` named "test", who sends requests to the edge of the fixture `stack`. Each times out after 15 s.
+
+    ```python
+    async def test_a_booking_waits_for_its_slot(stack, user) -> None:
+        with stack.frozen("slot"):
+            booking = await user.post("/bookings", {"slot": "a"})
+        await user.until(f"/bookings/{booking['id']}", status="confirmed")
+    ```
+    """
     async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=REQUEST_SECONDS)) as http:
         yield User(Client(http, stack.url("edge"), tokens), "test")
 

@@ -16,7 +16,7 @@ from quicksand.load.profiles import PROFILES
 
 
 class Scenario(NamedTuple):
-    """The conditions of a whole chaos run: the load profile whose options the script gets, and lasting faults."""
+    """The conditions for `chaos --scenario`: a load `profile` for the script's options, and permanent `faults`."""
 
     profile: str | None = None
     faults: Sequence[Fault] = ()

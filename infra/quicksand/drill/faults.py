@@ -35,43 +35,47 @@ class Declared(BaseModel):
 
 
 class Fault(Declared, ABC):
-    """A kind of fault. Its fields are those of `fault` in a drill's file, and tell it from the other kinds.
+    """The base of a kind of fault, as a pydantic model. List your subclasses in `KINDS`.
 
-    It is active for `seconds` at least. `str()` describes it in the output.
+    Its fields are the keys of `fault` in a drill's file, and must distinguish it from the other kinds. The fault is
+    active for at least `seconds`. Its `str()` describes it in the output.
     """
 
     seconds: float = 0.0
 
     @property
     def lasts(self) -> bool:
-        """Whether it is active until it is undone, unlike a kill."""
+        """Whether the fault stays active until it is undone, unlike a kill. The default is true."""
         return True
 
     @property
     def components(self) -> Sequence[str]:
-        """What it hits, as `Broken.targets` names it. The control room marks these on its map."""
+        """The affected components, for the control room's map: names, patterns like `slot*`, `leader` or `standby`."""
         return ()
 
     @property
     def cuts(self) -> Sequence[tuple[str, str]]:
-        """The pairs of components between which nothing passes."""
+        """The pairs of components that the fault separates by a network partition."""
         return ()
 
     def check(self, stack: Stack) -> None:
-        """Raises `StackError` if this stack cannot have it."""
+        """Raise `StackError` if the fault cannot be injected into this stack."""
 
     @abstractmethod
     def at_work(self, stack: Stack) -> AbstractAsyncContextManager[set[UUID] | None]:
-        """Inside, it is active. It is undone however the block ends. May give the subjects that it hits."""
+        """Return a context manager that injects the fault, and undoes it however the block ends.
+
+        It may yield the set of affected subjects.
+        """
 
     def pinned(self, stack: Stack) -> Self:
-        """The same fault with the names of the components that it would hit now: a Postgres node's role may change."""
+        """Return the fault with its roles resolved to component names, because a Postgres node's role may change."""
         return self
 
     async def repair(self, stack: Stack) -> None:
-        """Undo what a process has left that was killed at any point of `at_work`. Raises `StackError`.
+        """Undo the fault after its process was killed at any point of `at_work`. Raise `StackError` if that fails.
 
-        A fault that ends with its process, or by a deadline, needs none.
+        A fault that ends with its process, or by a deadline, needs no repair.
         """
 
 
@@ -246,7 +250,7 @@ def gateway(stack: Stack) -> str:
 
 
 def marked(stack: Stack, name: str, target: str) -> AbstractContextManager[bool]:
-    """Inside, the fault is a band on the dashboards."""
+    """Show the fault `name` on `target` as an annotation on the dashboards, for the duration of a `with` block."""
     return fault(gateway(stack), name, target)
 
 

@@ -21,9 +21,10 @@ RENEW_SECONDS, LOOK_SECONDS = 2.0, 0.1
 
 
 class Buggy(Fault):
-    """A service's event handlers have a bug: `chassis.service.bugs`.
+    """A fault: a service's event handlers have a bug. The service must run with `ENVIRONMENT=development`.
 
-    It hits events of the type `event`, or of any type: those of one subject in `one_in`, or with `single` of one.
+    The bug affects events of the type `event`, by default all. It hits one subject in `one_in`, or with `single`
+    exactly one subject.
     """
 
     service: str

@@ -148,9 +148,9 @@ class Misdated(Fault):
 
 
 class Locked(Fault):
-    """A forgotten transaction holds a lock in a service's database.
+    """A fault: an idle transaction holds a lock in a service's database.
 
-    `lock` takes it. A SELECT is repeated until there are rows to lock, for two minutes at most.
+    `lock` is the SQL that takes the lock. A SELECT is retried until it finds rows, for at most two minutes.
     """
 
     service: str

@@ -26,16 +26,16 @@ PATIENCE_SECONDS = 180.0  # measured until then, so that a failure says how long
 
 
 class Sample(NamedTuple):
-    """One saga: the UNIX time at which it began, and whether it completed within `USUAL_SECONDS`."""
+    """One sampled saga: the Unix time at which it `began`, and whether it completed within 5 s."""
 
     began: float
     good: bool
 
 
 class Recovery:
-    """Samples sagas beside a load whose client history is in `told`. `plan` is that load's, if it has one.
+    """Measures a drill's recovery time: until the first of three sagas in a row that each complete within 5 s.
 
-    Its samples are the load script's probes. A project's subclass may override `starts`, `sample` and `completed`.
+    By default it samples the load script's probes. To follow sagas differently, assign a subclass to `RECOVERY`.
     """
 
     pause_seconds = 1.0  # between two samples; each probe adds to the load
@@ -57,12 +57,15 @@ class Recovery:
         return any(re.fullmatch(route, f"{request.method} {request.path}") for route in routes)
 
     async def sample(self, newest: Sequence[Request]) -> Sample | None:
-        """Follow one saga. `newest` are the requests that have started one since the last call, at least one."""
+        """Follow one saga, and return its `Sample`, or `None` to skip it.
+
+        `newest` has the requests that have started a saga since the last call, and is never empty.
+        """
         began = time.time()
         return Sample(began, await self._probe.once(USUAL_SECONDS))
 
     async def completed(self, begun: float, over: float) -> Sequence[bool]:
-        """For each healthy saga that began between these UNIX times: whether it completed in time."""
+        """Return whether each healthy saga that began between these Unix times has completed in time."""
         return [sample.good for sample in self._samples if begun <= sample.began < over]
 
     @asynccontextmanager

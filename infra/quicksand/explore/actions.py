@@ -41,12 +41,20 @@ def action(
     retried: bool = True,
     **choices: Sequence[Any],
 ) -> Callable[[Function], Action]:
-    """Declare an `async def name(system, ..)` that the search may call at any time.
+    """Declare the decorated async function as a client's action, which the search may call at any time.
 
-    Each of `choices` lists the literal values of one parameter, the simplest first. An action `after` another one
-    continues that one's saga, and gets its result as the second argument. `when` gets the same positional arguments,
-    and says whether the action is possible now. Unless `retried` is false, its last request may be sent again.
+    The function takes the `System`, and one parameter for each of `choices`. Those list literal values, the simplest
+    first. An action `after` another one continues that one's saga, and gets its result as the second argument.
+
+    `when` takes the same positional arguments, and returns whether the action is possible now. Unless `retried` is
+    false, the search may resend the action's last command. A rejected request is no violation; a failed `assert` is.
     Raises `TypeError` if the declaration does not fit the function.
+
+    ```python
+    @action(slot=["a", "b"])
+    async def book(system: System, slot: str) -> Any:
+        return await system.user("ann").post("/bookings", {"slot": slot})
+    ```
     """
 
     def declare(function: Function) -> Action:

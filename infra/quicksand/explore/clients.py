@@ -15,7 +15,7 @@ from quicksand.system.requests import Request
 
 
 class Act:
-    """A client does the action of this name in a saga, such as `#1`."""
+    """A step: a client performs the named action with these `values`. `saga` is a label, such as `"#1"`."""
 
     def __init__(self, action: str, saga: str, /, **values: Any) -> None:
         self.action, self.saga, self.values = action, saga, values
@@ -27,7 +27,7 @@ class Act:
 
 @dataclass(frozen=True)
 class Resend:
-    """The last request of an action is sent again, with the same idempotency key."""
+    """A step: a client retries the last command of an action, with the same idempotency key."""
 
     action: str
     saga: str

@@ -8,7 +8,7 @@ from quicksand.system import System
 
 
 async def explore(system: System, *, histories: int = 50, seed: int = 0) -> None:
-    """Play so many histories, from this seed on. Raises `AssertionError` with the shrunk story of one that fails.
+    """Search `histories` random schedules, from `seed` on. Raises `AssertionError` with a shrunk failing history.
 
     Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
     """
@@ -21,7 +21,10 @@ async def explore(system: System, *, histories: int = 50, seed: int = 0) -> None
 
 
 async def replay(system: System, *steps: AnyStep) -> None:
-    """Run those of the steps that are possible, and let all sagas end. Raises `AssertionError` at a violation."""
+    """Run these steps, skipping impossible ones, and let all sagas end. Raises `AssertionError` at a violation.
+
+    `quicksand explore` prints such a call as the regression test for each failure.
+    """
     __tracebackhide__ = True
     history = await play(system, actions.load(), lambda *_: steps)
     if history.violation:

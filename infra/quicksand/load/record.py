@@ -45,7 +45,7 @@ class Second(NamedTuple):
 
 
 class Saga(NamedTuple):
-    """`placed` counts from the run's start; `seconds` from then until its end, if it has ended."""
+    """One measured saga. It began `placed` seconds into the run, and took `seconds`: `None` while it is pending."""
 
     placed: float
     seconds: float | None
@@ -54,7 +54,7 @@ class Saga(NamedTuple):
 
     @property
     def outcome(self) -> str:
-        """`confirmed`, `cancelled (expired)` and so on."""
+        """The status with its reason, as in `cancelled (expired)`."""
         return f"{self.status} ({self.reason})" if self.reason else self.status
 
 

@@ -94,7 +94,7 @@ def progress(
 
 
 class Sagas(Reading):
-    """Those that the plan's requests start after this was made. A project may replace it: see `of_project`."""
+    """Measures a load test's sagas from the databases. A subclass `Sagas` in the module `measuring` replaces it."""
 
     def __init__(self, stack: Stack, plan: Plan) -> None:
         super().__init__(stack)
@@ -102,9 +102,9 @@ class Sagas(Reading):
         self._since = datetime.fromtimestamp(time.time() - CLOCKS_SECONDS, UTC)
 
     async def drained(self, seconds: float) -> float | None:
-        """Wait until all have settled. Returns when the last one did (UNIX time; 0 if there is none).
+        """Wait until all of the run's sagas have settled. Returns the Unix time at which the last one did.
 
-        `None` if that takes longer than so many seconds.
+        Returns 0 if there is no saga, and `None` after a timeout of `seconds`.
         """
         deadline, latest = time.monotonic() + seconds, 0.0
         async for batch in self._started():
@@ -120,7 +120,7 @@ class Sagas(Reading):
         return latest
 
     async def rows(self, started: float) -> AsyncIterator[Saga]:
-        """Each as it is now. `started` is the run's start in UNIX time."""
+        """Yield the current state of each `Saga`. `started` is the run's start in Unix time."""
         async for batch in self._started():
             for began, ended, _, outcome in (await self._progress(batch)).values():
                 yield Saga(began - started, None if ended is None else max(0.0, ended - began), outcome, "")

@@ -30,7 +30,10 @@ class Call(NamedTuple):
 
 
 class Response(NamedTuple):
-    """`status` is 0 if no complete response came. `json` is the parsed body, or `None`."""
+    """The result of a virtual user's request.
+
+    `status` is 0 if no complete response arrived. `json` is the parsed body, or `None`. `seconds` is the latency.
+    """
 
     status: int
     json: Any
@@ -55,11 +58,21 @@ class Transport(Protocol):
 
 
 class Session:
-    """One virtual user, from its arrival until it leaves.
+    """One virtual user of a load test. It times each request, and records it in the client history.
 
-    A route is a template, under which the request is counted: `get("/bookings/{id}", id=booking["id"])`. No method
-    raises for a failed request. Latency counts from when a request was due: at arrival, after a `wait`, or at the
-    previous response. Requests carry the token of `name`, and the consistency token of the user's last write.
+    A route is a template, which keyword arguments fill, and under which the request is counted. Each request returns a
+    `Response`, and never raises for a failure. Latency counts from when a request was due: at arrival, after a `wait`,
+    or at the previous response. Requests carry a bearer token, and the consistency token of the last write.
+
+    The attribute `name` is the token's subject, and `number` is the user's number in this run. `random` is a generator,
+    seeded by `--seed` and that number. `plan.simulators` has the URL of each reachable simulator, by name.
+
+    ```python
+    def visit(user: Session) -> None:
+        response = user.command("/bookings", {"slot": f"slot-{user.id}"})
+        if response.ok:
+            user.poll("/bookings/{id}", lambda booking: booking["status"] != "pending", id=response.json["id"])
+    ```
     """
 
     def __init__(self, transport: Transport, plan: Plan, number: int, due: float | None = None) -> None:
@@ -75,12 +88,12 @@ class Session:
 
     @property
     def id(self) -> UUID:
-        """Unique among all runs, unlike what `random` draws: for names that no earlier run may have used."""
+        """The user's id. It is unique across runs, whereas `random` repeats its values with the same seed."""
         return uuid5(NAMESPACE_OID, f"{self.plan.run}/{self.number}")
 
     @property
     def data(self) -> Any:
-        """What the script's `set_up` returned, after a round trip through JSON."""
+        """The result of the load script's `set_up`, after a round trip through JSON."""
         return self.plan.data
 
     @property
@@ -89,12 +102,15 @@ class Session:
         return self.plan.options
 
     def get(self, route: str, /, **parameters: object) -> Response:
+        """Send a GET request."""
         return self.request("GET", route, **parameters)
 
     def post(self, route: str, body: object = None, /, **parameters: object) -> Response:
+        """Send a POST request with a JSON body. It has an idempotency key only if it is the script's `START`."""
         return self.request("POST", route, body, **parameters)
 
     def put(self, route: str, body: object = None, /, **parameters: object) -> Response:
+        """Send a PUT request with a JSON body."""
         return self.request("PUT", route, body, **parameters)
 
     def command(self, route: str, body: object = None, /, **parameters: object) -> Response:
@@ -102,11 +118,11 @@ class Session:
         return self._send("POST", route, body, parameters, idempotent=True)
 
     def request(self, method: str, route: str, body: object = None, /, **parameters: object) -> Response:
-        """Any method. The body is sent as JSON."""
+        """Send a request with any method, and a JSON body."""
         return self._send(method, route, body, parameters, idempotent=False)
 
     def wait(self, seconds: float) -> None:
-        """Think time. The next request is due after it, even if the generator wakes up later."""
+        """Pause for a think time. The next request is due after it, even if the generator wakes up later."""
         self._due = self._transport.now() + seconds
         self._transport.sleep(seconds)
 

@@ -61,7 +61,7 @@ class Extra(Protocol):
 
 
 class Stack(Protocol):
-    """One stack, found by its name."""
+    """Controls one stack, on any runtime. A component is a server or an instance, as `quicksand status` names it."""
 
     runtime: ClassVar[str]
     name: str
@@ -122,20 +122,20 @@ class Stack(Protocol):
         return ACTIONS
 
     def kill(self, component: str) -> None:
-        """SIGKILL it with everything it started, at one instant. It is started again."""
+        """Kill a component and its child processes with SIGKILL. It is then restarted."""
 
     def lose(self, component: str) -> None:
         """SIGKILL it likewise, if it runs; it stays away until `start`."""
 
     def freeze(self, component: str) -> None:
-        """Stop it in its tracks: connections stay open and nobody answers."""
+        """Suspend a component until `resume`. Its connections stay open, but it does not respond."""
 
     def resume(self, component: str) -> None:
-        """Let a frozen component go on."""
+        """Resume a frozen component."""
 
     @contextmanager
     def frozen(self, *services: str) -> Iterator[None]:
-        """All instances of these services are frozen inside the block."""
+        """Freeze all instances of these services for the block."""
         instances = [instance for service in services for instance in self.instances(service)]
         try:
             for instance in instances:
@@ -146,17 +146,17 @@ class Stack(Protocol):
                 self.resume(instance)
 
     def stop(self, component: str) -> None:
-        """Stop it gracefully; it stays away until `start`."""
+        """Stop a component gracefully. It stays down until `start`."""
 
     def start(self, component: str) -> None:
-        """Start it and wait until it serves."""
+        """Start a component, and wait until it is ready."""
 
     def launch(self, component: str) -> None:
         """Start it, without waiting for that where the runtime can."""
         self.start(component)
 
     def restart(self, component: str) -> None:
-        """Stop it gracefully, start it, and wait until it serves."""
+        """Stop a component gracefully, start it, and wait until it is ready."""
         self.stop(component)
         self.start(component)
 
@@ -213,7 +213,7 @@ class Stack(Protocol):
         return [one.name for one in self.components()]
 
     def instances(self, service: str) -> list[str]:
-        """The names of the service's instances: slot, slot-2, ..."""
+        """Return the names of a service's instances, such as `slot` and `slot-2`."""
 
     @property
     def settings(self) -> Settings:
@@ -230,7 +230,7 @@ class Stack(Protocol):
         return {name: f"{HOST}:{port}" for name, port in self.published.items()}
 
     def url(self, component: str) -> str:
-        """Where a component answers HTTP; `rabbitmq` by its management API."""
+        """Return a component's HTTP base URL. For `rabbitmq`, that is its management API."""
         return f"http://{self.places['rabbitmq-management' if component == 'rabbitmq' else component]}"
 
     @property

@@ -6,7 +6,7 @@ from quicksand.base.errors import StackError
 
 
 class ViolationError(AssertionError):
-    """An invariant does not hold. `invariant` is the same for all of its violations, and `details` name this one."""
+    """An invariant is violated. `invariant` describes the rule, and `details` list what violates it."""
 
     def __init__(self, invariant: str, details: Iterable[str] = ()) -> None:
         self.invariant, self.details = invariant, list(details)
@@ -14,7 +14,7 @@ class ViolationError(AssertionError):
 
 
 class ResponseError(StackError):
-    """A response's status is not 2xx."""
+    """A request to the in-process system has failed: its `status` is not 2xx."""
 
     def __init__(self, message: str, status: int) -> None:
         super().__init__(message)

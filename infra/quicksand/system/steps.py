@@ -51,7 +51,10 @@ class Step(ABC):
 
 @dataclass(frozen=True)
 class Deliver(Step):
-    """The service handles an event, or a batch of them that are separated by commas."""
+    """A step: a service handles an event, or a batch whose labels are joined by `", "`.
+
+    `fault` is `"crash before commit"` or `"crash after commit"`.
+    """
 
     service: str
     events: str
@@ -75,7 +78,7 @@ class Deliver(Step):
 
 @dataclass(frozen=True)
 class Redeliver(Step):
-    """An event that the service has handled arrives again."""
+    """A step: a service receives a duplicate of an event that it has handled."""
 
     service: str
     event: str
@@ -92,7 +95,7 @@ class Redeliver(Step):
 
 @dataclass(frozen=True)
 class Retry(Step):
-    """The service retries events whose handler has raised."""
+    """A step: a service retries the events whose handler has raised."""
 
     service: str
 
@@ -108,9 +111,10 @@ class Retry(Step):
 
 @dataclass(frozen=True)
 class Call(Step):
-    """The service performs an effect, and writes the outcome. After its deadline, the effect is given up instead.
+    """A step: a service performs an effect, and writes the outcome. After its deadline, the effect is given up.
 
-    A fault of the network hits the `nth` of the performer's calls to clients.
+    `fault` is `"request lost"`, `"request delayed"`, `"response lost"`, `"response delayed"` or
+    `"crash before commit"`. The first three hit the `nth` of the performer's calls to clients.
     """
 
     service: str
@@ -150,7 +154,7 @@ class Call(Step):
 
 @dataclass(frozen=True)
 class GiveUp(Step):
-    """An effect's deadline passes before its next attempt."""
+    """A step: an effect's deadline passes before its next attempt."""
 
     service: str
     effect: str
@@ -165,7 +169,7 @@ class GiveUp(Step):
 
 @dataclass(frozen=True)
 class LateResponse(Step):
-    """The service gets the response of a call with the fault "response delayed"."""
+    """A step: a service receives the response of a `Call` with the fault `"response delayed"`."""
 
     service: str
     effect: str
@@ -182,7 +186,7 @@ class LateResponse(Step):
 
 @dataclass(frozen=True)
 class LateRequest(Step):
-    """The fake gets the request of a call with the fault "request delayed"."""
+    """A step: the fake receives the request of a `Call` with the fault `"request delayed"`."""
 
     service: str
     effect: str
@@ -199,7 +203,10 @@ class LateRequest(Step):
 
 @dataclass(frozen=True)
 class Fire(Step):
-    """A timer fires, together with all others of its service that are due then."""
+    """A step: a timer or cron job fires, with all others of its service that are then due.
+
+    `fault` may be `"crash before commit"`.
+    """
 
     service: str
     timer: str
@@ -223,7 +230,10 @@ class Fire(Step):
 
 @dataclass(frozen=True)
 class Run(Step):
-    """A periodic job runs, at the earliest `at` seconds after the history's start."""
+    """A step: an `Every` job runs, at the earliest `at` seconds after the history's start.
+
+    `fault` may be `"crash before commit"`.
+    """
 
     service: str
     job: str
@@ -251,7 +261,7 @@ class Run(Step):
 
 @dataclass(frozen=True)
 class Wait(Step):
-    """Nothing happens until so many seconds after the history's start."""
+    """A step: the clock moves to `until` seconds after the history's start, while no service works."""
 
     until: int = 0
 

@@ -28,9 +28,13 @@ T = TypeVar("T")
 
 
 class System:
-    """All services of the project. Nothing happens in them but for requests, `settle` and `advance`."""
+    """All services of the project in one process, as the fixture `system` and every action get them.
+
+    Nothing runs in the background: only requests, `settle`, `advance` and `verify` make progress.
+    """
 
     webhook_secret = SECRET
+    """The signing secret that the services accept for webhooks."""
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -38,24 +42,28 @@ class System:
 
     @property
     def now(self) -> datetime:
+        """The virtual time."""
         return self.world.clock.now
 
     @property
     def events(self) -> list[Envelope]:
-        """All events so far, in the order of their commits."""
+        """The `Envelope` of every event so far, in the order of their commits."""
         return list(self.world.broker.published)
 
     @property
     def story(self) -> str:
-        """Every step so far, with what it has changed."""
+        """A text that lists every step so far, with its changes."""
         return "\n".join(story.steps(condensed(self.world.journal)))
 
     def user(self, name: str, scope: str = "") -> "User":
-        """A client with a token of this subject. The user "admin" has the scope `admin`."""
+        """Return a `User` whose bearer token has this name and scope. The default scope of "admin" is `admin`."""
         return User(self, name, self.world.host.secrets.token(name, scope or ("admin" if name == "admin" else "")))
 
     async def webhook(self, path: str, body: object, headers: Mapping[str, str] | None = None) -> Any:
-        """POST a webhook. Without `headers` it is signed by Standard Webhooks. Raises as a user's request does."""
+        """POST a webhook, and return the response's JSON. Raises `ResponseError` unless the status is 2xx.
+
+        Without `headers`, it is signed by Standard Webhooks with `webhook_secret`.
+        """
         content = _content(body)
         signed = sign(SECRET, str(uuid7()), self.now.timestamp(), content) if headers is None else headers
         return await self.send(
@@ -68,7 +76,7 @@ class System:
         return document
 
     def publish(self, event: Event) -> None:
-        """Publish an event for its owner, such as an external service. Raises `StackError` if none consumes it."""
+        """Publish an event on behalf of an external service. Raises `StackError` if no service consumes it."""
         contracts = (instance.contract for instance in self.world.instances.values())
         owners = [each.owner(each.homes[event.type]) for each in contracts if event.type in each.homes]
         if not owners:
@@ -89,18 +97,18 @@ class System:
         names.saga = saga
 
     async def settle(self) -> None:
-        """Deliver, call and fire all that is due, until nothing is. A backoff needs `advance`."""
+        """Run all events, effects and timers that are due, until none is left. A retry's backoff needs `advance`."""
         await settling.settle(self.world)
 
     async def advance(self, *, days: float = 0, hours: float = 0, minutes: float = 0, seconds: float = 0) -> None:
-        """Let so much time pass, and settle whenever something becomes due. Raises `ValueError` if it is negative."""
+        """Advance the virtual time, and settle whenever work becomes due. Raises `ValueError` for a negative time."""
         if (span := timedelta(days=days, hours=hours, minutes=minutes, seconds=seconds)) < timedelta():
             raise ValueError("time cannot go back: give `advance` a positive duration")
         await settling.advance(self.world, span)
 
     @contextmanager
     def paused(self, service: str) -> Iterator[None]:
-        """Inside, the service does nothing. Its events wait in their queues."""
+        """Pause a service for the block. Its events wait in their queues, and a request to it raises `StackError`."""
         self.world.paused.append(self._known(service))
         try:
             yield
@@ -108,19 +116,19 @@ class System:
             self.world.paused.remove(service)
 
     def use(self, fake: T) -> T:
-        """Send a client's calls to this object of a subclass, from now on. Raises `StackError` if it fits no client."""
+        """Install and return a fake: an instance of a client's subclass. Raises `StackError` if it fits no client."""
         self.world.host.fakes.add(fake)
         return fake
 
     def fake(self, kind: type[T]) -> T:
-        """The fake of this class. Raises `StackError` if there is none."""
+        """Return the installed fake of this class. Raises `StackError` if there is none."""
         found: T | None = self.world.host.fakes.find(kind)
         if found is None:
             raise StackError(f"there is no fake {kind.__name__}: define it in a fakes.py, or give one to `system.use`")
         return found
 
     async def fetch(self, service: str, sql: str, *arguments: object) -> list[asyncpg.Record]:
-        """Run one statement in the service's database. Its parameters are `$1`, `$2` and so on."""
+        """Run one SQL statement in a service's database, and return its rows. Parameters are `$1`, `$2` and so on."""
         storage = self.world.instances[self._known(service)].storage
         await storage.set_time(self.now)
         rows = await storage.connection.fetch(sql, *arguments)
@@ -129,7 +137,10 @@ class System:
         return rows
 
     async def verify(self) -> None:
-        """Settle, then check the generic invariants and `services/*/checks`. Raises `ViolationError`."""
+        """Settle, then check the invariants. Raises `ViolationError` for the first one that is violated.
+
+        No route may have failed, no event may be parked, no work may keep failing, and `services/*/checks` must pass.
+        """
         await self.settle()
         invariants.check_safety(self.world)
         invariants.check_progress(self.world)
@@ -143,22 +154,27 @@ class System:
 
 @dataclass(frozen=True)
 class User:
-    """Each method returns the response's JSON, and raises `ResponseError` if its status is not 2xx."""
+    """An HTTP client of the in-process system, from `System.user`.
+
+    Each method returns the response's JSON, or else its text. It raises `ResponseError` unless the status is 2xx.
+    """
 
     system: System
     name: str
     token: str
 
     async def get(self, path: str) -> Any:
+        """Send a GET request."""
         return await self.request("GET", path)
 
     async def post(self, path: str, body: object = None) -> Any:
+        """Send a POST request with a JSON body and a new idempotency key."""
         return await self.request("POST", path, body)
 
     async def request(
         self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None
     ) -> Any:
-        """Any method. The request has a new idempotency key, unless `headers` has one. `bytes` are sent as they are."""
+        """Send a request with any method, and a new idempotency key unless `headers` has one. `bytes` are sent raw."""
         sent = {
             "authorization": f"Bearer {self.token}",
             "content-type": "application/json",

@@ -27,7 +27,10 @@ class Event(NamedTuple):
 
 
 class Events(NamedTuple):
-    """The events of a slice of subjects, by service."""
+    """The events of a range of subjects. `subjects` is its first and last UUID, for SQL's `BETWEEN $1 AND $2`.
+
+    `published` and `received` have the rows of each service's outbox and inbox, with `id`, `type` and `subject`.
+    """
 
     subjects: Slice
     published: dict[str, list[Event]]

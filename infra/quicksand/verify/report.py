@@ -13,7 +13,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Wording:
-    """How an invariant is printed: what it guarantees, and a label for each count whose key is not clear by itself."""
+    """The printed form of a `Result`: `guarantee` replaces its name, and `labels` replace the keys of its counts."""
 
     guarantee: str
     labels: Mapping[str, str] = field(default_factory=dict)
@@ -21,10 +21,11 @@ class Wording:
 
 @dataclass
 class Result:
-    """One invariant. `counts` is what was looked at; `asked` is false where there was nothing to check it with.
+    """The result of one invariant. Results with the same `number` are added up.
 
-    `findings`: what is wrong, in words, and everybody it concerns. `loud`: nothing that was promised is broken, and yet
-    somebody should look. `wording` replaces `name` and the keys of `counts` in `lines`, but not in `document`.
+    `counts` says how much was checked, and `remark` is printed after them. `findings` lists the violators under each
+    message. Set `asked` to false if the invariant could not be checked, and `loud` for a warning that is no violation.
+    `wording` changes the printed report, but not its JSON.
     """
 
     number: int
@@ -37,18 +38,18 @@ class Result:
     wording: Wording | None = None
 
     def blame(self, words: str, names: Iterable[object]) -> int:
-        """Add what is wrong with these, if there are any. Returns how many they are."""
+        """Record each of `names` as a violation with the message `words`. Returns their number, which may be 0."""
         if named := sorted(map(str, names)):
             self.findings[words] += named
         return len(named)
 
     def blame_each(self, found: Iterable[tuple[str, str]]) -> None:
-        """Add what is wrong, in words, each with the one whom it concerns."""
+        """Record violations, given as pairs of a message and a violator's name."""
         for words, name in sorted(set(found)):
             self.findings[words].append(name)
 
     def judge(self, each: Iterable[T], faults: Callable[[T], Iterable[str]], shown: Callable[[T], str]) -> None:
-        """Add what is wrong with each of these."""
+        """Check the items in `each`: `faults(item)` yields a message per violation, and `shown(item)` is its name."""
         self.blame_each((words, shown(one)) for one in each for words in faults(one))
 
     def include(self, part: "Result") -> None:
@@ -65,6 +66,7 @@ class Result:
 
     @property
     def ok(self) -> bool:
+        """Whether no violation has been recorded."""
         return not self.findings
 
     @property
@@ -95,9 +97,10 @@ class Result:
 
 @dataclass(frozen=True)
 class Report:
-    """All of it. `results[0]` is the rest that the others were checked at. `closed` says why the system is down now.
+    """The results of one run of `verify`, which took `seconds`. The first result is that of quiescence.
 
-    `unseen` has a sentence for each thing that could not be looked at. `outage` is printed before `closed`.
+    `closed` says why the system is unavailable, if it is, and is printed after `outage`. `unseen` has a message for
+    each thing that could not be checked.
     """
 
     results: list[Result]
@@ -108,6 +111,7 @@ class Report:
 
     @property
     def ok(self) -> bool:
+        """Whether no invariant is violated."""
         return all(result.ok for result in self.results)
 
     @property
@@ -138,4 +142,5 @@ class Report:
         return {"ok": self.ok, "closed": self.closed, "seconds": seconds, "invariants": invariants, **unseen}
 
     def of(self, number: int) -> Result:
+        """Return the result of the invariant with this number, which must exist."""
         return next(result for result in self.results if result.number == number)

@@ -39,7 +39,12 @@ PARKED = "SELECT id, type, subject, reason FROM parked"
 
 @dataclass
 class Snapshot:
-    """Every query on `databases` sees the same moment. Dictionaries are by service."""
+    """The argument of the project's `check`: a repeatable-read snapshot of each service's database.
+
+    `databases` has the connections, and `parked` the parked events, both by service. `now` is the snapshot's time.
+    `history` is the client history, if one was `recorded`. `explained` has the ids of `--explained`, and `bounds` the
+    limits `max_unasked` and `max_gap_seconds`. `addresses.simulators` has the simulators' URLs.
+    """
 
     databases: Node
     addresses: Addresses
@@ -60,22 +65,23 @@ class Snapshot:
         return self._low is None
 
     def is_explained(self, row: asyncpg.Record) -> bool:
-        """Whether its `id` or its `subject` is explained."""
+        """Whether the row's `id` or `subject` was given with `--explained`."""
         return str(row["id"]) in self.explained or str(row["subject"]) in self.explained
 
     @cached_property
     def excused(self) -> frozenset[str]:
-        """What is explained, and the subjects of explained parked events: their sagas are unfinished everywhere."""
+        """The explained ids, and the subjects of explained parked events, whose sagas cannot have ended."""
         parked = chain.from_iterable(self.parked.values())
         return frozenset({*self.explained, *(str(row["subject"]) for row in parked if self.is_explained(row))})
 
     async def slices(
         self, end: Callable[[UUID], Awaitable[UUID]] | None = None, rows: int | None = None
     ) -> AsyncIterator[Events]:
-        """The slices that have not been read yet; at least one in all.
+        """Yield `Events` for consecutive ranges of subjects, to check any amount of data in bounded memory.
 
-        A slice has about `rows` rows of an outbox or an inbox at most. `end` may end it sooner: it gets the slice's
-        first subject, and returns its last one. During the loop, queries use an index wherever there is one.
+        The ranges cover all UUIDs, and each is yielded only once. A range has up to about `rows` rows of an outbox or
+        an inbox, by default 10,000. `end` may shorten it: it takes the range's first subject, and returns its last one.
+        During the loop, queries use an index wherever there is one.
         """
         await self._set(BY_INDEX)
         while (low := self._low) is not None:

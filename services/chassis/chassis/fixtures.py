@@ -1,7 +1,7 @@
-"""A pytest plugin with the fixtures for a service's own tests. They need a PostgreSQL, and nothing else.
+"""The pytest fixtures for a service's unit tests. They need only Postgres.
 
-`TEST_DATABASE_URL` is its address. The plugin needs pytest-asyncio in the mode `auto`, with `session` as the scope of
-its loops.
+Use them with `chassis.testing`. The plugin needs pytest-asyncio in the mode `auto`, with `session` as the scope of its
+loops. A project of `quicksand init` is configured like that.
 """
 
 import os
@@ -25,7 +25,12 @@ def pytest_configure() -> None:
 
 @pytest.fixture(scope="session")
 def database_address() -> str:
-    """The address of a PostgreSQL in which the tests may create databases."""
+    """The URL of the Postgres server in which the tests create their databases.
+
+    It is `TEST_DATABASE_URL`, as in `postgresql://user:password@host:port`, whose user must be allowed to create
+    databases. Without that variable, `quicksand.dev.fixtures` starts a temporary server. Without either, the test
+    fails.
+    """
     address = os.environ.get("TEST_DATABASE_URL")
     if address is None:
         pytest.fail(
@@ -38,7 +43,19 @@ def database_address() -> str:
 
 @pytest.fixture(scope="session")
 def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]":
-    """Creates an empty database with the tables of the service of this name. The caller closes it."""
+    """An async function that creates a `Database` with the migrations of the named service. The caller closes it.
+
+    The database is named `test_NAME`. An earlier one of that name is dropped, including that of the fixture `database`.
+
+    ```python
+    async def test_there_are_no_bookings_at_first(database_of) -> None:
+        database = await database_of("booking")
+        try:
+            assert not await database.fetch(text("SELECT id FROM bookings"))
+        finally:
+            await database.close()
+    ```
+    """
     from chassis.testing.databases import create  # noqa: PLC0415  pytest loads this plugin where no service is, too
 
     return partial(create, database_address)
@@ -48,7 +65,17 @@ def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]"
 async def database(
     request: pytest.FixtureRequest, database_of: "Callable[[str], Awaitable[Database]]"
 ) -> "AsyncIterator[Database]":
-    """An empty database with the tables of the service in whose folder the test is: <service>/tests/test_x.py."""
+    """A newly migrated `Database` of the service in whose folder `tests` the test file is.
+
+    The tests of one file share it, so they see each other's commits. Use it for code that opens its own transactions,
+    such as an `Every` job.
+
+    ```python
+    async def test_purge_leaves_no_expired_booking(database: Database) -> None:
+        await purge(database)
+        assert not await database.fetch(text("SELECT id FROM bookings WHERE status = 'expired'"))
+    ```
+    """
     tests = next((folder for folder in request.path.parents if folder.name == "tests"), None)
     assert tests is not None, f"{request.path} is not in the folder 'tests' of a service: use the fixture database_of"
     database = await database_of(tests.parent.name)
@@ -65,14 +92,21 @@ async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
 
 @pytest.fixture
 async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
-    """A transaction in this database. It is rolled back after the test."""
+    """A `Transaction` on the fixture `database`. It is rolled back after the test.
+
+    ```python
+    async def test_a_booking_needs_a_token(transaction: Transaction) -> None:
+        response = await call(transaction, router, "POST", "/bookings", json={"slot": "a"})
+        assert response.status == 401
+    ```
+    """
     async with _rolled_back(database) as transaction:
         yield transaction
 
 
 @pytest.fixture
 async def session(database: "Database") -> "AsyncIterator[Transaction]":
-    """The name of `transaction` in the tests of released services."""
+    """Deprecated: use the fixture `transaction`."""
     from chassis.compat.names import deprecated  # noqa: PLC0415  as above
 
     deprecated("the fixture `session`", "`transaction`")

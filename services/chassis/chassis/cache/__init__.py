@@ -1,4 +1,8 @@
-"""Cache-aside in Redis. Without Redis, reads are slower but correct."""
+"""Cache-aside in Redis. Without Redis, reads are slower but correct.
+
+Declare `CachedRows`, add the part `Cache`, read with `cached()`, and call `invalidate()` for each change. See
+docs/concepts/cache.md.
+"""
 
 from chassis.cache.cache import CachedRows, CacheReader, Row
 from chassis.cache.part import Cache, cached, invalidate

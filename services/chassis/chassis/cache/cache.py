@@ -28,7 +28,7 @@ from chassis.telemetry import get_logger
 
 @dataclass(frozen=True)
 class Row:
-    """A cached row: its version, which every change increases, and the response body."""
+    """A cached row: its `version`, which every change must increase, and the response `body`."""
 
     version: int
     body: bytes
@@ -36,7 +36,11 @@ class Row:
 
 @dataclass(frozen=True)
 class CachedRows:
-    """A kind of cached rows. `load` reads a row by its key, `keys` lists all keys."""
+    """Declares a cache: its `name`, and how its rows are read from the database.
+
+    `load(query, key)` returns one `Row`, or `None` if the key does not exist. `keys(query)` lists all existing keys.
+    They fill a Bloom filter, so that most requests for unknown keys need no query.
+    """
 
     name: str
     load: Callable[[Query, str], Awaitable[Row | None]]
@@ -53,7 +57,7 @@ class Found:
 
 
 class CacheReader:
-    """Reads rows of one kind through Redis."""
+    """Reads the rows of one cache. An endpoint gets its reader from `cached()`."""
 
     def __init__(self, cached: CachedRows, redis: Redis, reads: Reads) -> None:
         self.name = cached.name
@@ -66,7 +70,11 @@ class CacheReader:
         self._filling: asyncio.Task[None] | None = None
 
     async def read(self, reading: Reading, key: str) -> bytes | None:
-        """The body of the row with this key, or `None` if there is no such row."""
+        """Return the body of the row with this key, or `None` if there is no such row.
+
+        `reading` is the endpoint's `CurrentReading`. The result is never older than the request's consistency token.
+        After a miss, or while Redis is down, the row is read from the database.
+        """
         found = await self._find(key, reading.need)
         reading.served_by = found.served_by
         return found.body

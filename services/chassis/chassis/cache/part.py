@@ -56,7 +56,11 @@ class Invalidated:
 
 
 async def invalidate(session: Transaction, cache: str, key: str, version: int) -> None:
-    """Invalidate older versions of a row after the commit. The transaction must hold the row's lock."""
+    """Invalidate a row's cache entry after the commit, even if the process crashes in between.
+
+    Call it whenever a row is created, changed or deleted, while the transaction holds the row's lock. `cache` is the
+    name of its `CachedRows`, and `version` is the row's new version.
+    """
     await session.execute(NOTE, {"cache": cache, "key": key, "version": version})
     session.state(Invalidated).any = True
 
@@ -115,7 +119,13 @@ class Readers(dict[str, CacheReader]):
 
 
 class Cache(Looping):
-    """Caches rows in Redis. Endpoints read them with `cached(ROWS)`. Code that changes a row calls `invalidate`."""
+    """The part that caches `rows` in Redis, and invalidates their entries after each commit that has changed them.
+
+    ```python
+    SLOTS = CachedRows("slots", load=load_slot, keys=list_slot_names)
+    cache = Cache(Redis(settings.redis), SLOTS)
+    ```
+    """
 
     def __init__(self, redis: Redis, *rows: CachedRows) -> None:
         self._redis = redis
@@ -134,7 +144,16 @@ class Cache(Looping):
 
 
 def cached(rows: CachedRows) -> Any:
-    """A FastAPI dependency: the `CacheReader` of these rows."""
+    """Return a FastAPI dependency that provides the `CacheReader` of `rows`.
+
+    ```python
+    @router.get("/{name}")
+    async def get_slot(name: str, reading: CurrentReading, slots: Annotated[CacheReader, cached(SLOTS)]) -> Response:
+        if (body := await slots.read(reading, name)) is None:
+            raise ProblemError(404, f"there is no slot {name}")
+        return Response(body, media_type="application/json")
+    ```
+    """
 
     async def find(request: Request) -> CacheReader:
         return shared_of(request).get(Readers)[rows.name]

@@ -27,7 +27,7 @@ T = TypeVar("T")
 
 
 class RedisSettings(TlsSettings):
-    """The address of Redis and the credentials."""
+    """The address, credentials and timeout for Redis: the variables `QS_REDIS_*`."""
 
     variables: ClassVar[Variables] = Variables.of("redis")
 
@@ -96,7 +96,7 @@ class _TlsConnection(Connection):
 
 
 class Redis:
-    """A client with a circuit breaker. Each call ends within `timeout_seconds`."""
+    """A Redis client with a circuit breaker. Each call ends within the settings' `timeout_seconds`."""
 
     def __init__(self, settings: RedisSettings) -> None:
         self.prefix = settings.user
@@ -119,7 +119,10 @@ class Redis:
         )
 
     async def call(self, command: Callable[["Client"], Awaitable[T]]) -> T:
-        """Run a command and return its result. Raises `RedisAwayError`, at the deadline at the latest."""
+        """Await `command(client)` with redis-py's client, and return its result.
+
+        Raises `RedisAwayError`, an `OSError`, if Redis is unreachable, times out, or responds with an error.
+        """
         try:
             return await self.guard.call(lambda: command(self._client))
         except (RefusedError, TimeoutError, OSError, RedisError) as error:
@@ -141,6 +144,7 @@ class Redis:
         return await self.call(lambda client: _run(client, script, [*keys, *args], len(keys)))
 
     async def close(self) -> None:
+        """Close all connections. `Cache` and `RateLimit` do this when the service stops."""
         await self._client.aclose(close_connection_pool=True)
 
 

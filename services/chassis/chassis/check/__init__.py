@@ -1,7 +1,8 @@
-"""`python -m chassis check SERVICE`: tries what a service needs of its servers, with its own settings and rights.
+"""Preflight checks of a service's servers, with the service's own settings and privileges.
 
-It changes no data. What it prints is a shell script: findings are comments, and the commands make what is missing.
-A service that needs more has a module `needs` with `async def check(settings) -> list[Finding]`.
+`python -m chassis check SERVICE` runs them, and changes no data. It prints a shell script: findings are comments, and
+the commands create what is missing. To add checks, give the service a module `needs` with
+`async def check(settings) -> list[Finding]`. See docs/how-to/external-servers.md.
 """
 
 from chassis.check.findings import Finding

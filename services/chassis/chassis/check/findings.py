@@ -11,7 +11,7 @@ ANSWER_SECONDS = 10.0  # for one server
 
 @dataclass(frozen=True)
 class Finding:
-    """One sentence about a server. `repair` is a shell command that makes what is missing, and may be repeated."""
+    """The result of one check. `sentence` is its message, and `repair` an idempotent shell command that fixes it."""
 
     ok: bool
     sentence: str

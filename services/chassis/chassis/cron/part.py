@@ -15,9 +15,18 @@ WorkT = TypeVar("WorkT", bound=Work)
 
 
 class Cron(TimerPart):
-    """Jobs that run once for each due time, on one of the service's instances. Times are the database's.
+    """The part that runs scheduled jobs. Each due time is handled once, by one of the service's instances.
 
-    `timezone` is an IANA name. An instance runs the jobs of one `Cron` one at a time.
+    `timezone` is an IANA name, and the clock is the database's. An instance runs the jobs of one `Cron` one at a time.
+    The service needs the table `timers`, and does not start without it.
+
+    ```python
+    cron = Cron(timezone="Europe/Berlin")
+
+    @cron.job("purge", "30 3 * * *")
+    async def purge(due: datetime, transaction: Transaction) -> None:
+        await transaction.execute(delete(Booking).where(Booking.created_at < due - timedelta(days=365)))
+    ```
     """
 
     def __init__(self, *, timezone: str = "UTC") -> None:
@@ -28,13 +37,14 @@ class Cron(TimerPart):
     def job(
         self, name: str, schedule: str, *, missed: Missed = "latest", timeout_seconds: float = 30.0
     ) -> Callable[[WorkT], WorkT]:
-        """Register the decorated function. It takes the due time, in the time zone, and a `Transaction`.
+        """Register the decorated function as a job. `schedule` is a cron expression.
 
-        If it returns `True`, there is more to do: it is called again for the same time, in a new transaction. If it
-        raises, or exceeds `timeout_seconds`, it is rolled back and retried. Of several times that are due, as after
-        downtime, it runs the `"latest"`, or `"all"` in sequence.
+        The function takes the due time, in the part's time zone, and a `Transaction`. If it returns `True`, there is
+        more to do: it is called again for the same time, in a new transaction. If it raises, or exceeds
+        `timeout_seconds`, it is rolled back and retried.
 
-        Raises `ValueError` for a wrong argument or time zone, or if the name is taken.
+        If several times are due, as after downtime, `missed` selects the `"latest"` one, or `"all"` in order. Raises
+        `ValueError` for an invalid argument or time zone, or if the name is taken.
         """
         if missed not in get_args(Missed):
             raise ValueError(f"the job '{name}' has missed={missed!r}: choose 'latest' or 'all'")

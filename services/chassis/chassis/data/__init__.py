@@ -1,9 +1,13 @@
-"""A service's own database: transactions, aggregates, state machines as tables, connections that follow a failover.
+"""A service's database: transactions, aggregates, state machines and periodic jobs.
 
-writing      `changes` < `transaction`; batches in `isolation`, group commit in `group`; the rows in `orm`
-reading      `query`; the choice of a node in `reading` and `consistency`
-connecting   `database`, `connect`, `watch`, `cluster`; the statements in `driver`
+Handlers and routes receive a `Query` to read, `Changes` to write aggregates, or a `Transaction` to run SQL as well.
+Other code, such as an `Every` job, opens them with `Database`. Models derive from `Base`, `Aggregate` or
+`StateMachine`. See docs/how-to/services.md.
 """
+
+# writing      `changes` < `transaction`; batches in `isolation`, group commit in `group`; the rows in `orm`
+# reading      `query`; the choice of a node in `reading` and `consistency`
+# connecting   `database`, `connect`, `watch`, `cluster`; the statements in `driver`
 
 from typing import TYPE_CHECKING
 

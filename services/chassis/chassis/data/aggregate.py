@@ -10,7 +10,7 @@ from chassis.data.orm import registries
 
 
 class Base(DeclarativeBase):
-    """The declarative base of all tables. Times are stored with a time zone.
+    """SQLAlchemy's declarative base for all models. A `datetime` column is stored with its time zone.
 
     Each service has its own `metadata` and `registry`, so two services may have tables and models of the same name.
     """
@@ -32,7 +32,12 @@ Base.type_annotation_map = registries.DEFAULT.type_annotation_map
 
 
 class Aggregate(Base):
-    """A row that events are about. `partition` never changes. `version` counts the events that the row has emitted."""
+    """The base of a model whose rows emit events, request effects or have timers.
+
+    `partition` selects the queue of the row's events, and never changes: see `Partitions.choose`. `version` counts the
+    events that the row has emitted. A row that was read without a lock is written with optimistic locking: after a
+    concurrent change, its handler or route is retried.
+    """
 
     __abstract__ = True
 
@@ -42,7 +47,7 @@ class Aggregate(Base):
 
     @property
     def subject(self) -> UUID:
-        """The subject of its events and effects: its own id, unless it belongs to another aggregate."""
+        """The subject of the row's events and effects: its `id`. Override it in a row that belongs to another one."""
         return self.id
 
 

@@ -28,9 +28,10 @@ StateT = TypeVar("StateT")
 
 @dataclass(frozen=True)
 class Cause:
-    """The cause of a transaction. Its events and effects get the same correlation id.
+    """The origin of a transaction. All events and effects of the transaction inherit its `correlation_id`.
 
-    `event_id` is the event that caused it, or `None` for a request or a timer. `partition` is that event's partition.
+    `event_id` is the id of the causing event, or `None` for a request or a timer. `partition` is that event's
+    partition.
     """
 
     correlation_id: UUID
@@ -39,7 +40,7 @@ class Cause:
 
     @classmethod
     def new(cls, correlation_id: UUID | None = None) -> "Cause":
-        """The cause for a request or a timer, with a new correlation id unless one is given."""
+        """Return the cause for a request or a timer, with a new correlation id unless one is given."""
         return cls(correlation_id or uuid7())
 
 
@@ -49,13 +50,26 @@ Listener = Callable[["Changes"], None]
 
 
 class Changes(FormerChanges):
-    """Rows that are created or locked, events, effects, and other work just before the commit.
+    """The unit of work of one handler or command: its rows, events, effects and timers.
 
-    `state`, `defer` and `check` are for set-wise work: the handlers of one batch share them.
+    The chassis commits them atomically after the handler returns, and discards them if it raises. A handler may run
+    more than once before that commit, so it must change nothing outside the database. To run SQL, take a `Transaction`.
+
+    The attribute `cause` is the `Cause` of these changes. `state`, `defer` and `check` are for set-based work: the
+    handlers of one batch share them.
+
+    ```python
+    @consumer.on(SlotHeld)
+    async def confirm(event: SlotHeld, changes: Changes) -> None:
+        booking = await changes.locked_or_draft(Booking, event.subject)
+        if booking.apply(event, changes):
+            emit(changes, booking, BookingConfirmed.of(booking))
+    ```
     """
 
     closed = False
-    is_replay = False  # whether a rebuild repeats the handler; its events, effects and timers are then not written
+    is_replay = False
+    """Whether a backfill's rebuild is repeating the handler. Its events, effects and timers are then discarded."""
     needs_own_transaction = False  # whether `NeedsOwnTransactionError` was raised, which the command may have caught
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
@@ -90,34 +104,41 @@ class Changes(FormerChanges):
         return True
 
     def state(self, kind: type[StateT]) -> StateT:
-        """The instance of a class that belongs to these changes. The first call creates it, without arguments."""
+        """Return this unit of work's instance of the class `kind`. The first call creates it, without arguments."""
         found: StateT | None = self._state.get(kind)
         if found is None:
             found = self._state[kind] = kind()
         return found
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """Read rows by primary key, without locks. Returns those that exist, by key."""
+        """Read rows by primary key, without locks. Returns read-only rows by key, and omits keys without a row."""
         raise self.unconnected()
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
-        """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock."""
+        """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock."""
         raise self.unconnected()
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
-        """The row with all changes so far, locked until the commit, or `None`."""
+        """Lock the row with this id until the commit, and return it. Returns `None` if it does not exist.
+
+        The row includes the transaction's changes so far. Assignments to its attributes are written with the commit.
+        """
         row = self._buffer.objects.get((model, id_))
         if not isinstance(row, model):
             raise self.unconnected()
         return row
 
     async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
-        """The locked row, or a draft with these fields. Only `create` or its first transition saves a draft."""
+        """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
+
+        The draft has the partition of the causing event. Only `create`, or its first transition by
+        `StateMachine.apply`, saves it.
+        """
         row = await self.locked(model, id_)
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
 
     def create(self, row: AggregateT) -> AggregateT:
-        """Add a new aggregate, as `session.add` does."""
+        """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it."""
         self._require_open()
         if not (self._buffer.accepts(row) or self._buffer.has(row)):
             raise self.unconnected()
@@ -133,9 +154,10 @@ class Changes(FormerChanges):
         return self._buffer.has(row)
 
     def defer(self, hook: Callable[[Self], Awaitable[Write | None]]) -> None:
-        """Call `hook` with these changes once before the commit, inside the transaction.
+        """Await `hook(changes)` before the commit, inside the transaction. A hook that is deferred twice runs once.
 
-        The writes that hooks return are sent in one round trip, together with new aggregates.
+        A hook may return a `Write`. All of those are sent in one round trip, together with new aggregates. Do not call
+        `defer` inside a savepoint: if that is rolled back, the transaction raises `RuntimeError`.
         """
         self._add_hook()
         self._deferred[hook] = None
@@ -160,10 +182,11 @@ class Changes(FormerChanges):
             self._undo.append(partial(self._validations.pop, validate, None))
 
     def check(self, rule: Rule) -> None:
-        """Let `rule(transaction, changes)` decide just before the writes what can be committed.
+        """Register a rule that can reject these changes just before they are written.
 
-        It is called once for all commands that share the transaction and have asked for it. `changes` are theirs, in
-        order of arrival. It returns the errors of those that are refused.
+        `await rule(transaction, changes)` runs once for all commands that share the transaction and have registered it.
+        Its second argument lists their `Changes` in order of arrival. It returns a mapping from each rejected `Changes`
+        to the exception that its command raises.
         """
         self._add_hook()
         self._rules[rule] = None

@@ -41,7 +41,12 @@ POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "r
 
 
 class Database:
-    """A service's own database. HTTP has its own pool, so that a burst of requests does not block other work."""
+    """A service's database, with connection pools that follow a failover.
+
+    An `Every` job receives it as its argument, and a `Part` gets it from `Shared`. There are three pools, so that a
+    burst of requests cannot block other work: `"primary"` for background work, `"api"` for HTTP requests on the
+    primary, and `"replica"`, which falls back to the primary.
+    """
 
     retry_seconds = 30.0  # how long requests and migrations are repeated: longer than a failover takes
     systemic_seconds = 3.0  # how long requests are repeated on a full or read-only server; the edge waits 10 s
@@ -70,10 +75,20 @@ class Database:
         return token_of(self.cluster.identifier, session.position)
 
     def transaction(self, boundary: str, cause: Cause | None = None) -> AbstractAsyncContextManager[Transaction]:
-        """A transaction on the primary. It is committed at the end of the block, or rolled back by an exception.
+        """Open a `Transaction` on the primary. The end of the block commits it, and an exception rolls it back.
 
-        `boundary` names the code that owns it, as in the crash points: consumer, effects, sweeper, maintenance,
-        parking.
+        `boundary` is any short name for the calling code. It only names the crash point `NAME.before_commit`. Without a
+        `cause`, the transaction gets a new correlation id.
+
+        The block is not retried: `Every` retries a failed job, and other code can use `Database.retrying`. Raises
+        SQLAlchemy's errors, or `ConnectError`. If the connection is lost during the commit, its result is unknown.
+
+        ```python
+        async with database.transaction("sweeper") as transaction:
+            booking = await transaction.locked(Booking, booking_id)
+            if booking and booking.apply(TimedOut(), transaction):
+                emit(transaction, booking, BookingExpired.of(booking))
+        ```
         """
         return self._begin(Transaction, "primary", boundary, cause)
 
@@ -99,10 +114,14 @@ class Database:
     async def fetch(
         self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, pool: Pool = "primary"
     ) -> Sequence[Row[*tuple[Any, ...]]]:
-        """Run one statement of columns as a transaction of its own, in one round trip. Returns its rows.
+        """Run one statement in autocommit mode, in one round trip, and return its rows.
 
-        It needs a third of the CPU of `query`, if the statement is a constant. It may write only if no harm is done
-        when its COMMIT is cancelled (`Transaction`).
+        The statement selects columns, not models. If it is a module's constant, this needs less CPU than
+        `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a failover.
+
+        ```python
+        rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
+        ```
         """
         if compiled(statement) is None:
             access: Access = SessionAccess(AsyncSession(self._queries[pool], **SESSION_OPTIONS))
@@ -116,19 +135,25 @@ class Database:
     async def poll(
         self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, ages: Ages | None = None
     ) -> Rows:
-        """As `fetch`, for a read that is repeated. While nobody writes, it returns the previous rows.
+        """Like `fetch`, for a repeated read: while nothing writes to the database, it returns the previous rows.
 
-        They are as current as those of `fetch`, if they depend only on the content of tables. If the clock can change
-        a result, such as an age, `ages(rows)` must be true for it. Then the statement runs again at the next call.
+        The rows are as current as those of `fetch` if they depend only on the content of tables. If the clock can
+        change a result, such as an age, `ages(rows)` must return true for it. The next call then runs the statement.
         """
         return await self._polls.rows(statement, parameters or {}, ages)
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:
-        """Read from this pool's node. On the replica, the data may be old.
+        """Open a `Query` for the block. With the pool `"primary"` it reads current data; `"replica"` may be stale.
 
-        Each statement is a transaction of its own, which saves the round trips for BEGIN and COMMIT. So a single
-        statement may also write here, if no harm is done when its COMMIT is cancelled (`Transaction`).
+        Each statement runs in autocommit mode, so two statements may see different data. Nothing is retried. Raises the
+        errors of SQLAlchemy and asyncpg, or `ConnectError`. Write with `Database.transaction`, which protects its
+        commit from cancellation.
+
+        ```python
+        async with database.query("replica") as query:
+            pending = await query.scalar(select(func.count()).where(Booking.status == "pending"))
+        ```
         """
         query = Query(AsyncSession(self._queries[pool], close_resets_only=False, **SESSION_OPTIONS))
         try:
@@ -141,10 +166,18 @@ class Database:
             await query.release()
 
     def retrying(self, systemic_seconds: float = math.inf) -> AsyncRetrying:
-        """Retries for the transaction of somebody who waits, for `retry_seconds`. A full pool is not waited for.
+        """Return a tenacity loop that retries a transaction after transient errors, for up to 30 s.
 
-        A lock timeout, and a transient error that is systemic too, such as a full disk, are repeated only within
-        `systemic_seconds`: unlike a failover, they do not end by themselves.
+        A failover, a deadlock and a lost connection are transient; an exhausted pool is not. Errors that need an
+        operator, such as a lock timeout or a full disk, are retried only for `systemic_seconds`. The last error is
+        raised. The block must be idempotent, because a commit may succeed although its connection is lost.
+
+        ```python
+        async for attempt in database.retrying():
+            with attempt:
+                async with database.transaction("cleanup") as transaction:
+                    await transaction.execute(delete(Booking).where(Booking.status == "expired"))
+        ```
         """
         until = time.monotonic() + systemic_seconds
 
@@ -165,10 +198,10 @@ class Database:
         return True
 
     async def close(self) -> None:
-        """Wait until all running COMMITs have ended, then close the pools.
+        """Wait for all running commits, then close the pools. `Service` does this when it stops.
 
-        The event loop cancels remaining tasks when it ends, and a COMMIT that waits for its standby must not be
-        cancelled. That wait has no time limit: if the process is killed meanwhile, nothing is cancelled.
+        The wait has no timeout: the event loop cancels remaining tasks when it ends, and a commit that waits for its
+        standby must not be cancelled.
         """
         while self._commits:
             await asyncio.wait(self._commits)

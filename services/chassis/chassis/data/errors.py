@@ -63,7 +63,10 @@ ROW_POLICY = "ExecWithCheckOptions"  # the server's function that refuses a sing
 
 
 class ParkError(Exception):
-    """An event contradicts the aggregate's state. It is parked for manual handling: a retry does not help."""
+    """Raise it in a handler if no retry can help. The event is parked (dead-lettered) for an operator.
+
+    The handler's changes are rolled back. Later events of the same subject wait behind the parked one.
+    """
 
 
 class NeedsOwnTransactionError(Exception):
@@ -81,9 +84,9 @@ class ClosedError(RuntimeError):
 
 
 class DomainError(Exception):
-    """The domain refuses a command. The message tells the caller why.
+    """A business rule rejects a command. The transaction is rolled back, and the response is a problem document.
 
-    The HTTP response is a problem document with this `status`. `members` are added to the document.
+    `detail` tells the caller why, and `members` are added to the document. A subclass may set `status` and `headers`.
     """
 
     status: int = 409

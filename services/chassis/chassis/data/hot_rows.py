@@ -31,7 +31,12 @@ class Suspicion:
 
 
 class HotRows:
-    """The rows of one table, with what this process knows of their locks. Create it once, in a module."""
+    """Locks heavily contended rows of one model, so that a stuck lock blocks only the work that needs its row.
+
+    After a lock timeout, the instance stops waiting for those rows, and reports them as locked until they are free.
+    Work that needs such a row is retried for `retry_seconds`, and after that rejected at once. Create one object for
+    each model, at module level.
+    """
 
     retry_seconds = 5.0  # for so long the work that needs a locked row is retried; after that it is rejected at once
 
@@ -41,16 +46,17 @@ class HotRows:
         self._suspects: dict[Any, Suspicion] = {}
 
     def suspects_any(self, keys: Collection[Any]) -> bool:
-        """Whether one of these rows may be locked for long, so that a plain UPDATE of it would block."""
+        """Whether one of these rows has had a lock timeout, so that a plain UPDATE of it may block."""
         return not self._suspects.keys().isdisjoint(keys)
 
     async def lock(
         self, transaction: Transaction, keys: Collection[Any]
     ) -> tuple[dict[Any, Row[Any]], dict[Any, RowLockedError]]:
-        """Lock rows by primary key until the commit. Returns the rows, and errors for those that others hold, by key.
+        """Lock rows by primary key until the commit. Returns the locked rows and the errors of stuck rows, by key.
 
-        A key without a row is in neither. It needs one round trip, and waits for each row for at most `LOCK_SECONDS`.
-        Then it raises the server's error, which is transient. That timeout holds for the rest of the transaction.
+        Raise such an error for the work that needs its row: it is a `DomainError` with status 503. A key without a row
+        is in neither mapping. The first time that a row is stuck, this raises Postgres' lock timeout, which is
+        transient. That short timeout applies to the rest of the transaction.
         """
         suspects = [key for key in keys if key in self._suspects]
         rows = await self._await(transaction, [key for key in keys if key not in self._suspects])

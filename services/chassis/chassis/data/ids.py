@@ -15,7 +15,7 @@ _generators: list[Callable[..., UUID]] = [compat.uuid7]
 
 
 def uuid7(*arguments: Any, **options: Any) -> UUID:
-    """A new id, greater than this process' earlier ones. The arguments are those of `uuid_utils.uuid7`."""
+    """Return a new UUIDv7, greater than this process' earlier ones. The arguments are those of `uuid_utils.uuid7`."""
     return compat.uuid7(*arguments, **options) if arguments or options else _generators[-1]()
 
 
@@ -30,7 +30,7 @@ def generated_by(generator: Callable[[], UUID]) -> Iterator[None]:
 
 
 def age_of(id_: UUID) -> float:
-    """Seconds since this UUIDv7 was created, with millisecond precision."""
+    """Return the seconds since this UUIDv7 was created, by this host's clock, with millisecond precision."""
     return max(0.0, time.time() - (id_.int >> 80) / 1000)
 
 

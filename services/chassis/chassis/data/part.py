@@ -9,10 +9,21 @@ from chassis.runtime import Loop, Looping, Part, Shared, Stage
 
 
 class Every(Looping):
-    """Calls `work(database)` at the start and then every `seconds`, on every instance of the service.
+    """The part that runs a periodic job on every instance: at the start, and then every `seconds`.
 
-    If it returns `True`, there is more to do, and it is called again at once. An exception is logged, and the call is
-    repeated after a jittered exponential backoff. For work that must run once, at a time of day, use `chassis.cron`.
+    `work` takes the service's `Database`. If it returns `True`, there is more to do, and it is called again at once. An
+    exception is logged under `name`, and the call is retried with exponential backoff of up to 5 s.
+
+    Calls have no timeout, and never overlap within an instance. Several instances run the job concurrently, so it must
+    lock what it changes. For a job that runs once across all instances, use `Cron`.
+
+    ```python
+    async def purge(database: Database) -> None:
+        async with database.transaction("purge") as transaction:
+            await transaction.execute(delete(Booking).where(Booking.status == "expired"))
+
+    service = Service(settings, CONTRACT, Every(60, purge, "purge"))
+    ```
     """
 
     stage = Stage.SCHEDULE
@@ -27,7 +38,11 @@ class Every(Looping):
 
 
 class OnCommit(Part):
-    """Calls `listener(changes)` after each commit of this process, for example to count events. It must not raise."""
+    """The part that calls `listener(changes)` after each commit of this instance, for example to count events.
+
+    The listener is a plain function, and must not block or raise. A crash after the commit skips it, so use an `Effect`
+    for work that must happen.
+    """
 
     def __init__(self, listener: Listener) -> None:
         self._listener = listener

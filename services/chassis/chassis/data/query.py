@@ -34,10 +34,12 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
 
 
 class Query(FormerQuery):
-    """Reads rows. Each statement is a transaction of its own, and sees what was committed before it.
+    """Read access to the database. Each statement is a separate transaction, and sees what was committed before it.
 
-    `execute`, `scalar` and `scalars` are those of SQLAlchemy's session. Changes of a row are not written.
-    After the end of its request or block, every method raises `RuntimeError`.
+    `execute`, `scalar`, `scalars` and `get_one` work like those of SQLAlchemy's `AsyncSession`. Changes to a loaded row
+    are never written. After the end of its request or block, every method raises `RuntimeError`.
+
+    A route gets a query as `CurrentQuery` or `FreshQuery`, and other code from `Database.query`.
     """
 
     def __init__(self, session: AsyncSession) -> None:
@@ -53,10 +55,9 @@ class Query(FormerQuery):
             self.get_one = session.get_one
 
     async def get(self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
-        """The row with this primary key, or `None`.
+        """Return the row with this primary key, or `None`. `options` are those of SQLAlchemy's `AsyncSession.get`.
 
-        Each call reads the database. A row that is already loaded gets new columns, and keeps its relationships.
-        A model that has only columns is read by the driver itself, which takes half of the CPU.
+        Each call reads the database. A row that is already loaded gets current columns, and keeps its relationships.
         """
         return await self._run(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
 
@@ -67,12 +68,12 @@ class Query(FormerQuery):
         return row
 
     async def find(self, model: type[DeclarativeBase], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """Read rows by primary key. Returns those that exist, by key."""
+        """Read rows by primary key. Returns read-only rows by key, and omits keys without a row."""
         wanted = list(keys)  # the read may be retried
         return await self._run(lambda query: find(SessionAccess(query._session), model, wanted))  # noqa: SLF001  this class
 
     async def driver(self) -> Any:
-        """The driver's connection. It stays the same until the session ends."""
+        """Return the underlying asyncpg connection. It is valid until the endpoint returns or the block ends."""
         self.require_session("driver")
         return await self._run(Query._connect)
 

@@ -30,7 +30,7 @@ Hosts = Annotated[str, AfterValidator(_checked)]
 
 
 class DatabaseSettings(TlsSettings):
-    """The nodes' addresses and the credentials."""
+    """The addresses of the Postgres nodes, the credentials and the pool size: the variables `QS_DATABASE_*`."""
 
     variables: ClassVar[Variables] = Variables.of("database")
 

@@ -23,9 +23,9 @@ CAUSES = ("rights", "schema", "read_only", "resources", "connections", "login", 
 
 
 class SystemicError(Exception):
-    """Raised where the environment is broken, for example a setting or a file is missing. The message says what.
+    """Raise it if the environment is broken, for example if a file is missing. The message says what is wrong.
 
-    An event or an outcome is retried, and other subjects go on meanwhile. A request is answered with 503.
+    An event or an effect's outcome is retried, while other subjects continue. A request gets the response 503.
     """
 
     cause: ClassVar[str] = "declared"

@@ -26,12 +26,13 @@ HALF_UNDONE = "a savepoint cannot undo `defer`, `check` or `prepare`, and was ro
 
 
 class Transaction(Changes, FormerSession):
-    """Changes with a connection. `session` is SQLAlchemy's `AsyncSession`, with autoflush, for all that it can do.
+    """`Changes` that can also run SQL, through SQLAlchemy's `AsyncSession`.
 
-    `execute`, `scalar` and `scalars` are those of the session. A savepoint also undoes `create`, `emit`, `request`,
-    `schedule` and `cancel`. After the end of the transaction, every use raises `RuntimeError`.
+    `execute`, `scalar` and `scalars` are shortcuts to those of `Transaction.session`. Rolling back a savepoint also
+    undoes `Changes.create`, `emit()`, `request()`, `schedule()` and `cancel()`. After the end of the transaction, every
+    use raises `RuntimeError`. For the differences from plain SQLAlchemy, see docs/reference/fastapi-and-sqlalchemy.md.
 
-    A COMMIT is never cancelled. If it were cancelled while it waits for the synchronous standby, the transaction would
+    A commit is never cancelled. If it were cancelled while it waits for the synchronous standby, the transaction would
     be committed on the primary only, and its retry would be acknowledged without having been replicated.
     """
 
@@ -59,7 +60,7 @@ class Transaction(Changes, FormerSession):
 
     @property
     def session(self) -> AsyncSession:
-        """SQLAlchemy's session. It has the rows that this handler has locked or created, and sees all changes."""
+        """SQLAlchemy's session, with autoflush. It holds the rows that this handler has locked or created."""
         self._require_open()
         return self.rows.session()
 
@@ -75,7 +76,7 @@ class Transaction(Changes, FormerSession):
         return await self.rows.reader(model, keys)
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None) -> None:
-        """Lock these rows in one round trip, sorted by id, so that two transactions cannot deadlock.
+        """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock.
 
         `timeout_seconds` replaces the role's `lock_timeout`, for these locks and all later ones of the transaction.
         """
@@ -201,18 +202,22 @@ class Transaction(Changes, FormerSession):
             await self.write()
 
     async def prepare(self) -> None:
-        """Write all changes, but do not commit. The transaction goes on."""
+        """Write all pending rows, events, effects and timers without committing, for example before a test's query."""
         await self.write()
 
     async def rollback(self) -> None:
-        """End the transaction. What was to be written at its end is forgotten, too."""
+        """Roll the transaction back, with its pending events, effects and timers.
+
+        A handler shares its transaction, and fails with `RuntimeError` if it calls this. It can raise an exception or
+        use a savepoint instead.
+        """
         await self.rows.rollback()
         self.rolled_back()
 
     async def commit(self) -> None:
-        """Write all changes, commit, and call the listeners. A cancellation takes effect after the COMMIT has ended.
+        """Write all changes and commit. A cancellation takes effect only after the commit has ended.
 
-        In a handler or an idempotent command it only flushes: they are one transaction, which their boundary commits.
+        Services rarely need this, because the chassis commits. In a handler or an idempotent command it only flushes.
         """
         if self.is_atomic:
             await self.session.flush()

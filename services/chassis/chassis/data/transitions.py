@@ -17,7 +17,11 @@ from chassis.data.errors import ParkError
 
 
 class Verdict(Enum):
-    """What happens if the state does not change."""
+    """An entry of a transition table that leaves the state unchanged.
+
+    `IGNORE`: the event is expected, or late, and there is nothing to do. `RECORD` has the same effect. `PARK`: the
+    event is illegal in this state, and raises `ParkError`.
+    """
 
     IGNORE = "ignore"  # expected, maybe late: there is nothing left to do
     RECORD = "record"  # has the same effect; released state tables use both
@@ -28,13 +32,30 @@ Table = Mapping[tuple[str | None, type], str | Verdict]
 
 
 def table(status: Any, rows: Mapping[type, Mapping[str | None, str | Verdict]]) -> Table:
-    """The table for the states of the `Literal` `status`, from a row for each event. A missing state means `PARK`."""
+    """Build the transition table of a `StateMachine`.
+
+    `status` is a `Literal` of all states. For each event class, `rows` maps a state to the next state or to a
+    `Verdict`. The state `None` stands for a row that does not exist yet. An omitted state means `Verdict.PARK`.
+    """
     states = (None, *get_args(status))
     return {(state, event): row.get(state, Verdict.PARK) for state in states for event, row in rows.items()}
 
 
 class StateMachine(Aggregate):
-    """An aggregate whose `status` changes only by its table. `None` is the state of a row that does not exist yet."""
+    """An `Aggregate` whose `status` changes only through `transitions`, which `table()` builds.
+
+    ```python
+    class Door(StateMachine):
+        __tablename__ = "doors"
+        transitions = table(
+            Literal["open", "closed"],
+            {
+                SlotHeld: {None: "open", "closed": Verdict.IGNORE},
+                TimedOut: {"open": "closed"},
+            },
+        )
+    ```
+    """
 
     __abstract__ = True
 
@@ -42,10 +63,13 @@ class StateMachine(Aggregate):
     status: Mapped[str]
 
     def apply(self, event: object, session: Changes) -> bool:
-        """Apply the table's entry for this event. Returns whether the status has changed.
+        """Apply the table's entry for this event. Returns `True` if the entry is a state, and `False` if it is ignored.
 
-        The first transition of a draft (`Changes.locked_or_draft`) creates its row. Raises `ParkError` if the event is
-        impossible in this state. The message has the event's `reason`, if there is one.
+        `event` is any object whose class is in the table: an event, a timer, a command or an outcome. The first
+        transition of a new row, such as one of `Changes.locked_or_draft`, saves it.
+
+        Raises `ParkError` if the event is illegal in this state, with the event's `reason` if it has one. Raises
+        `KeyError` if the table lacks the event's class.
         """
         state = self.status if session.has(self) else None
         verdict = self.transitions[state, type(event)]

@@ -21,11 +21,13 @@ def _ignore(_: Rows) -> None:
 
 @dataclass(frozen=True)
 class Write:
-    """An INSERT or UPDATE at the end of a transaction.
+    """An INSERT or UPDATE that a hook of `Changes.defer` returns. All writes are sent as one statement.
 
-    In the SQL, parameters are named `:<name>_<parameter>`, so that several statements can be combined. Writes with the
-    same name have the same SQL, and are combined, too: parameters that are lists are joined. `returned` is called with
-    all rows of the RETURNING clause, parsed from JSON. If it raises, the transaction is rolled back.
+    In `sql`, a parameter is written as `:<name>_<parameter>`. Writes with the same `name` are merged by concatenating
+    their list parameters. Their SQL and their other parameters must be equal, or the commit raises `ValueError`.
+
+    `returned` is called with all rows of the RETURNING clause, parsed from JSON. If it raises, the transaction is
+    rolled back.
     """
 
     name: str

@@ -1,6 +1,7 @@
-"""Effects: calls to external systems.
+"""Effects: durable jobs that call external systems.
 
-A transaction requests them; they are performed after its commit, with retries.
+A transaction stores an `Effect` with `request()`. After the commit, its `Performer` makes the call, which is retried
+until it has an outcome. The part `Effects` runs the performers. See docs/concepts/effects.md.
 """
 
 from chassis.effects.effect import Attempt, Effect

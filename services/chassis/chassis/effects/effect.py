@@ -10,9 +10,14 @@ from chassis.messaging.payloads import StoredPayload
 
 
 class Effect(StoredPayload):
-    """A call to an external system that a transaction requests.
+    """The arguments of a call to an external system, as a pydantic model. Each subclass names its `kind`.
 
-    It is stored as JSON, which another release may read. So changes to a kind must be additive.
+    An effect is stored as JSON, which another version of the service may read, so changes must be additive.
+
+    ```python
+    class Unlock(Effect, kind="unlock"):
+        door: str
+    ```
     """
 
     kind: ClassVar[str]
@@ -27,12 +32,14 @@ Token = tuple[UUID, int]  # an effect's id, and the number of an attempt at it
 
 @dataclass(frozen=True)
 class Attempt:
-    """An effect that is leased to this process for one attempt.
+    """One attempt to perform an effect, as its `Performer` receives it.
 
-    `number` is a *fencing token*: the result is only committed if no later attempt has begun. `untried` is the number
-    of attempts that ended without a call. `expired` means that the deadline has passed, and the effect is to be given
-    up. `leased_at` is this process' monotonic time just before the lease began, and `age_seconds` the effect's age
-    then. `tenant` and `background` are the arguments of `request`.
+    `id` is the effect's, and the same in every attempt: send it as the idempotency key. `aggregate_id` and `subject`
+    identify the requesting row. `tenant` and `background` are the arguments of `request()`.
+
+    `number` counts from 1, and is a fencing token: the outcome is committed only if no later attempt has begun.
+    `untried` counts the attempts that ended without a call. `expired` means that the deadline has passed. `leased_at`
+    is the monotonic time just before the lease began, and `age_seconds` the effect's age then.
     """
 
     id: UUID  # of the effect
@@ -59,7 +66,7 @@ class Attempt:
 
     @property
     def tries(self) -> int:
-        """Number of calls that were made or may have been made, including this one."""
+        """The number of calls that were made or may have been made, including this one."""
         return self.number - self.untried
 
     @property

@@ -37,7 +37,7 @@ async def sample(database: Database, kinds: Sequence[str]) -> None:
 
 
 class Effects(Looping):
-    """Performs the effects that the service's transactions request."""
+    """The part that performs the service's effects, with one `Performer` for each kind. It needs `Consumers`."""
 
     stage = Stage.EFFECTS
 

@@ -27,7 +27,10 @@ MethodT = TypeVar("MethodT", bound=Callable[..., Any])
 
 
 class EffectSettings(SettingsGroup):
-    """Limits of calls to external systems."""
+    """The limits of calls to external systems: the variables `QS_EFFECT_*`.
+
+    `timeout_seconds` must be less than `lease_seconds`.
+    """
 
     concurrency: int = Field(default=32, ge=1, description="maximum of concurrent calls to a dependency (its bulkhead)")
     lease_seconds: float = Field(default=10, gt=0, description="duration of an instance's lease on an effect")
@@ -45,10 +48,10 @@ class EffectSettings(SettingsGroup):
 
 
 class RetryableError(Exception):
-    """`perform` raises it if the outcome is unknown, or if the dependency asks to try again later.
+    """Raise it in `Performer.perform` if the outcome is unknown, or if the dependency asks for a later retry.
 
-    `alive` means that the dependency itself works, so that its circuit breaker does not count a failure.
-    `pause_seconds` is the time until the next attempt, instead of the usual back-off.
+    With `alive`, the dependency itself works, and its circuit breaker counts no failure. `pause_seconds` replaces the
+    backoff before the next attempt.
     """
 
     def __init__(self, reason: str, *, alive: bool = False, pause_seconds: float | None = None) -> None:
@@ -58,10 +61,10 @@ class RetryableError(Exception):
 
 
 class RateLimitedError(RetryableError):
-    """`perform` raises it if the dependency rejects the call because it gets too many, as with HTTP status 429.
+    """Raise it in `Performer.perform` if the call exceeds the dependency's rate limit, as with HTTP status 429.
 
-    The effect is retried, not before `retry_after_seconds`, and all calls to the dependency slow down to the rate that
-    it accepts. The circuit breaker counts no failure.
+    The effect is retried, not before `retry_after_seconds`, which is capped at a day. All calls to the dependency slow
+    down to the rate that it accepts. The circuit breaker counts no failure.
     """
 
     def __init__(self, reason: str, retry_after_seconds: float | None = None) -> None:
@@ -72,7 +75,7 @@ class RateLimitedError(RetryableError):
 
     @classmethod
     def from_header(cls, reason: str, retry_after: str | None) -> Self:
-        """Take the delay from the value of a `Retry-After` header: seconds, or a date. An invalid value is ignored."""
+        """Create the error from a `Retry-After` header, in seconds or as a date. An invalid value is ignored."""
         with suppress(ValueError):
             return cls(reason, float(retry_after or 0))
         with suppress(ValueError, OverflowError):
@@ -83,10 +86,10 @@ class RateLimitedError(RetryableError):
 
 @dataclass(frozen=True)
 class Unanswered(Generic[OutcomeT]):
-    """`perform` returns it when the request has arrived, but its answer may take much longer than the timeout.
+    """Return it from `Performer.perform` if the request has arrived, but the response may outlast the timeout.
 
-    `answer` ends within `seconds`, and raises as `perform` does. Meanwhile the effect stays leased, and other calls can
-    be made.
+    `answer` returns the outcome within `seconds`, or raises as `perform` does. Meanwhile the effect stays leased, and
+    other calls can be made.
     """
 
     answer: Awaitable[OutcomeT]
@@ -99,21 +102,35 @@ def _required(method: MethodT) -> MethodT:
 
 
 class Performer(ABC, Generic[EffectT, OutcomeT]):
-    """Performs one kind of effect: `perform` makes the call, and `apply_outcome` writes what came of it.
+    """The handler of one kind of effect: `perform` makes the call, and `apply_outcome` records its outcome.
 
-    `perform` has no transaction. `apply_outcome` and `give_up` run in one.
+    Performers that call the same dependency must share one `guard`, from `effect_guard()`.
 
-    An effect is given up `give_up_seconds` after its request; `None` means never. Performers that call the same
-    dependency share its `guard`.
+    ```python
+    class Unlocker(Performer[Unlock, DoorOpened]):
+        effect = Unlock
 
-    `outcome_window_seconds` lets outcomes that nobody waits for share a transaction: after writing some, the service
-    collects the next ones for so long. After a crash, the calls of those that were not written are made again. The
-    lowest value among a service's performers applies.
+        async def perform(self, effect: Unlock, attempt: Attempt) -> DoorOpened:
+            return await client.unlock(effect.door, idempotency_key=attempt.id)
+
+        async def apply_outcome(self, attempt: Attempt, outcome: DoorOpened, changes: Changes) -> None:
+            booking = await changes.locked_or_draft(Booking, attempt.aggregate_id)
+            booking.apply(outcome, changes)
+
+    effects = Effects(settings.effect, Unlocker(effect_guard("locks", settings.effect)))
+    ```
     """
 
     effect: type[EffectT]
+    """The class of the effects that this performer handles."""
     give_up_seconds: float | None = None
+    """The deadline, counted from the effect's request. Then `give_up` runs. With `None`, retries never end."""
     outcome_window_seconds = 0.0
+    """How long the service collects further outcomes after writing some, so that they share a transaction.
+
+    After a crash, the calls of unwritten outcomes are made again. The lowest value among a service's performers
+    applies.
+    """
 
     def __init_subclass__(cls, **options: Any) -> None:
         super().__init_subclass__(**options)
@@ -127,26 +144,32 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         return self.effect.kind
 
     def read(self, attempt: Attempt) -> EffectT:
-        """Parse the attempt's effect. Raises `ValidationError` if another release has stored it incompatibly."""
+        """Parse and return the attempt's effect. Raises pydantic's `ValidationError` if its JSON is incompatible."""
         return parse(self.effect, attempt.payload)
 
     @abstractmethod
     async def perform(self, effect: EffectT, attempt: Attempt) -> OutcomeT | Unanswered[OutcomeT]:
-        """Make the call and return its outcome. After any exception it is tried again later.
+        """Make the call, outside any transaction, and return its outcome. A final rejection is an outcome, too.
 
-        It may run more than once for the same effect, after a freeze even concurrently. So it must send an idempotency
-        key that is made from the attempt's `subject` or `id`.
+        After an exception or a timeout, the call is retried with backoff. It may run more than once for the same
+        effect, even concurrently. So it must send an idempotency key, made from the attempt's `id` or `subject`.
         """
 
     @_required
     async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Transaction, /) -> None:
-        """Apply the outcome to the aggregate, which is already locked."""
+        """Apply the outcome to the aggregate, which is already locked. The changes are committed at most once.
+
+        Declare the last parameter as `Changes`, or as a `Transaction` to run SQL.
+        """
 
     async def settle(self, attempt: Attempt, outcome: OutcomeT, session: Transaction) -> None:
         """Deprecated: use `apply_outcome`."""
 
     async def give_up(self, attempt: Attempt, session: Transaction) -> None:
-        """Handle a deadline that has passed without an outcome. Needed if there is a deadline."""
+        """Handle an effect that has no outcome after `give_up_seconds`. The default raises `ParkError`.
+
+        It runs in a transaction, like `apply_outcome`. An earlier call may have taken effect without a response.
+        """
         raise ParkError(f"{attempt.kind} has no deadline")
 
 
@@ -154,7 +177,10 @@ Performers: TypeAlias = Sequence[Performer[Any, Any]]
 
 
 def effect_guard(name: str, settings: EffectSettings) -> Guard:
-    """A guard for a dependency that effects call. It does not retry, because the effect's row is retried."""
+    """Return the `Guard` for the performers that call one dependency. `name` is its label in metrics.
+
+    It has a timeout, a bulkhead and a circuit breaker. It does not retry, because the effect itself is retried.
+    """
     policy = Policy(
         timeout_seconds=settings.timeout_seconds,
         concurrency=settings.concurrency,

@@ -97,11 +97,15 @@ def request(
     tenant: str | None = None,
     background: bool = False,
 ) -> None:
-    """Request an effect in this transaction. It is performed after the subject's earlier effects.
+    """Store an effect in the transaction `session`. It is performed after the commit, in order for each subject.
 
-    The subject's pending or parked effects of the kind `supersedes` end with the commit. `tenant` names whose work this
-    is, such as an account: if a tenant's calls keep failing, they do not delay those of others. A `background` effect,
-    such as a poll, uses only the part of a rate limit that other effects leave.
+    `supersedes` cancels the subject's pending or parked effects of that class. `tenant` names whose work this is, such
+    as an account: if one tenant's calls keep failing, they do not delay those of others. A `background` effect, such as
+    a poll, uses only the part of a rate limit that other effects leave.
+
+    ```python
+    request(changes, booking, Unlock(door=booking.slot))
+    ```
     """
     attempt = Attempt(
         id=uuid7(),

@@ -1,4 +1,9 @@
-"""The HTTP API: commands run in a transaction, queries may read a replica, errors are problem documents."""
+"""The HTTP API, on FastAPI: commands run in a transaction, queries may read a replica.
+
+Give each router `route_class=ServiceRoute`, and pass it to the part `Http`. An endpoint declares what it needs by its
+parameters' types, such as `CallerId`, `CurrentQuery` and `CurrentChanges`. For the clients' view, see
+docs/reference/http-api.md.
+"""
 
 from typing import TYPE_CHECKING
 

@@ -10,9 +10,10 @@ from chassis.http.problems import JSON
 
 
 def cacheable(request: Request, body: bytes, seconds: int) -> Response:
-    """A response with an ETag that shared caches may keep for so many seconds, or 304 if the client has it already.
+    """Return the JSON `body` with an ETag, for shared caches to keep for `seconds`. Use it only for public data.
 
-    The response to a request with a consistency token is private, because shared caches do not know about tokens.
+    The response is 304 if `If-None-Match` matches. It is private if the request has a consistency token, because shared
+    caches do not know about tokens.
     """
     etag = f'"{hashlib.blake2b(body, digest_size=12).hexdigest()}"'
     own = HEADER in request.headers

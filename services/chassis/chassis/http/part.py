@@ -30,7 +30,7 @@ Handlers = Mapping[Any, Callable[..., Any]]  # by class of exception or by statu
 
 
 class Http(Part):
-    """Serves these routers, whose routes are `ServiceRoute`s or receive webhooks.
+    """The part that serves FastAPI routers. Each route is a `ServiceRoute`, or comes from `webhook_router()`.
 
     `middleware` and `exception_handlers` are those of `FastAPI(..)`. The middleware runs after load shedding, and
     before authentication. `max_streams` limits the open streamed responses of an instance; one caller gets a quarter.

@@ -36,7 +36,11 @@ class PeerError(aiohttp.ClientError):
 
 
 class Peer:
-    """A client for another service. Its connections are kept open."""
+    """A client for queries to another service, made on behalf of a request. Register it with `Clients`.
+
+    `url` is the service's base URL, and `name` its label in metrics. A call has two attempts of up to 0.3 s, a deadline
+    of 0.5 s, and a circuit breaker. To change another service's state, emit an event.
+    """
 
     # Replaces the network where all services run in one process. It takes the peer's name, the path and the headers.
     transport: ClassVar[Callable[[str, str, Mapping[str, str]], Awaitable[Any]] | None] = None
@@ -58,9 +62,10 @@ class Peer:
         await self._http.close()
 
     async def get(self, path: str, request: Request) -> Any:
-        """The JSON response to a GET with the token, correlation id and consistency token of this request.
+        """GET `path`, and return its JSON. It forwards the bearer token, correlation id and consistency token.
 
-        Raises `RefusedError`, `TimeoutError` or `aiohttp.ClientError`, which includes `PeerError`.
+        Raises `RefusedError` or `TimeoutError`, or `aiohttp.ClientError` for a network error or a status other than
+        200.
         """
         headers = _passed_on(request)
         if Peer.transport is not None:

@@ -40,7 +40,10 @@ CONFLICTS = {
 
 
 class ProblemError(DomainError):
-    """Raised anywhere in a request: rolls the transaction back, and is answered with a problem document."""
+    """Raise it in a request to roll the transaction back, and respond with a problem document (RFC 9457).
+
+    `detail` tells the client what is wrong, and `members` are added to the document.
+    """
 
     def __init__(self, status: int, detail: str, *, headers: Mapping[str, str] | None = None, **members: Any) -> None:
         super().__init__(detail, **members)

@@ -1,4 +1,8 @@
-"""Events between services. Each committed event is published, and handled once or parked by every subscriber."""
+"""Events between services. Each committed event is published, and handled once or parked by every subscriber.
+
+Declare each `Event` in the service's `Contract`, publish it with `emit()`, and handle it with `Consumer.on`. See
+docs/concepts/outbox.md and docs/concepts/consumers.md.
+"""
 
 from typing import TYPE_CHECKING
 

@@ -28,7 +28,17 @@ class MalformedEventError(Exception):
 
 
 class Event(BaseModel):
-    """A fact about one subject. Events of one subject are published and handled in the order of their emission."""
+    """A fact about one subject, as a pydantic model. Each subclass names its `type`.
+
+    `subject` is the id of what the event is about. The events that one service emits for a subject are handled in
+    order. A subscriber declares its own copy of the class, with only the fields that it reads. See
+    docs/how-to/changing-events.md.
+
+    ```python
+    class BookingMoved(Event, type="booking.moved.v1"):
+        slot: str
+    ```
+    """
 
     model_config = MODEL
 
@@ -42,7 +52,7 @@ class Event(BaseModel):
 
     @classmethod
     def of(cls, aggregate: Aggregate, **others: object) -> Self:
-        """The event about this row. Fields that are not given are taken from the row's attributes of the same name."""
+        """Create the event for a row. Fields that are not in `others` come from the row's attributes of that name."""
         fields: dict[str, Any] = dict(others)
         for name, info in cls.model_fields.items():
             if name not in others and not (info.validation_alias and others.keys() & read_keys(name, info)):
@@ -84,7 +94,7 @@ class Envelope(BaseModel):
 
     @classmethod
     def parse(cls, body: Any) -> Self:
-        """The envelope of an event, given as JSON or as what was parsed from it. Raises `MalformedEventError`."""
+        """Parse an envelope from JSON bytes, or from a dict. Raises `MalformedEventError` if it is invalid."""
         try:
             return cls.model_validate_json(body) if isinstance(body, bytes) else cls.model_validate(body)
         except ValidationError as error:
@@ -110,12 +120,21 @@ def read(envelope: Envelope, event_type: type[EventT]) -> EventT:
 
 @dataclass(frozen=True)
 class Contract:
-    """The events that a service publishes and consumes. Queues, bindings and documentation are generated from it.
+    """The events that a service publishes and consumes. Queues, permissions and AsyncAPI are generated from it.
 
-    `publishes`: the event classes that it publishes into the exchange `events` of its own vhost.
-    `consumes`: for each foreign vhost, its own copies of the event classes that it consumes.
-    `owners`: for each foreign vhost, the only service that may publish there (`chassis.messaging.consuming.delivery`).
-    `without_subscribers`: published types that no service consumes on purpose; they are sent without `mandatory`.
+    `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. Those that no service consumes must
+    also be in `without_subscribers`. `consumes` lists the events that it handles, by their vhost. `owners` names the
+    only service that may publish in each foreign vhost. Raises `ValueError` if an owner is missing.
+
+    ```python
+    CONTRACT = Contract(
+        service="booking",
+        vhost="bookings",
+        publishes=(BookingConfirmed,),
+        consumes={"slots": (SlotHeld, SlotRefused)},
+        owners={"slots": "slot"},
+    )
+    ```
     """
 
     service: str

@@ -66,7 +66,7 @@ logging.getLogger("aiormq.connection").addFilter(_is_news)
 
 
 class BrokerSettings(TlsSettings):
-    """The broker's address and the credentials."""
+    """The address and credentials for RabbitMQ: the variables `QS_BROKER_*`."""
 
     variables: ClassVar[Variables] = Variables.of("broker")
 

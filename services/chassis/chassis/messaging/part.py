@@ -75,7 +75,7 @@ class Publishing(Part):
 
 
 class Consumers(Part):
-    """Passes the contract's events to the service's handlers. Its instances share the partitions."""
+    """The part that receives events, and calls the handlers of `consumer`. The instances share the partitions."""
 
     stage = Stage.TRAFFIC
     grace_seconds = 60.0  # a batch waits up to 10 s for the database, and is then requeued

@@ -7,6 +7,7 @@ from chassis.messaging.publishing.outbox import emitted
 from chassis.telemetry.metrics import child
 
 SAGA_BUCKETS = (0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 120.0, 300.0)
+"""Histogram buckets for the duration of a saga, in seconds."""
 
 STEP_DURATION = Histogram(
     "saga_step_duration_seconds",
@@ -15,6 +16,7 @@ STEP_DURATION = Histogram(
     buckets=SAGA_BUCKETS,
 )
 COMPENSATIONS_TOTAL = Counter("saga_compensations_total", "Compensating actions of failed sagas, by action.", ("step",))
+"""The counter of compensations. A service increments it, with the action's name as the label."""
 
 
 def count_steps(session: Changes) -> None:

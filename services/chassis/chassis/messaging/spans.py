@@ -93,7 +93,10 @@ def _message(operation: str, type_: str, id_: str, subject: str) -> dict[str, st
 
 
 def deadline_span(what: str, subject: UUID, begun: str | None) -> AbstractContextManager[Any]:
-    """A span around the handling of a missed deadline. `begun` is the `traceparent` of the subject's first event."""
+    """Return a tracing span named `what`, for a job that handles a subject's missed deadline.
+
+    The span continues the trace `begun`, which `first_traceparents()` returns. It does nothing while tracing is off.
+    """
     if tracer() is None:
         return NOTHING
     return span(what, SpanKind.INTERNAL, begun, {"quicksand.subject": str(subject)})

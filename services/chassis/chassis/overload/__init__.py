@@ -1,4 +1,7 @@
-"""Protection against overload: requests that cannot be answered in time are refused early; accepted work goes first."""
+"""Overload protection: rate limiting and load shedding. Accepted work takes priority over new requests.
+
+See docs/concepts/load-shedding.md.
+"""
 
 from chassis.overload.part import LoadShedding, RateLimit, RateSettings, SheddingSettings
 from chassis.overload.standing_queue import StandingQueue

@@ -29,7 +29,7 @@ SAMPLE_SECONDS = 1.0  # between checks for a standing queue
 
 
 class RateSettings(SettingsGroup):
-    """The rate limit of each caller."""
+    """The rate limit of each caller: the variables `QS_RATE_*`."""
 
     per_second: float = Field(
         default=100,
@@ -40,7 +40,7 @@ class RateSettings(SettingsGroup):
 
 
 class SheddingSettings(SettingsGroup):
-    """The limits above which new work is refused."""
+    """The thresholds of load shedding: the variables `QS_SHEDDING_*`."""
 
     target_seconds: float = Field(
         default=1, gt=0, description="target mean latency; above it, the concurrency limit shrinks"
@@ -53,7 +53,10 @@ class SheddingSettings(SettingsGroup):
 
 
 class RateLimit(Part):
-    """Limits the request rate of each caller. Above it, the response is 429 with `Retry-After` in seconds."""
+    """The part that limits each authenticated caller's request rate. Excess requests get 429 with `Retry-After`.
+
+    It needs `Http`. The instances share their token buckets through Redis.
+    """
 
     def __init__(self, redis: Redis, settings: RateSettings) -> None:
         self._redis = redis
@@ -76,9 +79,11 @@ class RateLimit(Part):
 
 
 class LoadShedding(Looping):
-    """Answers 503 at once if the response would come too late, or if accepted work already takes too long.
+    """The part that responds with 503 at once while the service is overloaded. It needs `Http`.
 
-    `queue` watches accepted work that has no outcome yet; it is optional.
+    An adaptive concurrency limit keeps the mean latency near the settings' `target_seconds`. Idempotent commands, which
+    start new work, are also shed while the outbox is older than `max_backlog_seconds`, or while the optional
+    `StandingQueue` detects a backlog.
     """
 
     def __init__(self, settings: SheddingSettings, queue: StandingQueue | None = None) -> None:

@@ -21,11 +21,13 @@ FEW_CALLERS = 3
 
 
 class StandingQueue:
-    """Checks a service's unfinished work.
+    """Tells `LoadShedding` when all recent work takes longer than `target_seconds`, as CoDel does for packets.
 
-    `unfinished` is a query with the parameters `last` and `seconds`. Of the last `last` items that began at least
-    `seconds` ago, it returns the number without an outcome. Items that were cancelled on request must not be
-    considered. An optional second column is an array of the items' callers, as in `CallerId`.
+    `unfinished` is a query with the parameters `last` and `seconds`. Among the newest `last` items that began at least
+    `seconds` ago, it counts those without an outcome. It must skip items that were cancelled on request.
+
+    An optional second column is an array of the items' callers, as in `CallerId`. If there are at most three, only
+    those callers are shed.
     """
 
     def __init__(self, unfinished: TextClause, target_seconds: float) -> None:

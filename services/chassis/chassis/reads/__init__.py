@@ -1,4 +1,7 @@
-"""Queries that are answered by the replica if it is fresh enough for the caller, else by the primary."""
+"""Read replicas, with read-your-writes consistency.
+
+See docs/concepts/consistency.md.
+"""
 
 from chassis.reads.replica import ReplicaReads
 

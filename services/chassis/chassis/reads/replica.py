@@ -53,9 +53,10 @@ NOT_FROM_REPLICA = ("token", "behind", "lagging", "away", "failed")
 
 
 class ReplicaReads(Looping):
-    """Lets the replica answer queries if it is fresh enough for the caller. Without it, only the primary does.
+    """The part that lets the replica serve `CurrentQuery`. Without it, the primary serves every query.
 
-    `avoid` is the reason for not using the replica, or `None`. It is checked once a second.
+    A query falls back to the primary if the replica is down, lags by more than 5 s, or has not replayed the request's
+    consistency token. The replica's health is checked once a second.
     """
 
     def __init__(self) -> None:

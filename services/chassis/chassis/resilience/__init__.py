@@ -1,6 +1,6 @@
-"""Protection for calls to dependencies that may fail: timeout, retry budget, circuit breaker, bulkhead.
+"""Protection for calls to dependencies: timeout, retry budget, circuit breaker and bulkhead.
 
-A `Guard` combines them for one dependency. The values for each dependency are in docs/concepts/resilience.md.
+A `Guard` combines them for one dependency. See docs/concepts/resilience.md.
 """
 
 from chassis.resilience.breaker import Breaker, State

@@ -64,7 +64,7 @@ class Window:
 
 
 class State(StrEnum):
-    """The state of a circuit breaker: all calls pass, none, or only probes."""
+    """The state of a circuit breaker: closed admits all calls, open none, and half-open only probes."""
 
     CLOSED = "closed"
     OPEN = "open"
@@ -80,7 +80,10 @@ class Permit:
 
 
 class Breaker:
-    """The circuit breaker of a dependency, in one process. `clock` is a monotonic clock in seconds."""
+    """The circuit breaker of one dependency, in one process. A `Guard` has one as its attribute `breaker`.
+
+    `clock` returns monotonic seconds. Each function in the list `listeners` is called with every new `State`.
+    """
 
     def __init__(self, name: str, policy: BreakerPolicy, clock: Clock = time.monotonic) -> None:
         self.name = name
@@ -98,19 +101,19 @@ class Breaker:
 
     @property
     def state(self) -> State:
-        """The current state. An open breaker becomes half-open here, after `open_seconds`."""
+        """The current state. An open breaker becomes half-open after the policy's `open_seconds`."""
         if self._state is State.OPEN and self._clock() - self._opened_at >= self.policy.open_seconds:
             self._change(State.HALF_OPEN)
         return self._state
 
     def room(self, wanted: int) -> int:
-        """How many of `wanted` calls would be admitted now."""
+        """Return how many of `wanted` calls the breaker would admit now."""
         if (state := self.state) is State.HALF_OPEN:
             return min(wanted, self.policy.probes - self._probing - self._proven)
         return wanted if state is State.CLOSED else 0
 
     def admit(self) -> Permit:
-        """Admit a call. The caller must then call `report` or `withdraw`. Raises `OpenError`."""
+        """Admit a call, or raise `OpenError`. Pass the returned permit to `report` or `withdraw` afterwards."""
         if not self.room(1):
             raise OpenError(f"{self.name} is not called now: its circuit breaker is {self._state}")
         if self._state is State.HALF_OPEN:
@@ -120,8 +123,8 @@ class Breaker:
     def report(self, permit: Permit, *, failed: bool, lag_seconds: float = 0, isolated: bool = False) -> None:
         """Record the result of an admitted call. It is ignored if the state has changed since the admission.
 
-        `lag_seconds` is the part of its duration in which this process was late. It does not make a call slow.
-        An `isolated` call is known to fail while the dependency works. It counts only if it succeeds.
+        `lag_seconds` is the event loop's lag during the call, which is deducted from its duration. An `isolated` call
+        is known to fail while the dependency works, so it counts only if it succeeds.
         """
         if permit.epoch != self._epoch:
             return

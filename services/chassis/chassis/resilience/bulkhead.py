@@ -14,7 +14,7 @@ from chassis.resilience.policy import FullError
 
 
 class Bulkhead:
-    """Admits `limit` concurrent calls, and up to `queue` waiting ones."""
+    """Limits concurrent calls: `limit` may run, `queue` more wait in order of arrival, and others are rejected."""
 
     def __init__(self, name: str, limit: int, queue: int) -> None:
         self.name = name
@@ -28,7 +28,7 @@ class Bulkhead:
 
     @asynccontextmanager
     async def slot(self, until: float = math.inf) -> AsyncIterator[None]:
-        """A slot for the block, waited for until `until` (event loop time). Raises `FullError` if there is none."""
+        """Hold a slot for the block. Raises `FullError` if the queue is full, or at `until` (event loop time)."""
         await self._take(until)
         try:
             yield

@@ -52,9 +52,15 @@ class RetryBudget:
 
 
 class Guard:
-    """Protects calls to one dependency. All callers of a dependency must share its guard.
+    """Applies a `Policy` to the calls to one dependency. All callers of that dependency must share its guard.
 
-    `blames(error)` decides whether an error is a failure of the dependency. Other errors count as successful calls.
+    `name` is its label in metrics. `blames(error)` decides whether an error is a failure of the dependency. Other
+    errors are raised without a retry, and the circuit breaker counts them as successes.
+
+    ```python
+    guard = Guard("maps", Policy(timeout_seconds=1, concurrency=8, breaker=BreakerPolicy(slow_seconds=0.8)))
+    place = await guard.call(lambda: client.locate(address))
+    ```
     """
 
     def __init__(
@@ -70,10 +76,10 @@ class Guard:
         self._blames = blames
 
     async def call(self, action: Callable[[], Awaitable[T]]) -> T:
-        """Call `action`, and repeat it after failures of the dependency as long as policy and retry budget permit.
+        """Await `action()`, and return its result. Failures are retried as far as the policy and retry budget permit.
 
-        Raises `RefusedError` (nothing was sent), `TimeoutError` (the outcome is unknown), or what `action` raises. The
-        action must be idempotent, unless the policy has only one attempt.
+        Raises the last attempt's error: `RefusedError` (that attempt was not sent), `TimeoutError` (its outcome is
+        unknown), or what `action` raises. The action must be idempotent, unless the policy has only one attempt.
         """
         until = asyncio.get_running_loop().time() + self.policy.deadline_seconds
         if self.policy.attempts == 1:

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class BreakerPolicy:
-    """When a circuit breaker opens and closes.
+    """The thresholds of a circuit breaker. Raises `ValueError` for a value that is out of range.
 
-    It opens after `consecutive_failures`. It also opens if there were at least `minimum_calls` in the last
-    `window_seconds`, and the share `failure_rate` of them failed, or the share `slow_rate` took longer than
-    `slow_seconds`. After `open_seconds` it admits `probes` calls, and closes if all of them succeed.
+    The breaker opens after `consecutive_failures`. It also opens if there were at least `minimum_calls` in the last
+    `window_seconds`, and the fraction `failure_rate` of them failed, or the fraction `slow_rate` took longer than
+    `slow_seconds`. After `open_seconds` it admits `probes` calls, and closes if all of them succeed in time.
     """
 
     slow_seconds: float
@@ -35,11 +35,13 @@ class BreakerPolicy:
 
 @dataclass(frozen=True)
 class Policy:
-    """The limits for calls to a dependency.
+    """The limits of a `Guard`. Raises `ValueError` for a value that is out of range.
 
-    `timeout_seconds` limits one attempt. `deadline_seconds` limits the whole call, including waiting for a slot and
-    retries. `attempts` is the maximum; all but the first need a token of the retry budget. `rate_per_second` paces the
-    calls of effects, and no others; 0 means no limit.
+    `timeout_seconds` limits one attempt. `deadline_seconds` limits the whole call, with queueing and retries; by
+    default it equals the timeout. `concurrency` calls may run, and `queue` more may wait.
+
+    A call has at most `attempts`, with exponential backoff from `retry_base_seconds`. The retry budget limits retries
+    to about a tenth of all calls. `rate_per_second` applies only to effects; 0 means no limit.
     """
 
     timeout_seconds: float
@@ -63,7 +65,7 @@ class Policy:
 
 
 class RefusedError(Exception):
-    """The call was refused in this process, before anything was sent."""
+    """A `Guard` has rejected an attempt before sending it, so the dependency has not received that attempt."""
 
 
 class OpenError(RefusedError):
@@ -71,4 +73,4 @@ class OpenError(RefusedError):
 
 
 class FullError(RefusedError):
-    """The dependency's bulkhead is full: too many calls run and wait."""
+    """The dependency's bulkhead is full, or no slot became free before the deadline."""

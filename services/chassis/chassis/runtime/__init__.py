@@ -1,4 +1,7 @@
-"""For any process: checked settings, loops that survive errors, an HTTP server, health checks, crash points."""
+"""Building blocks of a process: validated settings, custom parts, background loops, TLS and an HTTP server.
+
+Most services need only `SettingsGroup`. Derive from `Part` or `Looping` to add a component with its own lifecycle.
+"""
 
 from chassis.runtime import crash_points
 from chassis.runtime.loop import Loop

@@ -81,7 +81,7 @@ def crashing_before_commit() -> Iterator[None]:
 
 
 def arm(text: str | None) -> None:
-    """Set the fault that this process was started with, if any."""
+    """Activate a fault such as `crash:relay.after_send:3`, or none. Raises `ValueError` if the text is invalid."""
     global _armed  # noqa: PLW0603  a process has one fault, and all modules have points
     _armed = Fault.parse(text) if text else None
 
@@ -92,6 +92,6 @@ def armed_at(point: str) -> bool:
 
 
 def reach(point: str) -> None:
-    """Mark a point in the code. Kills or freezes the process if its fault says so."""
+    """Mark a crash point in the code. If the active fault is due here, the process is killed or frozen."""
     if _armed is not None:
         _armed.reach(point)

@@ -40,12 +40,12 @@ def jittered(attempt: int, base_seconds: float, cap_seconds: float) -> float:
 
 
 class Loop:
-    """Calls `step()` when woken, and at least every `interval_seconds`.
+    """A background loop that awaits `step()` when woken, and at least every `interval_seconds`.
 
-    A step returns how full its batch was, from 0 to 1. After a full batch the next step begins at once. After another
-    one the loop waits at least `window_seconds`. `pacing` may delay a step under load, so that batches are larger.
+    A step returns how full its batch was, from 0 (or `None`) to 1. After a full batch, the next step begins at once.
+    Otherwise the loop waits at least `window_seconds`. `pacing` may delay a step under load, so that batches grow.
 
-    When a step raises, the error is logged and the step is repeated after a jittered exponential backoff.
+    If a step raises, the error is logged under `name`, and the step is retried with jittered exponential backoff.
     """
 
     backoff_base_seconds = 0.1
@@ -73,15 +73,15 @@ class Loop:
         self.ended.set()
 
     def wake(self) -> None:
-        """Run the next step now."""
+        """Run the next step without waiting for the interval."""
         self._woken.set()
 
     def wake_within(self, seconds: float) -> None:
-        """Run the next step within so many seconds. To be called by the running step."""
+        """Run the next step within `seconds`. Only the running step may call this."""
         self._wake_at = min(self._wake_at, time.monotonic() + seconds)
 
     def stop(self) -> None:
-        """End the loop after the running step."""
+        """Ask the loop to end after the running step, without waiting for that."""
         self._stopping.set()
         self._woken.set()
 

@@ -26,42 +26,50 @@ class Stage(IntEnum):
 
 
 class NotYetError(SystemExit):
-    """Something that the service needs is not there yet. The message says what, and how to provide it.
+    """Raise it in `Part.open` if a dependency is not ready. The message says what is missing, and how to provide it.
 
-    A service that starts waits for it. Any other command prints the message, and exits with status 1. `dependency` is
-    one word for what is missing, and a metric's label.
+    A starting service waits and retries. Any other command prints the message, and exits with status 1. A subclass sets
+    `dependency` to one word, which labels a metric.
     """
 
     dependency: ClassVar[str] = "dependency"
 
 
 class Shared:
-    """The objects that a service's parts and endpoints share: one of each type."""
+    """The registry of the objects that a service's parts and endpoints share, by type.
+
+    It always has the service's settings, `Database`, `Contract` and `Partitions`. Endpoints read it with `provided()`.
+    """
 
     def __init__(self) -> None:
         self._objects: dict[type[Any], Any] = {}
 
     def put(self, found: object, *kinds: type[Any]) -> None:
-        """Register an object under its own type, and under these types."""
+        """Register the object `found` under its own type, and under each of `kinds`."""
         for kind in (type(found), *kinds):
             self._objects[kind] = found
 
     def get(self, kind: type[T]) -> T:
-        """The object of this type. Raises `LookupError` that names the missing type."""
+        """Return the object of this type. Raises `LookupError` if there is none."""
         if (found := self.find(kind)) is None:
             raise LookupError(f"this service has no {kind.__name__}: add the part that provides it")
         return found
 
     def find(self, kind: type[T]) -> T | None:
-        """The object of this type, or `None`."""
+        """Return the object of this type, or `None`."""
         return cast("T | None", self._objects.get(kind))
 
 
 class Part:
-    """A component of a service. Subclasses override the methods that they need."""
+    """The base of a service's components. Each part is one argument of `Service`.
+
+    The service calls `join`, `open`, `run`, `leave`, `stop` and `close`, in this order. Override those that you need.
+    """
 
     stage: ClassVar[Stage] = Stage.SUPPORT
-    grace_seconds: ClassVar[float] = 5.0  # how long `run` may take to end after `stop`; then it is cancelled
+    """The `Stage` in which the part opens and stops."""
+    grace_seconds: ClassVar[float] = 5.0
+    """How long `run` may continue after `stop`, before it is cancelled."""
 
     def join(self, shared: Shared) -> None:
         """Take objects from `shared`, and register others there. Parts join in the order of their stages."""
@@ -77,7 +85,7 @@ class Part:
         """Work until `stop` is called. An exception ends the process."""
 
     def leave(self) -> None:
-        """Hand over what other instances can continue. `stop` follows some seconds later."""
+        """Begin the shutdown: hand over the work that other instances can continue. `stop` follows seconds later."""
 
     async def stop(self) -> None:
         """Start no new work, and let running work end, in bounded time."""
@@ -87,7 +95,7 @@ class Part:
 
 
 class Looping(Part):
-    """A part that runs loops."""
+    """A part that runs each `Loop` in `loops` until the service stops. Set them in the constructor or in `join`."""
 
     loops: Sequence[Loop] = ()
 

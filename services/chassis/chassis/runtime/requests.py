@@ -11,7 +11,7 @@ SEEN = "quicksand.slash"  # in the scope of a request whose path was tried both 
 
 
 class Connection(HttpToolsProtocol):
-    """uvicorn's HTTP connection, without the blanks after a header's value."""
+    """The HTTP protocol of `Server`: uvicorn's, except that it strips trailing whitespace from header values."""
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]  # as uvicorn's
         """Let requests abort their connection, for which ASGI has no message."""

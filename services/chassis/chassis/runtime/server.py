@@ -19,7 +19,7 @@ ACCEPTED_AT_ONCE = 32
 
 
 class Server(uvicorn.Server):
-    """Serves until `should_exit` is set, then waits up to `DRAIN_SECONDS` for running requests."""
+    """A uvicorn server for an ASGI application. It runs as a task, and installs no signal handlers."""
 
     def __init__(self, app: Any, host: str, port: int, http: type[asyncio.Protocol] | str = "httptools") -> None:
         self._exit = asyncio.Event()
@@ -44,7 +44,7 @@ class Server(uvicorn.Server):
 
     @property
     def should_exit(self) -> bool:
-        """Set it, in the event loop's thread, to stop the server."""
+        """Whether the server is stopping. Set it to `True`, in the event loop's thread, to stop the server."""
         return self._exit.is_set()
 
     @should_exit.setter
@@ -65,13 +65,13 @@ class Server(uvicorn.Server):
         yield
 
     async def serve(self, sockets: list[socket.socket] | None = None) -> None:
-        """Serve. Raises `SystemExit` with a one-line message if the port is taken."""
+        """Serve until `should_exit` is set, then drain for up to 5 s. Raises `SystemExit` if the port is taken."""
         with listen(self.config.host, self.config.port) as listener:
             await super().serve([listener.dup() for _ in range(ACCEPTED_AT_ONCE)])
 
 
 def listen(host: str, port: int) -> socket.socket:
-    """A bound socket. Raises `SystemExit` with a one-line message if the port is taken."""
+    """Return a TCP socket that is bound to this address. Raises `SystemExit` if it cannot be bound."""
     listener = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     try:

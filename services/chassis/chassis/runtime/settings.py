@@ -25,7 +25,7 @@ T = TypeVar("T")
 
 
 class SettingsError(SystemExit):
-    """The settings are wrong. The process prints one line without a traceback, and exits with status 1."""
+    """The settings are invalid. The process prints one line without a traceback, and exits with status 1."""
 
 
 def secrets_directory() -> Path:
@@ -82,18 +82,26 @@ async def authenticated(secret: SecretStr, refusal: type[Exception], connect: Ca
 
 
 class SettingsGroup(BaseModel):
-    """The settings of one part. The field that holds it must have a one-word name: `redis: RedisSettings`."""
+    """The base of a group of settings, as a frozen pydantic model.
+
+    The field that holds the group must have a one-word name, which is part of its variables: with
+    `redis: RedisSettings`, the field `host` is `QS_REDIS_HOST`.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     @classmethod
     def of(cls, **known: Any) -> Self:
-        """A default for a group of which the service sets some fields, such as its user. The others are required."""
+        """Return a default for the group, with the fields in `known` preset. The environment supplies the others."""
         return cls.model_construct(**known)
 
 
 class CheckedSettings(BaseSettings):
-    """Settings that are read once and validated as a whole. In production they refuse development secrets."""
+    """The base of frozen settings that are read from `QS_*` variables, and validated together.
+
+    A `SecretStr` may also come from a file in `QS_SECRETS_DIR` that is named like its field, such as
+    `database_password`. With `ENVIRONMENT=production`, the development secrets are rejected.
+    """
 
     model_config = SettingsConfigDict(
         env_prefix=PREFIX,
@@ -112,7 +120,7 @@ class CheckedSettings(BaseSettings):
 
     @classmethod
     def load(cls) -> Self:
-        """Read and validate all settings. Raises `SettingsError` that names each wrong variable and the reason."""
+        """Read and validate all settings. Raises `SettingsError`, which names each invalid or missing variable."""
         try:
             return cls(**_secret_files(cls, secrets_directory()))
         except ValidationError as error:
@@ -132,7 +140,7 @@ class CheckedSettings(BaseSettings):
 
 
 class BaseProcessSettings(CheckedSettings):
-    """The settings that every process has: services and simulators."""
+    """The settings of every service and simulator. Its `load` also rejects unknown `QS_*` variables."""
 
     log_level: Literal["debug", "info", "warning", "error"] = Field(
         default="info", description="`debug`, `info`, `warning` or `error`"

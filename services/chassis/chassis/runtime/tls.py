@@ -31,11 +31,11 @@ class TlsError(ConnectionError):
 
 
 class NotOfferedError(ConnectionError):
-    """Asked to go on with TLS, the server has said that it cannot."""
+    """The server does not offer TLS. `TlsSettings.explaining_tls` turns this into a `TlsError`."""
 
 
 class Variables(NamedTuple):
-    """What the settings of one server are called, for advice."""
+    """The names of one server's TLS variables, for error messages."""
 
     tls: str
     ca_file: str
@@ -43,11 +43,15 @@ class Variables(NamedTuple):
 
     @classmethod
     def of(cls, group: str) -> Self:
+        """Return the names for a settings group: `"redis"` gives `QS_REDIS_TLS`, and so on."""
         return cls(*(f"{PREFIX}{group}_{name}".upper() for name in cls._fields))
 
 
 class TlsSettings(SettingsGroup):
-    """The base of a server's settings. Files are refused while `tls` is off, because they would protect nothing."""
+    """The base of the settings for a server that may use TLS. Its certificate and host name are always verified.
+
+    Validation fails if a file cannot be loaded, or is set while `tls` is off. A subclass sets `variables`.
+    """
 
     variables: ClassVar[Variables] = Variables("tls", "ca_file", "certificate_file")
 
@@ -74,12 +78,12 @@ class TlsSettings(SettingsGroup):
         return self
 
     def tls_context(self) -> ssl.SSLContext | None:
-        """For a new connection; `None` if TLS is off. It is the same object until a file changes."""
+        """Return the SSL context for a new connection, or `None` if TLS is off. Changed files are reloaded."""
         return _files(self.ca_file, self.certificate_file, self.key_file).context() if self.tls else None
 
     @contextmanager
     def explaining_tls(self, server: str) -> Iterator[None]:
-        """Around connecting and logging in. Raises `TlsError` in place of a library's error that TLS has caused."""
+        """Wrap a block that connects to `server`. An error that TLS has caused is raised as a `TlsError`."""
         try:
             yield
         except Exception as error:

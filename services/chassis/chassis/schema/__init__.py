@@ -1,4 +1,7 @@
-"""The chassis' tables in each service's database, migrations, and periodic maintenance."""
+"""The chassis' tables in each service's database.
+
+See docs/concepts/migrations.md.
+"""
 
 from chassis.schema.tables import create_chassis_tables
 

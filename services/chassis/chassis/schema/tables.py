@@ -159,7 +159,7 @@ CREATE INDEX invalidations_age ON invalidations (created_at);
 
 
 def create_chassis_tables() -> None:
-    """Create the chassis' tables and functions, and the partitions of the next days."""
+    """Create the outbox, the inbox and the chassis' other tables. Call it once, in a service's first migration."""
     for statement in (*TABLES.split(";\n"), *DAY_FUNCTIONS):
         if statement.strip():
             op.execute(statement)

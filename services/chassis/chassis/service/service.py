@@ -73,10 +73,18 @@ class Storage(Looping):
 
 
 class Service:
-    """One service. Its `app.py` creates it; `python -m chassis serve <name>` runs it.
+    """One service process, composed of parts. Its `app.py` assigns it to the variable `service`.
 
-    `contract` declares the events that it publishes and consumes. Raises `SettingsError` if the broker user is not the
-    service's own, and `LookupError` if a part needs another part that is missing.
+    The database, the outbox relay, maintenance, health checks and metrics are always included. `parts` add the rest, in
+    any order. `python -m chassis serve NAME` runs the service.
+
+    Raises `SettingsError` if the broker user differs from the contract's service, and `LookupError` if a part needs
+    another part that is missing.
+
+    ```python
+    settings = Settings.load()
+    service = Service(settings, CONTRACT, Http(router), Consumers(consumer), ReplicaReads())
+    ```
     """
 
     def __init__(self, settings: ServiceSettings, contract: Contract, *parts: Part) -> None:
@@ -119,7 +127,11 @@ class Service:
         return shared
 
     def run(self) -> None:
-        """Run until SIGTERM or SIGINT. Raises `SystemExit` with a one-line message if the service can never start."""
+        """Run until SIGTERM or SIGINT, then shut down gracefully.
+
+        The start waits for missing servers, migrations and queues. Raises `SystemExit` with a one-line message if the
+        service can never start.
+        """
         crash_points.arm(self._settings.fault)
         if self._settings.fault:
             metrics.FAULTS_ACTIVE.labels(self._settings.fault, "this process").set(1)
@@ -244,7 +256,10 @@ def _collect_less() -> None:
 
 
 class Clients(Part):
-    """Opens clients (async context managers) first, and closes them last. Endpoints get them by type."""
+    """The part that opens clients before the service starts its work, and closes them afterwards.
+
+    Each client is an async context manager. An endpoint gets one by its class, with `provided()`.
+    """
 
     stage = Stage.CONNECTIONS
 

@@ -14,7 +14,11 @@ from chassis.schema.tables import MAX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
 
 class ServiceSettings(BaseProcessSettings):
-    """The settings of every service. Optional groups: `redis`, `effect`, `rate`, `shedding`."""
+    """The base of a service's `Settings`. Each field is a variable: `internal_port` is `QS_INTERNAL_PORT`.
+
+    A subclass adds its own fields, and the `SettingsGroup` of each optional part, such as `redis: RedisSettings`. For
+    the meaning of each variable, see docs/reference/settings.md.
+    """
 
     internal_port: int = Field(ge=1, le=65535, description="the port for health checks and metrics")
     database: DatabaseSettings

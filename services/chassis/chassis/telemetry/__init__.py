@@ -1,6 +1,6 @@
-"""Structured logs, and what the metrics of all packages share.
+"""Structured logging, and helpers for Prometheus metrics.
 
-Traces are in `chassis.telemetry.tracing` and the export of logs is in `log_export`, because they need OpenTelemetry.
+Tracing is in the module `chassis.telemetry.tracing`, which needs OpenTelemetry.
 """
 
 from chassis.telemetry import metrics

@@ -22,9 +22,9 @@ listeners: list[Callable[[structlog.typing.EventDict, str], None]] = [count]
 
 
 class bound:  # noqa: N801  used like a function
-    """Adds fields to every line that is logged inside the block, also by tasks that start there.
+    """A context manager that adds `fields` to every line that is logged inside it, also by tasks that start there.
 
-    structlog's own context manager takes six times as long, and each event is handled inside one.
+    It replaces structlog's `bound_contextvars`, which is too slow to wrap every event.
     """
 
     __slots__ = ("_before", "_fields")
@@ -57,9 +57,9 @@ def _tell_listeners(_: object, __: str, fields: structlog.typing.EventDict) -> s
 
 
 def configure(service: str, level: str, *more: structlog.typing.Processor) -> None:
-    """Write JSON lines with `time`, `level`, `service`, `event` and the bound fields; also for the standard library's.
+    """Send all logs, including the standard library's, to standard output as JSON lines. `Service.run` calls this.
 
-    `more` are further processors, which can add fields to every line.
+    Each line has `time`, `level`, `service`, `event` and the bound fields. `more` are further structlog processors.
     """
     shared: list[structlog.typing.Processor] = [
         merge_bound,
@@ -87,6 +87,11 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
 
 
 def get_logger() -> structlog.typing.FilteringBoundLogger:
-    """A logger. Its lines have the fields that are bound when they are written."""
+    """Return a structlog logger. In an event handler, its lines have the subject, event id and correlation id.
+
+    ```python
+    get_logger().info("the slot is taken", slot=booking.slot)
+    ```
+    """
     logger: structlog.typing.FilteringBoundLogger = structlog.get_logger()
     return logger

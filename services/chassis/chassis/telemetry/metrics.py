@@ -1,7 +1,7 @@
-"""What the packages' `metrics.py` share, and the metric of the log.
+"""Helpers for metrics of `prometheus_client`.
 
-Labels have a limited set of values, and are never ids. Every instance of a service exports the gauges that show the
-database's content: query them with `max by`.
+Give a label a bounded set of values, never ids. Every instance of a service exports the gauges that show the database's
+content: query them with `max by`.
 """
 
 from collections.abc import Iterable
@@ -15,10 +15,13 @@ from prometheus_client import Counter, disable_created_metrics
 # It would export a second series for each counter and histogram, which no panel reads.
 disable_created_metrics()  # type: ignore[no-untyped-call]  # the library's own
 
-OTHER = "other"  # replaces values that a client or a foreign message chose, so that a label's values stay limited
+OTHER = "other"
+"""The label value that replaces any value chosen by a client, to keep the cardinality bounded."""
 
 HTTP_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)
+"""Histogram buckets for request latency, in seconds."""
 AGE_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0)
+"""Histogram buckets for the age of queued work, in seconds."""
 
 PROBLEMS_TOTAL = Counter(
     "log_problems_total",
@@ -30,7 +33,7 @@ PROBLEMS_TOTAL.labels(OTHER, "")
 
 @cache
 def child(metric: Any, *labels: object) -> Any:
-    """`metric.labels(..)`, cached. It takes a sixth of the time, which matters for metrics of every event."""
+    """Return `metric.labels(*labels)` from a cache, which is faster on a hot path."""
     return metric.labels(*labels)
 
 
@@ -41,5 +44,5 @@ def preset(metric: Any, *values: Iterable[object]) -> None:
 
 
 def age_seconds(since: datetime) -> float:
-    """Seconds since then, by this machine's clock."""
+    """Return the seconds that have passed since an aware `datetime`, by this host's clock; at least 0."""
     return max(0.0, (datetime.now(UTC) - since).total_seconds())

@@ -1,6 +1,13 @@
-"""For a service's tests: deliver an event to a handler or call a route, then see the events and effects.
+"""Unit tests of one service: deliver an event or call a route, then inspect the rows, events and effects.
 
-Everything runs in the fixture `transaction`, on a real database. It is rolled back (`chassis.fixtures`).
+Everything runs on a real Postgres, in the fixture `transaction` of `chassis.fixtures`. No broker is needed.
+
+```python
+async def test_a_held_slot_confirms_the_booking(transaction: Transaction) -> None:
+    response = await call(transaction, router, "POST", "/bookings", caller="ann", json={"slot": "a"})
+    await deliver(transaction, consumer, SlotHeld(subject=response.json["id"]))
+    assert [each.type for each in emitted(transaction)] == ["booking.confirmed.v1"]
+```
 """
 
 import json
@@ -54,25 +61,28 @@ def _received(event: Event) -> Envelope:
 
 
 def events_of(module: ModuleType) -> list[type]:
-    """The event classes in a service's `events.py` that its aggregates react to: all but those it publishes."""
+    """Return the classes that a service's `events.py` defines and does not publish, to test a transition table."""
     declared = [each for each in vars(module).values() if isinstance(each, type) and each.__module__ == module.__name__]
     return [event for event in declared if event not in module.CONTRACT.publishes]
 
 
 def requests(session: Changes) -> list[Request]:
-    """The effects that this transaction has requested so far."""
+    """Return the effects that the transaction has requested so far. Each item has `effect` and `attempt`."""
     return session.state(Requests).all
 
 
 def attempt_at(aggregate_id: UUID, *, number: int = 1) -> Attempt:
-    """An attempt at an effect of this aggregate, if the test has no `requests(session)[..].attempt`."""
+    """Return an `Attempt` with an empty payload, for an outcome whose effect the test has not requested."""
     return Attempt(uuid7(), "test", aggregate_id, aggregate_id, "{}", 0, uuid7(), None, number=number)
 
 
 async def apply_outcome(
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
-    """Apply the outcome of an effect as if `perform` had returned it. Nothing is called."""
+    """Apply an effect's outcome as if `Performer.perform` had returned it, without the external call.
+
+    Take `attempt` from `requests()` or `attempt_at()`. Raises what the performer raises.
+    """
     await session.rows.refresh()
     async with session.atomic():
         await performer.apply_outcome(attempt, outcome, session)
@@ -82,14 +92,14 @@ async def apply_outcome(
 async def settle(
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
-    """The name of `apply_outcome` in the tests of released services."""
+    """Deprecated: use `apply_outcome()`."""
     await apply_outcome(session, performer, attempt, outcome)
 
 
 async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timedelta) -> list[str]:
-    """Let so much time pass for all timers, and fire up to 100 that are due then. Returns their kinds, in order.
+    """Advance all timers by `after`, and fire up to 100 that are then due. Returns their kinds, in order.
 
-    Raises what a handler raised.
+    Raises what a handler raises.
     """
     await transaction.prepare()
     fired = await timers.firing.fire_early(transaction, after)
@@ -98,9 +108,10 @@ async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timede
 
 
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
-    """Handle events one after the other in this transaction, and write everything that is deferred to the commit.
+    """Run the handlers of these events in order, and write their changes without committing.
 
-    Returns each event's result: ok, duplicate or parked. Raises what a handler raised.
+    Returns each event's result: `"ok"`, or `"parked"` if it waits behind a parked event of its subject. Each delivery
+    has a new event id, so the inbox does not deduplicate it. Raises what a handler raises, including `ParkError`.
     """
     results = []
     for event in events:

@@ -44,7 +44,7 @@ AUDIENCE = "tests"
 
 @dataclass(frozen=True)
 class Answer:
-    """A route's response, with the events and the requests for effects that it has committed."""
+    """The response that `call()` returns. `emitted` and `requests` are the route's events and requested effects."""
 
     status: int
     headers: Headers
@@ -54,7 +54,7 @@ class Answer:
 
     @property
     def json(self) -> Any:
-        """The parsed body."""
+        """The body, parsed as JSON. Raises `ValueError` for any other body."""
         return jsonlib.loads(self.body)
 
 
@@ -71,14 +71,17 @@ async def call(
     headers: Mapping[str, str] | None = None,
     provide: Iterable[object] = (),
 ) -> Answer:
-    """Send one request to a router. The route sees what the transaction has done so far, and the other way round.
+    """Send one request to a router, without a server, and return its `Answer`.
+
+    The request passes authentication, idempotency and validation, as in production. The route and the test see each
+    other's rows. An unexpected exception gives status 500, and its traceback is logged.
 
     `caller` and `scope` go into a bearer token; without a caller there is none. Each call has a new `Idempotency-Key`,
-    unless `headers` has one. `provide` are the objects that routes get by `provided`, such as settings and clients.
-    A bug in the route is answered with 500, and its traceback is logged.
+    unless `headers` has one. `provide` lists the objects for `provided()`, such as settings and clients; `Partitions`
+    is always there.
 
     `content` is a body that is not JSON, such as a form; name its `Content-Type` in `headers`. Pass an `Http` as the
-    router to include its middleware and exception handlers. A streamed response is read to its end.
+    router to include its middleware and exception handlers. A streamed response is read to its end, so it must end.
     """
     await transaction.prepare()
     connection = await transaction.session.connection()

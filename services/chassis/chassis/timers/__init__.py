@@ -1,4 +1,7 @@
-"""Durable timers: a transaction schedules one for a row, and a handler is called when it is due."""
+"""Durable timers: a transaction schedules one for a row, and a handler runs when it is due.
+
+Declare a `Timer`, start it with `schedule()`, and handle it with `Timers.on`. See docs/how-to/timers.md.
+"""
 
 from chassis.timers.part import Timers
 from chassis.timers.scheduling import Timer, cancel, schedule

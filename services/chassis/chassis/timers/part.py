@@ -57,10 +57,10 @@ class TimerPart(Looping):
 
 
 class Timers(TimerPart, Generic[AggregateT]):
-    """The timer handlers for the rows of one model. A timer fires within about a second after it is due.
+    """The part that runs the timer handlers of one model. A timer fires within about a second after it is due.
 
-    A handler that raises, or takes longer than `timeout_seconds`, is retried until it succeeds or its timer is
-    cancelled. While it runs, this model's other timers wait.
+    A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While
+    it runs, this model's other timers wait. The service needs the table `timers`, and does not start without it.
     """
 
     def __init__(self, aggregate: type[AggregateT], *, timeout_seconds: float = 1.0) -> None:
@@ -69,9 +69,19 @@ class Timers(TimerPart, Generic[AggregateT]):
         self.firing = Firing(aggregate, self._handlers, timeout_seconds)
 
     def on(self, timer: type[TimerT]) -> Callable[[Handler[TimerT, AggregateT]], Handler[TimerT, AggregateT]]:
-        """Register the decorated function. It takes the timer, its locked row, and `Changes` or a `Transaction`.
+        """Register the decorated function as the handler of this timer. Its changes are committed once.
 
-        Raises `ValueError` if the kind has a handler already.
+        The handler takes the timer, the locked row, and `Changes` or a `Transaction`. Raises `ValueError` if the kind
+        already has a handler.
+
+        ```python
+        timers = Timers(Booking)
+
+        @timers.on(TimedOut)
+        async def expire(timer: TimedOut, booking: Booking, changes: Changes) -> None:
+            if booking.apply(timer, changes):
+                emit(changes, booking, BookingExpired.of(booking))
+        ```
         """
 
         def register(handler: Handler[TimerT, AggregateT]) -> Handler[TimerT, AggregateT]:

@@ -28,9 +28,14 @@ MAX_AFTER = timedelta(days=36_500)  # the driver cannot read a time after the ye
 
 
 class Timer(StoredPayload):
-    """What happens to a row at a later time. Its fields are passed to its handler.
+    """The payload of a timer, as a pydantic model. Each subclass names its `kind`, which is unique in the service.
 
-    It is stored as JSON, which another release may read. So changes to a kind must be additive.
+    A timer is stored as JSON, which another version of the service may read, so changes must be additive.
+
+    ```python
+    class Reminder(Timer, kind="reminder"):
+        number: int = 1
+    ```
     """
 
     kind: ClassVar[str]
@@ -62,9 +67,14 @@ class Schedule:
 
 
 def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta) -> None:
-    """Let the timer fire so long after this transaction began, if it commits. It replaces the row's timer of this kind.
+    """Schedule a timer for a row, if the transaction commits. It replaces the row's timer of the same kind.
 
-    The row must be locked or new; else the commit raises `LookupError`. Raises `ValueError` beyond 100 years.
+    `after` counts from the start of the transaction. The row must be locked or new, or the commit raises `LookupError`.
+    Raises `ValueError` beyond 100 years, and `TypeError` if the timer belongs to another model.
+
+    ```python
+    schedule(changes, booking, Reminder(), after=timedelta(hours=1))
+    ```
     """
     if abs(after) > MAX_AFTER:
         raise ValueError(f"timer {timer.kind}: `after` must be within 100 years, not {after.days} days")
@@ -77,9 +87,10 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
 
 
 def cancel(changes: Changes, row: Aggregate, timer: type[Timer]) -> None:
-    """Delete the row's timer of this kind, if it has one. After the commit it cannot fire, even if it is due already.
+    """Delete the row's timer of this class, if it has one. After the commit it cannot fire, even if it is due.
 
-    The row must be locked or new; else the commit raises `LookupError`.
+    The row must be locked or new, or the commit raises `LookupError`. Raises `TypeError` if the timer belongs to
+    another model.
     """
     _set(changes, row, timer, None)
 

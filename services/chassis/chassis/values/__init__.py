@@ -1,4 +1,4 @@
-"""Values that people type and read: text without look-alikes, and amounts in the units of their currency."""
+"""Normalization of user input, and currencies. Amounts are integers in the minor unit of their currency."""
 
 from chassis.values.currencies import MINOR_UNIT, MINOR_UNITS, Currency, amount, digits
 from chassis.values.foreign import printable

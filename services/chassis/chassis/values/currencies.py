@@ -25,20 +25,19 @@ BY_DIGITS = {
     4: "CLF UYW",
 }
 MINOR_UNITS = {code: digits for digits, codes in BY_DIGITS.items() for code in codes.split()}
+"""The number of decimals of each ISO 4217 currency, by its code."""
 USUAL_DIGITS = 2  # of a currency that is not in the list, such as one that was withdrawn
 MINOR_UNIT = "In the minor unit of its currency (ISO 4217): 5000 is 50.00 EUR, 5000 JPY or 5.000 KWD."
+"""A description for the OpenAPI field of an amount."""
 
 
 def digits(currency: str) -> int:
-    """How many decimals an amount in this currency has."""
+    """Return the number of decimals of a currency, by its upper-case code; 2 if the code is unknown."""
     return MINOR_UNITS.get(currency, USUAL_DIGITS)
 
 
 def amount(units: int, currency: str, decimals: int | None = None) -> str:
-    """An amount as people read it: 5000 minor units are `50.00 EUR` or `5000 JPY`.
-
-    `decimals` is for an amount that was written with another number of them, and has to be written the same again.
-    """
+    """Format an amount of minor `units`: 5000 is `50.00 EUR` or `5000 JPY`. `decimals` overrides the currency's."""
     return f"{Decimal(units).scaleb(-(digits(currency) if decimals is None else decimals)):f} {currency}"
 
 
@@ -49,5 +48,5 @@ def _existing(text: str) -> str:
     return code
 
 
-# The code of a currency that exists. Small letters are taken, too.
 Currency = Annotated[str, Field(json_schema_extra={"enum": sorted(MINOR_UNITS)}), typed(_existing)]
+"""A pydantic type for an ISO 4217 code. It converts to upper case, and rejects unknown currencies."""

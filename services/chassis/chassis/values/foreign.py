@@ -4,5 +4,5 @@ MAX_TEXT = 2000
 
 
 def printable(text: str) -> str:
-    """The text in a form that a column, an event and a log can hold: valid UTF-8, no NUL, at most 2,000 characters."""
+    """Sanitize external text for a column, an event or a log: valid UTF-8, no NUL, at most 2,000 characters."""
     return text.encode(errors="replace").decode().replace("\x00", "\N{REPLACEMENT CHARACTER}")[:MAX_TEXT]

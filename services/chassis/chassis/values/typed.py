@@ -36,7 +36,11 @@ UNWRITABLE = ("C", "M", "Z")  # the Unicode categories of what cannot be shown b
 
 
 def plain(text: str) -> str:
-    """The same in ASCII as far as it means that: without blanks around it, invisible characters, full-width forms."""
+    """Normalize a typed or pasted identifier.
+
+    Surrounding whitespace and invisible characters are removed. Full-width forms, special spaces and hyphens, and
+    typographic quotes become ASCII. Other characters stay.
+    """
     if text.isascii():
         return text.strip(BLANKS)
     text = text.translate(MEANT).strip(BLANKS)
@@ -45,12 +49,12 @@ def plain(text: str) -> str:
 
 
 def line(text: str) -> str:
-    """Text in any script, composed (NFC) and without blanks around it. What is inside stays."""
+    """Normalize free text in any script: apply Unicode NFC, and strip surrounding whitespace."""
     return unicodedata.normalize("NFC", text.strip(BLANKS + WIDE_BLANKS + UNSEEN))
 
 
 def described(character: str) -> str:
-    """A character by its Unicode name, and itself if it can be seen: `"ü" (LATIN SMALL LETTER U WITH DIAERESIS)`."""
+    """Name a character for an error message, as in `"ü" (LATIN SMALL LETTER U WITH DIAERESIS)`."""
     name, code = unicodedata.name(character, ""), f"U+{ord(character):04X}"
     if unicodedata.category(character)[0] in UNWRITABLE:
         return f"{name} ({code})" if name else code
@@ -58,9 +62,10 @@ def described(character: str) -> str:
 
 
 def misfit(text: str, allowed: str, start: int = 0) -> str | None:
-    """The first character from `start` on that stands for none of the allowed ones, and its place in the text.
+    """Describe the first illegal character of `text` and its position, from 1. Returns `None` if there is none.
 
-    `allowed` is a regular expression for one character. Blanks around the text do not count. Places begin at 1.
+    `allowed` is a regular expression for one character, after the normalization of `plain()`. The search begins at the
+    index `start`.
     """
     first = max(start, len(text) - len(text.lstrip(AROUND)))
     for place, character in enumerate(text.rstrip(AROUND)[first:], first + 1):
@@ -71,7 +76,12 @@ def misfit(text: str, allowed: str, start: int = 0) -> str | None:
 
 
 def typed(read: Callable[[str], str]) -> BeforeValidator:
-    """Annotates a type whose text is first read by this function. It may raise `ValueError` with a sentence."""
+    """Return a pydantic validator that first passes a string through `read`, which may raise `ValueError`.
+
+    ```python
+    Name = Annotated[str, typed(line)]
+    ```
+    """
 
     def before(value: Any) -> Any:
         return read(value) if isinstance(value, str) else value
@@ -81,7 +91,15 @@ def typed(read: Callable[[str], str]) -> BeforeValidator:
 
 @dataclass(frozen=True)
 class Code:
-    """Annotates a `str` as a code of ASCII letters, digits and `signs`. Only with `sign_first` one may begin it."""
+    """A pydantic annotation for an identifier of ASCII letters, digits and the characters in `signs`.
+
+    The input is normalized with `plain()`. It may begin with a sign only if `sign_first` is set. `signs` is part of a
+    regular expression's character class, so put a hyphen last.
+
+    ```python
+    SlotName = Annotated[str, Code("._-", max_length=32)]
+    ```
+    """
 
     signs: str
     sign_first: bool = False
@@ -93,13 +111,13 @@ class Code:
 
     @cached_property
     def pattern(self) -> str:
-        """What a code is, without anything around it."""
+        """The regular expression that a normalized identifier matches."""
         if self.sign_first:
             return f"^{self.characters}{{1,{self.max_length}}}$"
         return f"^[A-Za-z0-9]{self.characters}{{0,{self.max_length - 1}}}$"
 
     def read(self, text: str) -> str:
-        """The code. Raises `ValueError` that says what is wrong with it."""
+        """Normalize and return an identifier. Raises `ValueError`, which says why it is invalid."""
         code = plain(text)
         if re.match(self.pattern, code):
             return code

@@ -1,4 +1,7 @@
-"""Incoming webhooks: a route that verifies each delivery's signature, and handles it once, in a transaction."""
+"""Incoming webhooks: a route that verifies each delivery's signature, and handles it once, in a transaction.
+
+Describe the external system as a `Sender`, and pass `webhook_router()` to `Http`. See docs/how-to/webhooks.md.
+"""
 
 from typing import TYPE_CHECKING
 

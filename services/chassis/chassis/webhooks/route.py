@@ -42,10 +42,11 @@ NO_SECRET = "this service has no signing secret for webhooks; set QS_WEBHOOK_SEC
 
 
 def webhook_router(path: str, settings: WebhookSettings, sender: Sender, handle: Handler) -> APIRouter:
-    """A router for `Http` with `POST path`. It calls `handle` for each authentic delivery, in any order.
+    """Return a router for `Http` that receives one sender's webhooks at `POST path`.
 
-    What `handle` does in its transaction is committed once, before the response 200. It runs again after a transient
-    error of the database. If it raises, nothing is committed and the response is 500 or 503: the sender retries.
+    `await handle(delivery, transaction)` runs for each authentic `Delivery`, in any order. Its changes are committed
+    once, before the response 200. It is retried after a transient error of the database. If it raises, or the delivery
+    takes more than 8 s, the response is 500 or 503, so that the sender retries.
     """
     receiver = Receiver(settings, sender, handle)
 

@@ -9,15 +9,15 @@ from uuid import UUID
 
 
 class SignatureError(Exception):
-    """A request is not authentic, or not recent. The message goes to whoever sent it: it must not contain a secret."""
+    """A webhook's signature or timestamp is invalid. The response is 403 with this message: include no secret."""
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """One webhook. `id` and `created` must be the same in every redelivery: together they identify it.
+    """One webhook. `id` and `created` identify it for deduplication, so they must be the same in every redelivery.
 
-    `created` is when the sender's event happened, not the time of this attempt. `subject` is the id of our own row that
-    it is about. Raises `ValueError` for an empty `id`, or a `created` without a time zone.
+    `created` is when the sender's event happened, not the time of this attempt. `subject` is the id of the service's
+    row that it concerns. Raises `ValueError` for an empty `id` or `type`, or a `created` without a time zone.
     """
 
     id: str
@@ -36,20 +36,22 @@ class Delivery:
 
 
 class Sender(ABC):
-    """A system that sends webhooks. `name` is part of each delivery's identity, so it must never change.
+    """The adapter for a system that sends webhooks: it verifies and parses that system's requests.
 
-    The names in `headers` are in lower case. `body` is the raw request body.
+    `name` is part of each delivery's identity, so it must never change. In both methods, the names in `headers` are in
+    lower case, and `body` is the raw request body.
     """
 
     name: str
 
     @abstractmethod
     def verify(self, headers: Mapping[str, str], body: bytes, secret: str, tolerance_seconds: float) -> None:
-        """Raise `SignatureError` unless the request was signed with this secret, within the tolerance around now."""
+        """Raise `SignatureError` unless the request was signed with `secret`, within `tolerance_seconds` of now."""
 
     @abstractmethod
     def read(self, headers: Mapping[str, str], body: bytes) -> Delivery | None:
-        """The delivery in a verified request, or `None` to acknowledge and ignore it.
+        """Parse a verified request. Returns its `Delivery`, or `None` to acknowledge and ignore it.
 
-        Raises `ValueError` if it is malformed. A `LookupError`, `TypeError` or `AttributeError` counts as that, too.
+        Raise `ValueError` if it is malformed: the response is 400. A `LookupError`, `TypeError` or `AttributeError` has
+        the same result.
         """

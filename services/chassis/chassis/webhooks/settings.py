@@ -7,7 +7,7 @@ from chassis.runtime.settings import SecretFile
 
 
 class WebhookSettings(SettingsGroup):
-    """The secrets and limits for one sender's webhooks."""
+    """The signing secrets and limits for one sender's webhooks. In a field `webhook`, they are `QS_WEBHOOK_*`."""
 
     secret: SecretStr = Field(
         default=SecretStr(""), description="the webhooks' signing secret; empty: every webhook is rejected"

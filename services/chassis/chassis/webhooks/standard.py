@@ -14,7 +14,7 @@ SECONDS = re.compile(r"[0-9]{1,12}")
 
 
 class StandardSender(Sender):
-    """A sender that signs by Standard Webhooks. A subclass adds `name` and `read`."""
+    """A `Sender` that verifies the HMAC-SHA256 signatures of Standard Webhooks. A subclass adds `name` and `read`."""
 
     def verify(self, headers: Mapping[str, str], body: bytes, secret: str, tolerance_seconds: float) -> None:
         """Raise `SignatureError` unless the timestamp is within the tolerance, and one of the signatures matches."""
@@ -35,7 +35,7 @@ class StandardSender(Sender):
 
 
 def sign(secret: str, id_: str, timestamp: float, body: bytes) -> dict[str, str]:
-    """The headers of a signed webhook. `timestamp` is the Unix time of this attempt, in seconds.
+    """Return the Standard Webhooks headers for `body`, for tests and simulators. `timestamp` is in Unix seconds.
 
     A secret is `whsec_` and a key in base64; any other text is the key itself. Raises `ValueError` if it has no key.
     """

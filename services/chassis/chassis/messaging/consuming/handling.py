@@ -29,13 +29,13 @@ HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids
 
 
 class Consumer:
-    """A service's event handlers, by event type.
+    """The registry of a service's event handlers. The part `Consumers` runs them.
 
-    `aggregate` is the class of the rows that the handlers change. `key` returns the id of an event's row; by default it
-    is the event's subject. The rows of a whole batch are locked in one round trip before the handlers run.
+    `aggregate` is the model that the handlers change. `key` returns the id of an event's row; by default it is the
+    event's subject. The rows of a whole batch are locked in one round trip before the handlers run.
 
-    A handler that takes longer than `timeout_seconds` is cancelled, and its event is retried later. Until then all
-    other events of this instance wait, so choose little more than the slowest handler needs.
+    A handler that exceeds `timeout_seconds` is cancelled, and its event is retried later. Until then all other events
+    of this instance wait, so choose little more than the slowest handler needs.
     """
 
     def __init__(
@@ -53,9 +53,20 @@ class Consumer:
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
 
     def on(self, *event_types: type[EventT]) -> Callable[[Handler[EventT]], Handler[EventT]]:
-        """Register the decorated function as the handler of these events. It takes `Changes` or a `Transaction`.
+        """Register the decorated function as the handler of these events.
 
-        Raises `ValueError` for an event that the contract does not consume.
+        The handler takes the event, and `Changes` or a `Transaction`. Its changes are committed once, however often the
+        event is delivered. If it raises, the event is retried while other subjects continue; `ParkError` dead-letters
+        it at once. Raises `ValueError` for an event that the contract does not consume.
+
+        ```python
+        consumer = Consumer(CONTRACT, Booking, timeout_seconds=1)
+
+        @consumer.on(SlotHeld, SlotRefused)
+        async def decide(event: Event, changes: Changes) -> None:
+            booking = await changes.locked_or_draft(Booking, event.subject)
+            booking.apply(event, changes)
+        ```
         """
 
         def register(handler: Handler[EventT]) -> Handler[EventT]:

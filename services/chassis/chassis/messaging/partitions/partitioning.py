@@ -89,7 +89,10 @@ def strategy_of(name: str) -> Strategy:
 
 
 class Partitions:
-    """The service's partitions, and how a new subject gets one."""
+    """Assigns new subjects to partitions. An endpoint gets it with `provided(Partitions)`.
+
+    See docs/concepts/partitions.md.
+    """
 
     def __init__(self, count: int, strategy: Strategy = by_hash) -> None:
         self.depths = [0] * count
@@ -97,7 +100,7 @@ class Partitions:
 
     @property
     def count(self) -> int:
-        """How many partitions new subjects get."""
+        """The number of partitions that accept new subjects."""
         return len(self.depths)
 
     @count.setter
@@ -105,7 +108,10 @@ class Partitions:
         self.depths[:] = [*self.depths[:count], *[0] * (count - len(self.depths))]
 
     def choose(self, subject: UUID, key: str) -> int:
-        """The partition of a new subject. `key` is what strategies may group subjects by."""
+        """Return the partition for a new row, by the strategy in `QS_PARTITIONING`.
+
+        `subject` is the row's id. The strategies `content` and `range` group rows by `key`, such as an account.
+        """
         return self._strategy(New(subject, key, self.depths))
 
 
@@ -125,10 +131,10 @@ class PartitionCount(Looping):
 
 
 class PartitionDepths(Looping):
-    """Measures the depth of each partition, for strategies such as `least_loaded`.
+    """The part that measures each partition's backlog once a second, for the strategy `least_loaded`.
 
-    `unfinished` is a query that returns partitions with their numbers of unfinished subjects. Partitions without any
-    may be missing.
+    The query `unfinished` returns two columns: a partition, and its number of unfinished subjects. It may omit empty
+    partitions.
     """
 
     def __init__(self, unfinished: TextClause) -> None:

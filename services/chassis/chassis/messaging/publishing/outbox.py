@@ -50,7 +50,7 @@ BEGUN = text("""
 
 @dataclass(frozen=True)
 class Emission:
-    """An emitted `event`, and the columns of its outbox row. `sequence` is the aggregate's version after it."""
+    """An emitted `event`, with the columns of its outbox row. `sequence` is the aggregate's version after it."""
 
     id: UUID
     shard: int
@@ -98,13 +98,18 @@ class Emissions:
 
 
 def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
-    """Add an event about this row to the transaction, and increase the row's version.
+    """Add an event to the outbox. It is published if and only if the transaction `session` commits.
 
-    The row is locked or new. If it was only read, and another transaction is faster, this one is repeated. A row that
-    the transaction does not write raises `LookupError` before the commit.
+    This increases the aggregate's `version`. The aggregate should be locked or new. If it was only read, and another
+    transaction changes it first, the handler is retried. If it does not belong to the transaction, `LookupError` is
+    raised before the commit.
 
-    Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB, or if its type is not in the
-    service's `Contract.publishes`.
+    Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB, or if the service's `Contract`
+    does not publish its type.
+
+    ```python
+    emit(changes, booking, BookingConfirmed.of(booking))
+    ```
     """
     data = dump(event)
     spaces = data.count(",") + data.count(":")  # at most so many are added by Postgres' `jsonb`
@@ -147,7 +152,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 
 
 def emitted(session: Changes) -> list[Emission]:
-    """The events that this transaction has emitted so far, in sequence."""
+    """Return an `Emission` for each event that the transaction has emitted so far, in order."""
     return session.state(Emissions).all
 
 
@@ -199,7 +204,7 @@ def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[S
 
 
 async def first_traceparents(session: Transaction, subjects: Sequence[UUID]) -> dict[UUID, str | None]:
-    """The `traceparent` of each subject's first event, so that a deadline can continue the subject's trace."""
+    """Return the `traceparent` of each subject's first event, for `deadline_span()`. Empty while tracing is off."""
     if not subjects or tracing.tracer() is None:
         return {}
     rows = await session.execute(BEGUN, {"subjects": subjects})
