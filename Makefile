@@ -26,7 +26,7 @@ types: dev  ## type-check the source with strict mypy
 		$$(find $(starter) -name "*.py" -not -path "*/tests/*")
 compatibility: dev  ## report breaking changes against every release, or against RELEASE=
 	@$(PY) -m quicksand.dev.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
-generate: dev  ## update the generated files after a change of events, metrics, settings, dashboards or suites
+generate: dev  ## update the generated files after a change of events, metrics, settings, dashboards, suites or docstrings
 	@$(Q) generate
 	@$(PY) -m outside.generate
 lock: dev  ## update the hashed locks from the pyproject.toml files; UPGRADE=1 takes the newest versions

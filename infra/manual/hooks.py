@@ -24,7 +24,7 @@ MOVED = re.compile(r"# .+\n\nThis page is now \[[^]]+\]\((?P<page>[^)#]+)\.md(?P
 
 
 def on_config(config: MkDocsConfig) -> None:
-    """A section for each heading of the index, with the pages of its table. The runbooks follow their own index."""
+    """A section for each heading of the index, with its table's pages. The API and the runbooks list their folders."""
     nav: list[dict[str, object]] = [{"Home": _uri(HOME)}, {"Contents": _uri(INDEX)}]
     section: list[object] = []
     for heading, title, link in ENTRY.findall(INDEX.read_text()):
@@ -32,6 +32,9 @@ def on_config(config: MkDocsConfig) -> None:
             nav.append({heading: (section := [])})
             continue
         page = (MANUAL / link).resolve()
+        if page.parent == MANUAL / "reference" / "api":
+            section.append({title: [_uri(each) for each in sorted(page.parent.glob("*.md"))]})
+            continue
         section.append({title: _uri(page)})
         if page.parent == MANUAL / "runbooks":
             section.extend(_uri(runbook) for runbook in sorted(page.parent.glob("*.md")) if runbook != page)

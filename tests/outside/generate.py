@@ -1,4 +1,4 @@
-"""Writes the generated text that only this repository has: the lists of suites, and two tables of the manual."""
+"""Writes the generated text that only this repository has: the lists of suites, the API reference, two tables."""
 
 import re
 from collections.abc import Iterator
@@ -7,6 +7,8 @@ from chassis.cache import RedisSettings, redis
 from chassis.effects import EffectSettings, effect_guard
 from chassis.http import peers
 from chassis.resilience import Policy
+from outside.reference import contents
+from outside.reference.markdown import FOLDER, Reference
 from outside.regions import filled
 from outside.runner import generate, manifest
 from quicksand.base.checkout import CHECKOUT
@@ -29,6 +31,7 @@ POLICIES = {
 def files() -> dict[str, str]:
     """The content of each file, by its path in the repository."""
     return generate.files(manifest.load()) | {
+        **Reference(contents.load().pages).files(),
         PATTERNS: filled(PATTERNS, {"index": ["", *_pattern_index(), ""]}),
         RESILIENCE: filled(RESILIENCE, {"guards": ["", *_guard_table(), ""]}),
     }
@@ -74,6 +77,10 @@ def _guard_row(name: str, policy: Policy) -> str:
 
 
 if __name__ == "__main__":
-    for path, text in files().items():
-        if (CHECKOUT / path).read_text() != text:
-            (CHECKOUT / path).write_text(text)
+    texts = {CHECKOUT / path: text for path, text in files().items()}
+    (CHECKOUT / FOLDER).mkdir(exist_ok=True)
+    for orphan in {*(CHECKOUT / FOLDER).glob("*.md")} - texts.keys():
+        orphan.unlink()
+    for file, text in texts.items():
+        if not file.exists() or file.read_text() != text:
+            file.write_text(text)

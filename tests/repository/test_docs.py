@@ -133,6 +133,7 @@ def test_links_lead_to_a_page_and_a_heading(page: Path) -> None:
 def test_every_page_is_two_clicks_from_the_readme() -> None:
     near = linked(CHECKOUT / "README.md") | MOVED
     near |= {page for first in near for page in linked(first)}
+    near |= linked(CHECKOUT / "docs" / "reference" / "api" / "README.md")  # generated, with an index of its own
     assert [page.name for page in PAGES if page.is_relative_to(CHECKOUT / "docs") and page not in near] == []
 
 

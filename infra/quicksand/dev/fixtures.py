@@ -50,7 +50,9 @@ def tokens(stack: NativeStack) -> Tokens:
 
 @pytest.fixture
 async def user(stack: NativeStack, tokens: Tokens) -> AsyncIterator[User]:
-    """A `User` named "test", who sends requests to the edge of the fixture `stack`. Each times out after 15 s.
+    """An HTTP client for the edge of the fixture `stack`.
+
+    It is a `quicksand.clients.user.User` with the name "test". Each request times out after 15 s.
 
     ```python
     async def test_a_booking_waits_for_its_slot(stack, user) -> None:

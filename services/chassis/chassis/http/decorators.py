@@ -22,11 +22,14 @@ def idempotent(
 def idempotent(
     endpoint: EndpointT | None = None, *, alone: bool = False, meaning: Callable[[str], str] | None = None
 ) -> Any:
-    """Mark a command that requires an `Idempotency-Key`. Repeated requests get the first response.
+    """Decorate a command so that it takes effect once for each `Idempotency-Key`, a header that it then requires.
 
-    Commands that arrive together share a transaction (`chassis.http.commands`), unless they take a
-    `CurrentTransaction`, lock a row, or have a dependency with `yield`. Requests whose texts have the same `meaning`
-    are the same request.
+    Put it below the router's decorator. A retry gets the stored response. The same key with another path, body or
+    declared query parameter gets 422. `meaning` normalizes the JSON body's strings for that comparison. Keys are scoped
+    to the caller and the route.
+
+    Concurrent commands share a commit, unless they take a `CurrentTransaction`, lock a row, or have a dependency with
+    `yield`. `alone` is deprecated: take a `CurrentTransaction`.
     """
 
     def mark(endpoint: EndpointT) -> EndpointT:
@@ -41,6 +44,9 @@ def idempotent(
 
 
 def anonymous(endpoint: EndpointT) -> EndpointT:
-    """Mark an endpoint that needs no token. It cannot be `@idempotent`, because keys belong to a caller."""
+    """Decorate an endpoint that needs no bearer token. Put it below the router's decorator.
+
+    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or `Admin`.
+    """
     setattr(endpoint, ANONYMOUS, True)
     return endpoint

@@ -27,7 +27,11 @@ def shared_of(request: Request) -> Shared:
 
 
 def provided(kind: type[T]) -> Any:
-    """A FastAPI dependency: the service's object of this type, such as its settings or a client."""
+    """Return a FastAPI dependency for the service's object of this type, such as its settings or a client.
+
+    Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If `Shared` has no such object, the
+    request fails with 500.
+    """
 
     async def find(request: Request) -> T:
         return shared_of(request).get(kind)
@@ -105,15 +109,21 @@ def has_yield(dependant: Dependant) -> bool:
     return is_generator(dependant) or any(map(has_yield, dependant.dependencies))
 
 
-CurrentReading = Annotated[Reading, Depends(_reading)]  # the current attempt of a query
-CurrentChanges = Annotated[Changes, Depends(_changes)]  # of a command; it may share its transaction with others
-CurrentTransaction = Annotated[
-    Transaction, Depends(transaction_of)
-]  # of a command that runs SQL; it shares it with none
-# The replica may serve it, once it has replayed the position of the request's consistency token.
+CurrentReading = Annotated[Reading, Depends(_reading)]
+"""A parameter type: the consistency requirement of a query, to pass to `CacheReader.read`."""
+CurrentChanges = Annotated[Changes, Depends(_changes)]
+"""A parameter type: the `Changes` of a command, which may share its commit with other commands."""
+CurrentTransaction = Annotated[Transaction, Depends(transaction_of)]
+"""A parameter type: the `Transaction` of a command that runs SQL or locks rows. No other command shares it."""
 CurrentQuery = Annotated[Query, Depends(_query)]
-FreshQuery = Annotated[Query, Depends(_fresh_query)]  # on the primary, for data that must be current
-CommandId = Annotated[UUID, Depends(command_id_of)]  # for what the command creates; the same in every attempt
-CallerId = Annotated[str, Depends(caller_of)]  # who is asking: the subject of the bearer token
-Admin = Depends(admin_of)  # for a router's `dependencies`: all its routes need the scope `admin`
-AdminId = Annotated[str, Admin]  # who is asking, for a route that needs the scope `admin`
+"""A parameter type: a `Query` that the replica may serve, once it has replayed the request's consistency token."""
+FreshQuery = Annotated[Query, Depends(_fresh_query)]
+"""A parameter type: a `Query` on the primary, for data that must be current."""
+CommandId = Annotated[UUID, Depends(command_id_of)]
+"""A parameter type: a new UUIDv7 for the row that a command creates. It stays the same if the chassis retries."""
+CallerId = Annotated[str, Depends(caller_of)]
+"""A parameter type: the caller's id, which is the subject of the bearer token."""
+Admin = Depends(admin_of)
+"""An entry for a router's `dependencies`: its routes respond with 403 unless the token has the scope `admin`."""
+AdminId = Annotated[str, Admin]
+"""A parameter type: like `CallerId`, but the response is 403 unless the token has the scope `admin`."""

@@ -95,9 +95,22 @@ __all__ = [
 
 
 class ServiceRoute(APIRoute):
-    """A route: a query if it has GET or takes a `Query`, else a command. It needs a token, unless it is `@anonymous`.
+    """The route class of a service's routers. It adds authentication, a transaction and retries to each endpoint.
 
-    Raises `TypeError` for an endpoint that could only fail.
+    A route is a query if it serves GET or takes a `Query`, and otherwise a command. A command is one transaction, which
+    is committed before the response is sent. After a transient error the whole endpoint runs again, so it must change
+    nothing outside the database.
+
+    A request needs a bearer token, unless the endpoint has `anonymous()`. Raises `TypeError` for an endpoint that
+    cannot work, such as a GET that takes `CurrentChanges`.
+
+    ```python
+    router = APIRouter(prefix="/bookings", route_class=ServiceRoute)
+
+    @router.get("/count")
+    async def count_bookings(query: CurrentQuery) -> int | None:
+        return await query.scalar(select(func.count(Booking.id)))
+    ```
     """
 
     def __init__(

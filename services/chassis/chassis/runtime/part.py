@@ -15,7 +15,11 @@ T = TypeVar("T")
 
 
 class Stage(IntEnum):
-    """The order in which parts stop. They open in reverse order."""
+    """The order in which parts stop. They open in reverse order.
+
+    Parts that accept new work stop first, then periodic jobs, effects, the outbox relay, and monitoring. The
+    connections that all of them use close last.
+    """
 
     TRAFFIC = 1  # accepts new work: HTTP, consumers
     SCHEDULE = 2  # starts work at fixed intervals

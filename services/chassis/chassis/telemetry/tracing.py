@@ -4,7 +4,7 @@ Work that waits keeps its trace context as a W3C `traceparent`: in the outbox ro
 header, and in the effect row. An event has the context of the transaction that emitted it, so that its spans have the
 same parent however often it is published and delivered. `chassis.messaging.spans` defines the spans of events.
 
-Tracing is off unless `otlp_endpoint` is set. Then each call here costs one comparison, and the SDK is not imported.
+Tracing is off unless `QS_OTLP_ENDPOINT` is set. Then each call here costs one comparison, and the SDK is not imported.
 """
 
 import asyncio

@@ -1,0 +1,89 @@
+"""The declaration of an entry or a member, in the style of a stub file. ruff formats it later."""
+
+import ast
+from contextlib import suppress
+from textwrap import indent
+
+import griffe
+
+from outside.reference.contents import Entry, decorator, has_section
+
+MAX_VALUE = 60  # characters; a longer value is elided
+DECORATORS = ("classmethod", "staticmethod", "abstractmethod", "contextmanager", "dataclass", "fixture")
+Kind = griffe.ParameterKind
+
+
+def of_entry(entry: Entry, documented: set[str]) -> str:
+    """Of our own base classes, it names those in `documented`, a set of paths."""
+    source = entry.source
+    if not isinstance(source, griffe.Class):
+        return of_member(source)
+    ours = [base.name for base in source.mro() if base.path in documented][:1]
+    foreign = [str(base) for base in source.bases if not base.canonical_path.startswith(("chassis.", "quicksand."))]
+    bases = ", ".join(ours + foreign)
+    body = "\n".join(of_member(each) for each in entry.members if not has_section(each))
+    head = f"{_decorators(source)}class {source.name}{bases and f'({bases})'}:"
+    return f"{head}\n{indent(body, '    ')}" if body else f"{head} ..."
+
+
+def of_member(member: griffe.Object) -> str:
+    if isinstance(member, griffe.Function):
+        return _function(member)
+    if not isinstance(member, griffe.Attribute):
+        return ""
+    if "property" in member.labels:
+        return f"@property\ndef {member.name}(self) -> {member.annotation}: ..."
+    kind = f"ClassVar[{member.annotation}]" if "ClassVar[" in member.source else member.annotation  # griffe strips it
+    annotation, value = f": {kind}" if kind else "", _value(member)
+    return f"{member.name}{annotation}{value and f' = {value}'}"
+
+
+def _decorators(source: griffe.Object) -> str:
+    return "".join(f"@{found}\n" for name in DECORATORS if (found := decorator(source, name)))
+
+
+def _function(function: griffe.Function) -> str:
+    head = f"{'async ' if 'async' in function.labels else ''}def {function.name}("
+    tail = f") -> {function.returns}: ..." if function.returns and function.name != "__init__" else "): ..."
+    parameters = [] if decorator(function, "fixture") else _parameters(function)
+    return _decorators(function) + head + ", ".join(parameters) + tail
+
+
+def _parameters(function: griffe.Function) -> list[str]:
+    found: dict[Kind | None, list[str]] = {kind: [] for kind in Kind}
+    for each in function.parameters:
+        stars = {Kind.var_positional: "*", Kind.var_keyword: "**"}.get(each.kind, "")
+        annotation = f": {each.annotation}" if each.annotation else ""
+        default = f" = {_resolved(str(each.default), function)}" if each.default and not stars else ""
+        found[each.kind].append(f"{stars}{each.name}{annotation}{default}")
+    if found[Kind.positional_only]:
+        found[Kind.positional_only].append("/")
+    if found[Kind.keyword_only] and not found[Kind.var_positional]:
+        found[Kind.var_positional].append("*")
+    return [parameter for parameters in found.values() for parameter in parameters]
+
+
+def _resolved(text: str, owner: griffe.Object) -> str:
+    """Replaces the name of a numeric constant, which the reference lacks, by its value."""
+    if text.isupper() and text in owner.module.members:
+        with suppress(griffe.AliasResolutionError):  # a library's
+            if (value := str(owner.module[text].value)).replace(".", "").isdigit():
+                return value
+    return text
+
+
+def _value(attribute: griffe.Attribute) -> str:
+    """A constant's value or a field's default; empty if it has none."""
+    if attribute.value is None:
+        return ""
+    value = ast.parse(str(attribute.value), mode="eval").body
+    match value:
+        case ast.Call(ast.Name("Field" | "field"), arguments, keywords):
+            given = {each.arg: each.value for each in keywords}
+            if not (default := arguments[0] if arguments else given.get("default")):
+                return "..." if "default_factory" in given else ""
+            value = default
+        case ast.Subscript(ast.Name("Annotated"), ast.Tuple([kind, *_])):
+            return f"Annotated[{ast.unparse(kind)}, ...]"
+    text = _resolved(ast.unparse(value), attribute)
+    return text if len(text) <= MAX_VALUE else "..."
