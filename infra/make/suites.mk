@@ -121,7 +121,7 @@ test-restore: dev  # backups, and DELETE FROM orders under load, on a stack of i
 	@$(PY) -m pytest tests/restore -s
 
 .PHONY: test-managed
-test-managed: dev  # the shop on servers that behave as managed ones: TLS, a pooler, other names
+test-managed: dev  # the shop on servers that behave as managed ones: TLS, a pooler, other names; a Postgres server per service
 	@$(PY) -m pytest tests/managed
 
 .PHONY: test-login

@@ -8,7 +8,7 @@ Nothing exists under the names that the services and the observer are given.
 import asyncio
 import secrets
 import shutil
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,7 +16,8 @@ from pathlib import Path
 import pytest
 
 from outside.certificates import Authority, Issued
-from outside.managed import for_postgres, free_port, open_directory, pooler, serving
+from outside.managed import for_postgres, free_port, open_directory, pooler, run, serving
+from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
 from quicksand.runtimes.native import Stack, free_base
@@ -45,7 +46,14 @@ class Managed:
         return self.stack.variables(service) | self.settings[service]
 
 
-@pytest.fixture(scope="session")
+def quicksand(variables: Mapping[str, str], *words: str, module: str = "quicksand") -> tuple[int, str]:
+    done = run(PYTHON, "-m", module, *words, variables=variables)
+    print(done.stdout, done.stderr)
+    assert "Traceback" not in done.stderr
+    return done.returncode, done.stdout + done.stderr
+
+
+@pytest.fixture(scope="module")
 def own_stack() -> Iterator[Stack]:
     stack = Stack("managed", base_port=free_base())
     stack.down(volumes=True)
@@ -58,18 +66,18 @@ def own_stack() -> Iterator[Stack]:
         stack.down(volumes=True)
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def place() -> Iterator[Path]:
     with open_directory() as place:
         yield place
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def authority(place: Path) -> Authority:
     return Authority(place)
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 async def smtp_port(own_stack: Stack, authority: Authority) -> AsyncIterator[int]:
     """It takes nothing but EHLO and STARTTLS, and then passes the connection on to the mail server."""
     context = authority.issue().serving()
@@ -99,7 +107,7 @@ async def _pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
     writer.close()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def managed(own_stack: Stack, place: Path, authority: Authority, smtp_port: int) -> Iterator[Managed]:
     stack, client = own_stack, authority.issue()
     administrator = _administrators(stack, place, authority.issue())

@@ -2,13 +2,13 @@
 
 import asyncio
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 import aiohttp
 
-from managed.conftest import DATABASES, OBSERVER, VHOSTS, Managed
+from managed.conftest import DATABASES, OBSERVER, VHOSTS, Managed, quicksand
 from outside.managed import WRITABLE, paste, run
 from outside.shop import Shop, fresh
 from quicksand.base.checkout import PYTHON
@@ -27,13 +27,6 @@ async def check(managed: Managed, service: str, **changes: str) -> tuple[int, st
     assert done.stderr == ""
     print(done.stdout)
     return done.returncode, done.stdout
-
-
-def quicksand(variables: Mapping[str, str], *words: str, module: str = "quicksand") -> tuple[int, str]:
-    done = run(PYTHON, "-m", module, *words, variables=variables)
-    print(done.stdout, done.stderr)
-    assert "Traceback" not in done.stderr
-    return done.returncode, done.stdout + done.stderr
 
 
 @contextmanager

@@ -9,6 +9,7 @@ import pytest
 from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
 from outside.waiting import eventually
 from quicksand.base.errors import DeclarationError
+from quicksand.clients.addresses import Addresses
 from quicksand.ops.doctor import progress, project, snapshots
 from quicksand.ops.doctor.__main__ import document, lines, status
 from quicksand.ops.doctor.examination import Report, arranged
@@ -134,7 +135,9 @@ async def test_an_unprivileged_role_times_a_snapshot_and_names_its_session(conne
     assert await seconds() == 0
     await sql.execute(WRITES)
     assert await seconds() == 400
-    [finding] = await snapshots.findings(None, {"a": sql, "b": sql}, {"a": 70, "b": 400})
+    [finding] = await snapshots.findings(
+        Addresses("", {}, "", "", "", "", "", ""), {"a": sql, "b": sql}, {"a": 70, "b": 400}
+    )
     assert finding.severity is Severity.BROKEN
     assert finding.what.startswith(f"session {forgotten.get_server_pid()} (")
     await forgotten.execute("ROLLBACK")

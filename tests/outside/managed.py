@@ -7,7 +7,7 @@ import socket
 import subprocess
 import tempfile
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -94,6 +94,17 @@ class Postgres:
 
     place: Path
     port: int
+    command: tuple[str | Path, ...]
+    running: ExitStack
+
+    def start(self) -> None:
+        self.running.enter_context(serving(self.port, *self.command, user=postgres.user(), stop=signal.SIGQUIT))
+        ready = (postgres.binaries() / "pg_isready", "-h", self.place, "-p", str(self.port))
+        assert until(lambda: run(*ready, variables={}).returncode == 0, READY_SECONDS)
+
+    def stop(self) -> None:
+        """An immediate shutdown: the next start is a crash recovery."""
+        self.running.close()
 
     def sql(self, statement: str, database: str = "postgres") -> str:
         where = ("-h", self.place, "-p", str(self.port), "-U", "postgres", "-d", database)
@@ -112,10 +123,10 @@ def own_postgres(place: Path, hba: str, settings: Mapping[str, str]) -> Iterator
     (data / "pg_hba.conf").write_text(f"local all postgres trust\n{hba}\n")
     chosen = {"listen_addresses": HOST, "port": port, "fsync": "off", **settings}
     options = [f"--{name}={value}" for name, value in chosen.items()]
-    with serving(port, programs / "postgres", "-D", data, "-k", place, *options, user=user, stop=signal.SIGQUIT):
-        ready = (programs / "pg_isready", "-h", place, "-p", str(port))
-        assert until(lambda: run(*ready, variables={}).returncode == 0, READY_SECONDS)
-        yield Postgres(place, port)
+    with ExitStack() as running:
+        server = Postgres(place, port, (programs / "postgres", "-D", data, "-k", place, *options), running)
+        server.start()
+        yield server
 
 
 def for_postgres(issued: Issued) -> dict[str, str]:

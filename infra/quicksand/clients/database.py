@@ -136,6 +136,11 @@ def nodes_of(addresses: Addresses, service: str) -> list[str]:
     return [addresses.postgres_primary, addresses.postgres_replica]
 
 
+def has_several_clusters(addresses: Addresses) -> bool:
+    """Whether some services have other Postgres nodes than the rest."""
+    return len({frozenset(nodes_of(addresses, service)) for service in DATABASES}) > 1
+
+
 def name_of(addresses: Addresses, service: str) -> str:
     """What its database is called."""
     return addresses.own.databases[service].name if addresses.own else DATABASES[service]
@@ -156,7 +161,7 @@ async def log_in(
             host=host,
             port=int(port),
             user=own.user if own else ROLE,
-            password=addresses.verifier_password,
+            password=own.password.get_secret_value() if own else addresses.verifier_password,
             database=name_of(addresses, service),
             timeout=CONNECT_TIMEOUT_SECONDS,
             command_timeout=command_seconds,
@@ -195,7 +200,8 @@ def snapshot(connection: Connection) -> Transaction:
 
 async def kept_since(node: Node) -> UUID:
     """The least event id from which on every outbox and inbox must still have every row; older ones may be dropped."""
-    today = await next(iter(node.values())).fetchval(TODAY) if node else datetime.now(UTC).date()
+    dates = await from_each(node, TODAY)  # separate servers may be in different time zones
+    today = max((row[0] for [row] in dates.values()), default=datetime.now(UTC).date())
     return floor(today - timedelta(days=KEPT_DAYS))
 
 

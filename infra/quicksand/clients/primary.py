@@ -8,7 +8,7 @@ import asyncpg
 
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.database import DATABASES, Connection, Node, is_replica, log_in, nodes_of
+from quicksand.clients.database import DATABASES, Connection, Node, has_several_clusters, is_replica, log_in, nodes_of
 
 ANSWER_SECONDS = 5.0
 FAILURES = (OSError, ValueError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
@@ -18,7 +18,16 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 
 @asynccontextmanager
 async def primary(addresses: Addresses) -> AsyncIterator[Node]:
-    """A connection to each database. Raises `StackError` with what each node has answered, where none leads."""
+    """A connection to each service's primary. Raises `StackError` with its nodes' responses if a service has none."""
+    async with reachable(addresses) as (node, errors):
+        if errors:
+            raise errors[0]
+        yield node
+
+
+@asynccontextmanager
+async def reachable(addresses: Addresses) -> AsyncIterator[tuple[Node, list[StackError]]]:
+    """A connection to each primary that can be read, and one error for each cluster where that failed."""
     opened: list[Connection] = []
 
     async def leading(service: str) -> "Connection | StackError":
@@ -33,17 +42,20 @@ async def primary(addresses: Addresses) -> AsyncIterator[Node]:
             if not is_replica(connection):
                 return connection
             answers.append(f"{address} is a standby")
-        return StackError(f"no Postgres node can be read as the primary ({'; '.join(answers)})")
+        whose = f" of {service}" if has_several_clusters(addresses) else ""
+        return StackError(f"no Postgres node{whose} can be read as the primary ({'; '.join(answers)})")
 
     try:
         async with asyncio.TaskGroup() as group:
             tasks = {service: group.create_task(leading(service)) for service in DATABASES}
         node: Node = {}
+        errors: dict[frozenset[str], StackError] = {}
         for service, task in tasks.items():
             if isinstance(found := task.result(), StackError):
-                raise found
-            node[service] = found
-        yield node
+                errors.setdefault(frozenset(nodes_of(addresses, service)), found)
+            else:
+                node[service] = found
+        yield node, list(errors.values())
     finally:
         for connection in opened:
             connection.terminate()

@@ -41,7 +41,7 @@ class Servers:
                 variables,
                 name=variables.get("QS_DATABASE_NAME") or SERVICES[service].database,
                 user=variables.get("VERIFIER_ROLE") or "verifier",
-                password=verifier_password,
+                password=variables.get("VERIFIER_PASSWORD") or verifier_password,
             )
             for service, variables in told.items()
         }

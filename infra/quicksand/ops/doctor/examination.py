@@ -13,7 +13,7 @@ from quicksand import runtimes
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.primary import FAILURES, primary
+from quicksand.clients.primary import FAILURES, reachable
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.doctor import (
     backups,
@@ -175,10 +175,11 @@ async def _databases(
 ) -> tuple[list[Symptom | Finding], dict[UUID, Overdue] | None]:
     found: list[Symptom | Finding] = []
     try:
-        async with primary(addresses) as node:
+        async with reachable(addresses) as (node, errors):
+            found += [broken("postgres", str(error), "NoPrimary") for error in errors]
             needed, ages = {}, {}
             with suppress(StackError):  # the other questions to it say so
-                if prometheus:
+                if prometheus and node:
                     needed = await asyncio.to_thread(signals.by_service, prometheus, signals.NEEDED)
                     ages = await asyncio.to_thread(signals.by_service, prometheus, signals.SNAPSHOT_AGE)
             for service, connection in node.items():
@@ -189,6 +190,8 @@ async def _databases(
             for check in (database.failing_events, progress.outbox, progress.effects):
                 for service, connection in node.items():
                     found += [each async for each in check(service, connection)]
+            if errors:  # the remaining checks compare the services' databases
+                return found, None
             found += [symptom async for symptom in project.symptoms(node)]
             subjects = await overdue.examine(node)
             empty = await asyncio.to_thread(broker.empty_queues, addresses) if subjects else set()

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.database import Node, is_replica, log_in, nodes_of
+from quicksand.clients.database import Node, has_several_clusters, is_replica, log_in, nodes_of
 from quicksand.clients.primary import ANSWER_SECONDS, FAILURES, SETTINGS
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
@@ -40,6 +40,8 @@ async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) 
         if row is None:
             continue
         holder = f"{row['name']} on the primary"
+        if has_several_clusters(addresses):
+            holder += f" of {service}"
         if row["feedback"]:  # a standby counts fewer transactions if it lags
             holder = await _on_standby(addresses, service, row["transactions"] // 2) or holder
         age = f"{seconds:.0f} s" if seconds else f"{row['transactions']} transactions"

@@ -14,6 +14,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand import runtimes
+from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
@@ -38,7 +39,7 @@ def identifier(text: str) -> UUID:
         ) from None
 
 
-def told(stack: Stack, subject: UUID, rows: Rows) -> Iterator[str]:
+def told(stack: Stack | None, subject: UUID, rows: Rows) -> Iterator[str]:
     emitted = {str(row["id"]): row["created_at"] for events in rows.events.values() for row in events}
     correlations, traces, began = rows.values("correlation_id"), rows.values("trace"), min(emitted.values())
     found = logs.search(stack, {str(subject), *correlations, *traces}, began - CLOCKS)
@@ -57,8 +58,14 @@ def _timeline(steps: list[Step], began: datetime) -> Iterator[str]:
 
 async def run(name: str | None, id_: UUID) -> list[str]:
     """Every line. A request that has started no saga may have left lines in the logs all the same."""
-    stack = runtimes.running(name)
-    async with primary(Addresses.load(name)) as node:
+    addresses = Addresses.load(name)
+    try:
+        stack = runtimes.running(name)
+    except StackError:
+        if not addresses.own:
+            raise
+        stack = None  # the services run on other hosts, with their logs
+    async with primary(addresses) as node:
 
         async def ask(service: str, query: str, argument: UUID) -> list[asyncpg.Record]:
             return await node[service].fetch(query, argument)

@@ -20,9 +20,9 @@ VALUE_CHARACTERS = 200
 Lines = list[tuple[str, str]]  # each with its instance
 
 
-def search(stack: Stack, ids: Collection[str], since: datetime) -> Lines | None:
+def search(stack: Stack | None, ids: Collection[str], since: datetime) -> Lines | None:
     """`None` where the logs cannot be read from here. `since` only saves time."""
-    if stack.runtime == "native":
+    if stack and stack.runtime == "native":
         return in_files(Path(stack.addresses["QUICKSAND_DIRECTORY"], "logs"), ids)
     if isinstance(stack, KubernetesStack):
         return _in_pods(stack, ids, since)

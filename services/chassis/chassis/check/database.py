@@ -1,6 +1,7 @@
 """What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
 
 import asyncio
+import re
 from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from typing import Any, TypeAlias
@@ -284,7 +285,7 @@ class _ReaderCheck(_Check):
                 f"ALTER ROLE {reader} IN DATABASE {database} {SEARCH_PATH}",
             ),
         ]
-        return _psql([self._file], statements)
+        return _psql(self._service, [self._file], statements)
 
 
 def repair(service: str, settings: DatabaseSettings) -> str:
@@ -325,7 +326,7 @@ def repair(service: str, settings: DatabaseSettings) -> str:
             f"GRANT {rights} ON ALL {things} IN SCHEMA public TO {app};",
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
-    return _psql(files.values(), statements)
+    return _psql(service, files.values(), statements)
 
 
 def _without_positions(service: str, settings: DatabaseSettings) -> str:
@@ -342,7 +343,7 @@ def _without_positions(service: str, settings: DatabaseSettings) -> str:
         f"GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA {NO_WAL} TO PUBLIC;",
         *(f"ALTER ROLE {_name(role)} IN DATABASE {database} {SEARCH_PATH};" for role in roles),
     ]
-    return _psql([], statements)
+    return _psql(service, [], statements)
 
 
 def _login(role: str, file: str) -> list[str]:
@@ -357,11 +358,14 @@ def _member_of(role: str) -> str:
     return _unless(f"pg_has_role({_text(role)}, 'USAGE')", f"GRANT {_name(role)} TO CURRENT_USER")
 
 
-def _psql(files: Iterable[str], statements: list[str]) -> str:
+def _psql(service: str, files: Iterable[str], statements: list[str]) -> str:
+    own = "POSTGRES_ADMIN_" + re.sub("[^A-Z0-9]", "_", service.upper())
+    url = f"${{{own}:-${{POSTGRES_ADMIN:?}}}}"
     return "\n".join(
         [
             "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
-            """SECRETS="${SECRETS:?}" psql "${POSTGRES_ADMIN:?}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
+            f"# If this service has a separate Postgres server, set {own} to such a URL there.",
+            f"""SECRETS="${{SECRETS:?}}" psql "{url}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
             # Without it, a file that is missing would take a role's password away.
             *(_needs_file(f"$SECRETS/{file}") for file in files),
             *statements,
