@@ -108,10 +108,13 @@ def _serve(keeper: Keeper, listen: str) -> None:
     class Handler(BaseHTTPRequestHandler):
         timeout = 5
 
-        def do_GET(self) -> None:
+        def do_HEAD(self) -> None:
             self.send_response(200)
             self.send_header("Content-Type", "text/plain; version=0.0.4")
             self.end_headers()
+
+        def do_GET(self) -> None:
+            self.do_HEAD()
             self.wfile.write(keeper.metrics().encode())
 
         def log_message(self, *_: object) -> None:

@@ -14,6 +14,7 @@ from pydantic import BaseModel, Field, ValidationError
 from starlette.middleware import Middleware
 from starlette.types import Scope
 
+from chassis.runtime import HeadAsGet
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.control_room import extension, manual
@@ -155,7 +156,7 @@ def create_app(room: Room) -> FastAPI:
 
     app = FastAPI(
         lifespan=lifespan,
-        middleware=[Middleware(Guard)],
+        middleware=[Middleware(Guard), Middleware(HeadAsGet)],
         exception_handlers={StackError: _refuse},
         openapi_url=None,
         docs_url=None,

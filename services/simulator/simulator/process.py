@@ -5,7 +5,9 @@ import signal
 from collections.abc import Callable
 from typing import Any
 
-from chassis.runtime import BaseProcessSettings, Server
+from starlette.applications import Starlette
+
+from chassis.runtime import BaseProcessSettings, HeadAsGet, Server
 from chassis.telemetry import get_logger
 
 
@@ -17,6 +19,8 @@ async def serve(
     on_stop: Callable[[], None] = lambda: None,
 ) -> None:
     """Serve the ASGI application until SIGTERM or SIGINT. `on_stop` comes first, and may hurry what is under way."""
+    if isinstance(app, Starlette) and app.middleware_stack is None:  # Starlette accepts none after its first request
+        app.add_middleware(HeadAsGet)
     server = Server(app, settings.http_host, settings.http_port, http)
 
     def stop() -> None:

@@ -20,7 +20,7 @@ from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
 from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, OuterBodyLimit, Telemetry
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
-from chassis.runtime import BaseProcessSettings, Part, Server, Shared, Stage
+from chassis.runtime import BaseProcessSettings, HeadAsGet, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
 from chassis.telemetry.metrics import preset
 
@@ -129,6 +129,7 @@ def create_api(
             *([Middleware(OuterBodyLimit, exempt, routes), *middleware] if middleware else []),
             Middleware(BodyLimit, exempt, routes),  # inside, so that the service's middleware sees its 413
             Middleware(Streaming, streams),
+            Middleware(HeadAsGet),
         ],
     )
     for router in routers:

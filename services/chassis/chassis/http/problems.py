@@ -131,7 +131,8 @@ def shortened(text: str, length: int = MAX_SHOWN) -> str:
 async def _of_http(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
     if error.status_code == http.HTTPStatus.METHOD_NOT_ALLOWED:
-        allowed = ", ".join(method for method in METHODS if _answers(request, method))
+        served = {method for method in METHODS if _answers(request, method)}
+        allowed = ", ".join(method for method in METHODS if method in served or (method == "HEAD" and "GET" in served))
         return problem(error.status_code, f"this path allows {allowed}", headers={"Allow": allowed})
     if not is_body_allowed_for_status_code(error.status_code):
         return Response(status_code=error.status_code, headers=error.headers)

@@ -4,6 +4,7 @@ Most services need only `SettingsGroup`. Derive from `Part` or `Looping` to add 
 """
 
 from chassis.runtime import crash_points
+from chassis.runtime.head import HeadAsGet
 from chassis.runtime.loop import Loop
 from chassis.runtime.part import Looping, NotYetError, Part, Shared, Stage
 from chassis.runtime.requests import Connection
@@ -15,6 +16,7 @@ __all__ = [
     "BaseProcessSettings",
     "CheckedSettings",
     "Connection",
+    "HeadAsGet",
     "Loop",
     "Looping",
     "NotOfferedError",

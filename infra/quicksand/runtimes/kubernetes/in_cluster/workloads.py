@@ -58,7 +58,11 @@ def server(api: Api, address: tuple[str, int]) -> ThreadingHTTPServer:
             self.send_header("Content-Type", CONTENT_TYPE_LATEST)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
-            self.wfile.write(body)
+            if self.command == "GET":
+                self.wfile.write(body)
+
+        def do_HEAD(self) -> None:
+            self.do_GET()
 
         def log_request(self, code: int | str = "-", size: int | str = "-") -> None:
             """Scrapes and probes are not logged."""

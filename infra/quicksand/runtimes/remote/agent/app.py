@@ -7,6 +7,7 @@ import aiohttp
 from fastapi import FastAPI, Request
 from fastapi.responses import PlainTextResponse, Response
 
+from chassis.runtime import HeadAsGet
 from quicksand.base.errors import StackError
 from quicksand.runtimes.remote.agent.engine import Engine, Verb
 
@@ -27,6 +28,7 @@ def create_app(socket: str, project: str) -> FastAPI:
             await engine.join_all()
 
     app = FastAPI(lifespan=lifespan, exception_handlers={StackError: _refuse}, openapi_url=None)
+    app.add_middleware(HeadAsGet)
 
     @app.get("/containers")
     async def states() -> dict[str, str]:
