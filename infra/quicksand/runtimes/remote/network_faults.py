@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import partial
 from threading import Event, Thread
+from typing import Any
 from urllib.parse import urlsplit
 
 from quicksand.base import http
@@ -117,7 +118,9 @@ class ReachedStack(stack.RemoteStack):
 
     def kill(self, component: str) -> None:
         if component == REDIS:
-            self.control(REDIS, "SHUTDOWN", "NOSAVE")
+            with self._redis() as client:
+                client.ping()  # `shutdown` takes any connection error for success
+                client.shutdown(nosave=True)
         else:
             self._harm(component, "/kill")
 
@@ -163,31 +166,30 @@ class ReachedStack(stack.RemoteStack):
         """What Redis answers; other servers take commands inside their containers only."""
         if server != REDIS or stdin:
             raise StackError(f"{server} takes such commands inside its container only: use quicksand drill")
-        with self._redis() as ask:
-            return ask(*words)
+        with self._redis() as client:
+            response = client.execute_command(*words)
+        return "\n".join(map(str, response)) if isinstance(response, list) else str(response)
 
     @contextmanager
-    def _redis(self) -> Iterator[Callable[..., str]]:
-        """A connection, as a function from a command to the first line of its answer."""
-        host, _, port = os.environ["REDIS_ADDRESS"].rpartition(":")
-        with socket.create_connection((host, int(port)), ANSWER_SECONDS) as connection, connection.makefile() as lines:
+    def _redis(self) -> Iterator[Any]:
+        """A client with unparsed responses. Raises `StackError` if Redis is unreachable, or rejects a command."""
+        import redis  # noqa: PLC0415  slow to import, and needed only for a fault
 
-            def ask(*words: str) -> str:
-                text = "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in words)
-                connection.sendall(f"*{len(words)}\r\n{text}".encode())
-                answer = lines.readline().strip()
-                if answer.startswith("-"):
-                    raise StackError(f"Redis refused {words[0]}: {answer[1:]}")
-                return answer[1:]
-
-            ask("AUTH", self.secret("redis"))
-            yield ask
+        url, password = f"redis://{os.environ['REDIS_ADDRESS']}?protocol=2", self.secret("redis")
+        try:
+            with redis.Redis.from_url(
+                url, password=password, socket_timeout=ANSWER_SECONDS, decode_responses=True
+            ) as client:
+                client.response_callbacks.clear()
+                yield client
+        except redis.RedisError as error:
+            raise StackError(f"a command to Redis has failed: {error}") from None
 
     def _pause_redis(self, over: Event) -> None:
         """Each command waits for the end of the pause before it, and is the first to be served then."""
-        with self._redis() as ask:
+        with self._redis() as client:
             while not over.is_set():
-                ask("CLIENT", "PAUSE", PAUSE_MS)
+                client.execute_command("CLIENT", "PAUSE", PAUSE_MS)
 
     def _harm(self, component: str, path: str) -> bytes:
         token = Signer(self.signing_key).of(ADMIN, ADMIN)
