@@ -3,7 +3,7 @@
 ARG IMAGE_PYTHON
 
 FROM ${IMAGE_PYTHON} AS dependencies
-COPY loadtest/requirements.txt /requirements.txt
+COPY requirements.txt /requirements.txt
 RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,target=/root/.cache/pip \
     if [ -s /run/secrets/ca ]; then export PIP_CERT=/run/secrets/ca; fi \
     && if [ -s /run/secrets/pip ]; then export PIP_CONFIG_FILE=/run/secrets/pip; fi \

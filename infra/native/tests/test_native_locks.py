@@ -90,7 +90,7 @@ def test_a_service_imports_nothing_that_its_lock_has_not(service: str) -> None:
 
 
 def test_the_tools_import_nothing_that_their_lock_has_not() -> None:
-    locked = {canonicalize_name(name) for name in LOCKED.findall((CHECKOUT / "loadtest/requirements.txt").read_text())}
+    locked = {canonicalize_name(name) for name in LOCKED.findall((CHECKOUT / "requirements.txt").read_text())}
     of_others = [
         package
         for package, owners in packages_distributions().items()
