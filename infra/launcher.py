@@ -8,13 +8,15 @@ It finds the right version of the tools and runs that:
 - elsewhere, a copy of the repository that the wheel brings, unpacked into the user's data directory.
 
 So nothing is written into site-packages, and a running stack needs nothing of an environment that uvx may delete.
-It needs the standard library only. A project has it as `infra/launcher.py`, for hosts without the command.
+It needs the standard library only, and the tools import it. A project has it as `infra/launcher.py`, for hosts
+without the command.
 """
 
 import csv
 import hashlib
 import io
 import os
+import runpy
 import subprocess
 import sys
 import tempfile
@@ -40,10 +42,9 @@ def main() -> None:
     except PinError as error:
         sys.exit(str(error))
     sys.path.insert(0, str(tools / "infra"))
-    sys.modules.pop("quicksand", None)  # the wheel's, which has no other module
-    from quicksand.cli import program  # noqa: PLC0415  from the path just set
-
-    program.main()
+    for name in ("quicksand", "quicksand.__main__"):  # the wheel's, which has no other module
+        sys.modules.pop(name, None)
+    runpy.run_module("quicksand", run_name="__main__")
 
 
 def _tools(command: list[str]) -> Path:
@@ -51,7 +52,7 @@ def _tools(command: list[str]) -> Path:
     if not (FILES / PROGRAM).exists():  # not the wheel's launcher
         return _of(FILES.resolve().parent)
     # A shell asks for `completion` in whatever directory it starts, where nobody has meant to run anything.
-    checkout = None if command == ["completion"] else clone_around(_working_directory())
+    checkout = None if command == ["completion"] else clone_around(working_directory())
     if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):  # these pin the wheel's
         return _of(checkout)
     try:
@@ -68,11 +69,16 @@ def _of(checkout: Path) -> Path:
     return checkout / INSTALLED
 
 
-def _working_directory() -> Path:
+def working_directory() -> Path:
+    """Exits with a message if it has been deleted, or if this user may not enter it or a directory above it."""
     try:
-        return Path.cwd()
+        here = Path.cwd()
+        os.stat(f"{here}{os.sep}.")  # noqa: PTH116  `Path` drops the dot, which needs the permission to enter
     except FileNotFoundError:
         sys.exit("the working directory has been deleted: change to another one")
+    except OSError as error:
+        sys.exit(f"the working directory cannot be read ({error.strerror}): change to another one")
+    return here
 
 
 def clone_around(directory: Path) -> Path | None:

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 from importlib.metadata import packages_distributions
@@ -189,3 +190,21 @@ def test_help_and_status_import_nothing_that_they_do_not_need() -> None:
 
 def test_the_command_line_knows_development_secrets_as_the_services_do() -> None:
     assert secret_files.DEV_SECRET_MARK == DEV_SECRET_MARK
+
+
+def test_no_help_installs_anything(tmp_path: Path) -> None:
+    for folder in ("infra", "services", "loadtest"):
+        shutil.copytree(
+            CHECKOUT / folder, tmp_path / folder, ignore=shutil.ignore_patterns("tests", "runs", "node_modules")
+        )
+    for name in ("quicksand.toml", ".env", *environment.LOCKS["dev"]):
+        shutil.copy(CHECKOUT / name, tmp_path)
+
+    # -S: a Python without any library.
+    done = run(PYTHON, "-S", "-c", HELP_OF_EACH, *COMMANDS, PYTHONPATH=str(tmp_path / "infra"), PIP_NO_INDEX="1")
+
+    assert not (tmp_path / ".venv").exists()
+    assert done.stderr == ""
+    assert [name for name in COMMANDS if f"usage: quicksand {name} " not in done.stdout] == []
+    assert "--replicas" in done.stdout
+    assert "quicksand help load --install" in done.stdout

@@ -76,3 +76,19 @@ def test_intel_macs_get_a_cryptography_that_has_a_wheel_for_them(lock):
     assert has_intel_wheel(sys_platform="darwin", platform_machine="x86_64")
     assert not has_intel_wheel(sys_platform="darwin", platform_machine="arm64")
     assert not has_intel_wheel(sys_platform="linux", platform_machine="x86_64")
+
+
+def test_a_missing_lock_is_named(checkout, tmp_path):
+    shutil.move(checkout / "requirements.txt", tmp_path)
+    try:
+        done = subprocess.run([checkout / ".venv/bin/quicksand", "up"], capture_output=True, text=True, check=False)
+    finally:
+        shutil.move(tmp_path / "requirements.txt", checkout)
+    assert done.stderr == f"{checkout}/requirements.txt is missing: restore it with git restore requirements.txt\n"
+
+
+def test_help_repairs_the_environment_only_on_request(checkout):
+    shutil.rmtree(next(checkout.glob(".venv/lib/*/site-packages/small")))
+    program = (sys.executable, "-m", "quicksand")
+    assert "quicksand help status --install" in run(checkout, *program, "status", "-h")
+    assert "status works" in run(checkout, *program, "help", "status", "--install")

@@ -53,3 +53,24 @@ def test_a_user_without_a_home_is_told_what_to_set(monkeypatch):
         own_servers.variables(given={"OWN_SERVERS": "~/shop"})
     monkeypatch.setenv("XDG_STATE_HOME", "/state")
     assert layout._states() == Path("/state/quicksand")
+
+
+@pytest.mark.parametrize("closed", [".", ".."])
+@pytest.mark.parametrize(
+    "code",
+    [
+        "import launcher; launcher.FILES = launcher.FILES.parent; launcher.main()",  # as in the wheel
+        "from quicksand.cli import program; program.main()",
+    ],
+    ids=["installed", "clone"],
+)
+def test_an_unreadable_working_directory_is_one_sentence(tmp_path, closed, code):
+    (here := tmp_path / "above" / "here").mkdir(parents=True)
+    directory = (here / closed).resolve()
+    unprivileged = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
+    command = [*unprivileged, PYTHON, "-P", "-c", code, "init", "hotel"]
+    done = subprocess.run(
+        command, cwd=here, preexec_fn=lambda: directory.chmod(0), capture_output=True, text=True, check=False
+    )
+    directory.chmod(0o700)
+    assert done.stderr == "the working directory cannot be read (Permission denied): change to another one\n"

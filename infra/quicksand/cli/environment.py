@@ -20,7 +20,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import NoReturn
 
-from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, VENV
+from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 
@@ -35,6 +35,7 @@ unset {" ".join(FOREIGN)}
 exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
 TURN = VENV / "lock"
+PATHS = "quicksand.pth"
 SHOWN_LINES = 5
 PIN = re.compile(r"^([\w.-]+)==(\S+) *(;?)", re.MULTILINE)  # name, version, and whether a marker follows
 
@@ -51,11 +52,31 @@ def enter(libraries: str) -> None:
         _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
 
 
+def enter_as_it_is(libraries: str) -> bool:
+    """Like `enter`, but installs nothing. Without an environment, this Python goes on with the repository's packages.
+
+    Returns whether the libraries are installed.
+    """
+    if libraries == "none":
+        return True
+    if (
+        Path(sys.prefix).resolve() != VENV.resolve()
+        and PYTHON.exists()
+        and any(site.joinpath(PATHS).exists() for site in _sites())
+    ):
+        _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
+    sys.path += [path for folder in source_directories() if (path := str(CHECKOUT / folder)) not in sys.path]
+    try:
+        return is_installed(libraries)
+    except StackError:  # a missing lock is no reason to withhold help
+        return False
+
+
 def follow_working_directory() -> None:
     """Inside another project, become that project's command: a shell may still have this `.venv` on its PATH."""
     try:
         here = Path.cwd()
-    except FileNotFoundError:
+    except OSError:
         return
     for place in (here, *here.parents):
         if place == CHECKOUT:
@@ -98,7 +119,8 @@ def make(libraries: str) -> bool:
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
         find_packages()
     except OSError as error:
-        raise StackError(f"{VENV} cannot be made ({error}): call this as the owner of {CHECKOUT}") from None
+        advice = f"call this as the owner of {CHECKOUT}" if isinstance(error, PermissionError) else "correct that"
+        raise StackError(f"{VENV} cannot be made ({error}): {advice}") from None
     return missing
 
 
@@ -116,13 +138,14 @@ def find_packages() -> None:
     """
     for site in _sites():
         up = "../" * len(site.relative_to(CHECKOUT).parts)
-        _write(site / "quicksand.pth", "".join(f"{up}{path}\n" for path in source_directories()))
+        _write(site / PATHS, "".join(f"{up}{path}\n" for path in source_directories()))
     if os.name == "posix":
         _write(PYTHON.with_name("quicksand"), SCRIPT, 0o755)
 
 
 def _install(locks: tuple[str, ...]) -> None:
     started = time.monotonic()
+    hashes = {lock: _hash(lock) for lock in locks}  # first, so that a missing lock is reported before the wait
     damaged = {package for lock in locks for package in _damaged(lock)}
     for site in _sites():
         for package in damaged:  # pip takes a package for installed while its metadata is there
@@ -147,13 +170,26 @@ def _install(locks: tuple[str, ...]) -> None:
     found = _packages()
     for lock in locks:
         keys = (_key(name, version) for name, version, _ in _pins(lock))
-        _write(_stamp(lock), "\n".join([_hash(lock), *(_contents(found[key]) for key in keys if key in found), ""]))
+        _write(_stamp(lock), "\n".join([hashes[lock], *(_contents(found[key]) for key in keys if key in found), ""]))
     if not silent:
         print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
 
 
+def _read(lock: str) -> bytes:
+    try:
+        return (CHECKOUT / lock).read_bytes()
+    except FileNotFoundError:
+        if KIT != CHECKOUT:
+            advice = "write it again with quicksand lock"
+        elif UNPACKED.exists():
+            advice = "copy it from this version of Quicksand's repository"
+        else:
+            advice = f"restore it with git restore {lock}"
+        raise StackError(f"{CHECKOUT / lock} is missing: {advice}") from None
+
+
 def _pins(lock: str) -> list[tuple[str, str, str]]:
-    return PIN.findall((CHECKOUT / lock).read_text())
+    return PIN.findall(_read(lock).decode())
 
 
 def _key(*name_and_version: str) -> str:
@@ -238,7 +274,7 @@ def _stamp(lock: str) -> Path:
 
 
 def _hash(lock: str) -> str:
-    return sha256(re.sub(rb"\A#.*\n", b"", (CHECKOUT / lock).read_bytes())).hexdigest()  # without a project's notice
+    return sha256(re.sub(rb"\A#.*\n", b"", _read(lock))).hexdigest()  # without a project's notice
 
 
 def _is_current(lock: str) -> bool:

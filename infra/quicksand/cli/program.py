@@ -1,9 +1,11 @@
 """`quicksand COMMAND ..`: find the command, see to its environment, and run its module."""
 
+import os
 import runpy
 import sys
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -15,14 +17,16 @@ from quicksand.cli import commands, environment, guard, hints
 from quicksand.cli.commands import COMMANDS, Command
 
 HELP = {"help", "--help", "-h"}
+INSTALL = "--install"  # `help COMMAND --install` installs what the full help needs
 OWN_VERSION = {"init", "upgrade", "completion"}  # as in infra/launcher.py, these do not run as a project's
+UNREADABLE = "the working directory cannot be read ({}): change to another one"
 FIRST = {"up", "demo"}  # what a new user runs first
 
 
 def main(*, in_container: bool = False) -> None:
     """The exit status is the command's; 2 where there is no such command, or it cannot run here."""
     try:
-        with output.may_close():
+        with output.may_close(), _blaming_closed_directory():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
     except StackError as error:
         print(error, file=sys.stderr)
@@ -42,37 +46,62 @@ def _dispatch(words: Sequence[str], *, in_container: bool) -> None:
         from quicksand.cli.completion import candidates  # noqa: PLC0415  as a command, it must not be imported yet
 
         print("\n".join(candidates(words[1:], run_module)))
-    else:
-        _run([*words[1:], "--help"] if words[0] in HELP else words, in_container=in_container)
+    elif words[0] in HELP:
+        named = [word for word in words[1:] if word != INSTALL]
+        _run([*named, "--help"], in_container=in_container, install=INSTALL in words)
+    else:  # a `-h` before another word may be the host of `admin`
+        _run(words, in_container=in_container, install="--help" not in words and words[-1] != "-h")
 
 
-def _run(words: Sequence[str], *, in_container: bool) -> None:
+def _run(words: Sequence[str], *, in_container: bool, install: bool) -> None:
     command, rest = commands.find(words)
-    _refuse_deleted_directory()
+    _require_working_directory()
+    installed = True
     if not in_container:
         command.refuse_unfit()
-        environment.enter(command.libraries)
+        if install:
+            environment.enter(command.libraries)
+        else:
+            installed = environment.enter_as_it_is(command.libraries)
     elif not command.container:
         instead = hints.BESIDE_CONTAINER.get(command.name, f"quicksand {command.name}")
         raise StackError(f"'{command.name}' cannot be done from this container: on its host, use {instead}")
     guard.before(command.impact, rest)
     program = hints.CONTAINER if in_container else hints.PROGRAM
     hint = hints.WITH_DOCKER if in_container else hints.for_make()
+    summary = f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}"
     try:
-        with hints.closing(hint, always=command.name in FIRST and not in_container):
+        with hints.closing(hint, always=command.name in FIRST and install and not in_container):
             run_module(command, rest, program)
     except (DeclarationError, StackError) as error:
         if not {"--help", "-h"} & {*rest}:
             raise
-        print(f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}")
+        print(summary)
         print(f"the options cannot be listed: {error}", file=sys.stderr)
+    except Exception:  # not only `ImportError`: this Python may have other versions of the libraries
+        if installed:
+            raise
+        print(f"{summary}\n\nIts libraries are not installed. For its options: {program} help {command.name} {INSTALL}")
 
 
-def _refuse_deleted_directory() -> None:
+def _require_working_directory() -> None:
     try:
         Path.cwd()
     except FileNotFoundError:
         raise StackError("the working directory has been deleted: change to another one") from None
+    except OSError as error:
+        raise StackError(UNREADABLE.format(error.strerror)) from None
+
+
+@contextmanager
+def _blaming_closed_directory() -> Iterator[None]:
+    """Most commands work in a directory that the user may not read, as after `sudo -u`. The others name the cause."""
+    try:
+        yield
+    except PermissionError as error:
+        if os.access(Path.cwd(), os.R_OK | os.X_OK):
+            raise
+        raise StackError(UNREADABLE.format(error)) from None
 
 
 def run_module(command: Command, words: Sequence[str], program: str = hints.PROGRAM) -> None:

@@ -9,8 +9,8 @@ from quicksand.base.parser import Parser
 
 
 def main() -> None:
-    if sys.argv[1:] in (["--help"], ["-h"]):
-        Parser(description=__doc__).parse_args()
+    if {"--help", "-h"} & {*sys.argv}:
+        Parser(description=__doc__).parse_args(["--help"])
     if status := subprocess.run([KIT / "infra" / "native" / "bootstrap"], check=False).returncode:  # noqa: S603  our own script
         sys.exit(status)
     os.execv(PYTHON, [str(PYTHON), "-m", "pytest", *sys.argv[1:]])  # noqa: S606  needs no shell
