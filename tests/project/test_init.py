@@ -228,6 +228,16 @@ def test_an_interrupted_init_leaves_nothing(tmp_path):
     with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as init:
         assert until((tmp_path / "hotel" / ".venv").exists, 200)
         init.send_signal(signal.SIGTERM)
-        assert "Traceback" not in init.stderr.read()
+        said = init.stderr.read()
+    assert "Traceback" not in said
+    assert f"interrupted\nthe unfinished project in {tmp_path / 'hotel'} was removed" in said
     assert init.returncode != 0
     assert [*tmp_path.iterdir()] == []
+
+
+@pytest.mark.long
+def test_a_missing_lock_is_named_with_the_command_that_writes_it(project):
+    (project / "requirements.txt").unlink()
+    assert "requirements.txt is missing: write it again with quicksand lock" in quicksand(project, "generate", status=2)
+    quicksand(project, "lock")
+    assert changed(project) == []

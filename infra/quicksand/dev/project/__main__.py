@@ -28,18 +28,26 @@ FIRST_COMMIT = ("commit", "--quiet", "--no-verify", "--no-gpg-sign", "--message"
 
 def main() -> None:
     arguments = _parser().parse_args()
-    for name in ("SIGTERM", "SIGHUP"):
-        signal.signal(getattr(signal, name), signal.default_int_handler)  # so that these clean up, too
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(number) != signal.SIG_IGN:  # as under `nohup`
+            signal.signal(number, signal.default_int_handler)  # so that these clean up, too
     try:
         arguments.do(arguments)
     except (PinError, StackError, OSError) as error:
-        sys.exit(str(error))
-    except KeyboardInterrupt:
+        sys.exit(_with_notes(str(error), error))
+    except KeyboardInterrupt as error:
+        with suppress(OSError):  # the terminal may be gone
+            print(_with_notes("interrupted", error), file=sys.stderr)
         sys.exit(128 + signal.SIGINT)
 
 
+def _with_notes(message: str, error: BaseException) -> str:
+    return "\n".join([message, *getattr(error, "__notes__", ())])
+
+
 def _init(arguments: argparse.Namespace) -> None:
-    project = home.expanded(arguments.directory).resolve()
+    directory = home.expanded(arguments.directory)
+    project = (directory if directory.is_absolute() else launcher.working_directory() / directory).resolve()
     name = arguments.name or re.sub(r"[^a-z0-9]+", "-", project.name.lower()).strip("-")
     if not NAME.fullmatch(name) or name == "quicksand":
         raise StackError(f"'{name}' cannot name a stack: give --name up to 30 letters, digits and dashes, as in hotel")
@@ -52,10 +60,18 @@ def _init(arguments: argparse.Namespace) -> None:
         for path, content in own_files(name, empty=arguments.empty):
             launcher.write(project / path, content)
         move_to(project, pinned)
-    except BaseException:
-        _remove(project, keep_directory=existed)
+    except BaseException as error:
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # a second one would leave half a project
+            signal.signal(number, signal.SIG_IGN)
+        if project.exists():
+            _remove(project, keep_directory=existed)
+            error.add_note(f"the unfinished project in {project} was removed: run quicksand init again")
         raise
-    commit(project)
+    try:
+        commit(project)
+    except KeyboardInterrupt as error:
+        error.add_note(f"the project in {project} is complete, but may lack its first commit")
+        raise
     first = "quicksand new-service NAME" if arguments.empty else "quicksand demo"
     print(f"next:\n  cd {shlex.quote(arguments.directory)}\n  {first}\nIts README.md has the other commands.")
 
@@ -66,14 +82,22 @@ def _refuse_used(project: Path) -> None:
 
 
 def own_files(name: str, *, empty: bool) -> Iterator[tuple[Path, bytes]]:
-    """Those that are the user's from now on. A template ends in .in, so that no tool takes it for our own settings."""
-    for folder in ("project", "empty" if empty else "starter"):
-        for file in sorted((TEMPLATES / folder).rglob("*")):
-            path = file.relative_to(TEMPLATES / folder)
-            if file.suffix == ".in":
-                yield path.with_suffix(""), file.read_bytes().replace(b"{{ name }}", name.encode())
-            elif file.is_file() and not any(part.endswith(("_cache", "__pycache__")) for part in path.parts):
-                yield path, file.read_bytes()
+    """Those that are the user's from now on: an empty project, with the starter's files laid over it."""
+    files = dict(_template("project", name))
+    if not empty:
+        files = {path: content for path, content in files.items() if path.name != ".gitkeep"}
+        files.update(_template("starter", name))
+    yield from files.items()
+
+
+def _template(folder: str, name: str) -> Iterator[tuple[Path, bytes]]:
+    """A file's template ends in .in, so that no tool takes it for our own settings."""
+    for file in sorted((TEMPLATES / folder).rglob("*")):
+        path = file.relative_to(TEMPLATES / folder)
+        if file.suffix == ".in":
+            yield path.with_suffix(""), file.read_bytes().replace(b"{{ name }}", name.encode())
+        elif file.is_file() and not any(part.endswith(("_cache", "__pycache__")) for part in path.parts):
+            yield path, file.read_bytes()
 
 
 def _remove(project: Path, *, keep_directory: bool) -> None:
@@ -99,7 +123,7 @@ def commit(project: Path) -> None:
 
 
 def _upgrade(arguments: argparse.Namespace) -> None:
-    project = launcher.clone_around(Path.cwd())
+    project = launcher.clone_around(launcher.working_directory())
     if project is None or not (project / LOCK).exists():
         raise StackError(f"there is no {LOCK} here: call this in a project that quicksand init has made")
     if arguments.source is None and KIT.name == INSTALLED:

@@ -18,6 +18,7 @@ from pathlib import Path
 from launcher import INSTALLED, LOCK, RENAMED, UNPACKED, PinError, git, write
 from quicksand.base import home
 from quicksand.base.checkout import KIT
+from quicksand.dev.project import requirements
 
 WHEELS = "wheels"
 CONFIGURED = (".env", "infra/compose/backup.conf", "infra/compose/secrets/")  # a clone may have secrets in these
@@ -114,6 +115,8 @@ def _released_files() -> Iterator[tuple[str, bytes]]:
                 yield name, git("-C", KIT, "show", f"HEAD:{name}")
         elif (KIT / name).is_file():
             yield name, (KIT / name).read_bytes()
+        elif name in (*requirements.COMMON, "services/chassis/requirements.txt"):
+            raise PinError(f"{KIT / name} is missing: restore it with git restore {name}")
 
 
 def _installed() -> Path | None:
@@ -138,6 +141,7 @@ def _of_repository(url: str, revision: str, *, wheel: bool) -> Pin:
 
 
 def _built(repository: Path) -> Pin:
+    print("building Quicksand's wheel", file=sys.stderr, flush=True)
     with tempfile.TemporaryDirectory() as directory:
         options = ["--quiet", "--disable-pip-version-check", "--no-input", "--no-deps", "--wheel-dir", directory]
         command = [sys.executable, "-m", "pip", "wheel", *options, str(repository)]

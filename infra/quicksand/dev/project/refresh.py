@@ -16,6 +16,7 @@ def main() -> None:
         write(CHECKOUT / name, requirements.extended(name).encode())
     environment.make("dev")
     command = "lock" if any(map(requirements.own, requirements.services())) else "generate"
+    print("generating the project's files", file=sys.stderr, flush=True)
     sys.exit(subprocess.run([PYTHON, "-E", "-P", "-m", "quicksand", command], cwd=CHECKOUT, check=False).returncode)  # noqa: S603  our own command
 
 
