@@ -33,7 +33,8 @@ def configured(env, monkeypatch):
 def test_compose_passes_on_every_setting_for_tokens():
     assert {*login.TOKENS, "QS_TOKEN_KEYS_FILE"} == {f"QS_TOKEN_{name.upper()}" for name in TokenSettings.model_fields}
     services = compose_files.merged()["services"]
-    for name, variables in {"edge": login.EDGE, **dict.fromkeys(SERVICES, login.TOKENS)}.items():
+    passed = {name: (*login.TOKENS, *service.pass_env) for name, service in SERVICES.items()}
+    for name, variables in {"edge": login.EDGE, **passed}.items():
         assert [key for key, value in services[name]["environment"].items() if value is None] == [*variables]
 
 

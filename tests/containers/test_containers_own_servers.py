@@ -22,6 +22,7 @@ def test_services_and_migrations_get_your_settings_and_none_of_our_servers_is_le
     for name in (*SERVICES, *(f"migrate-{name}" for name in SERVICES)):
         own = {"QS_DATABASE_NAME": "shop"} if name.endswith("order") else {}
         shared = {key: value for key, value in usual[name]["environment"].items() if value is not None}
+        own |= dict.fromkeys(SERVICES[name].pass_env if name in SERVICES else ())
         assert services[name]["environment"] == shared | ADDRESSES | own
         mounted = {volume["target"]: volume["source"] for volume in services[name]["volumes"]}
         assert mounted.pop("/certificates") == str(tmp_path / "certificates")

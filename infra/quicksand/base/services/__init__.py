@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from quicksand.base import toml_file
+from quicksand.base import login, toml_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services.names import conflict
@@ -58,6 +58,7 @@ class Service:
     cpus: float = 0
     environment: dict[str, str] = field(default_factory=dict)
     overrides: dict[str, dict[str, str]] = field(default_factory=dict)  # by runtime: [environment.native]
+    pass_env: list[str] = field(default_factory=list)  # variables that it takes from the shell or from .env
     shield: bool = False  # [edge]: the edge throttles its requests while it sheds load
     cache: list[str] = field(default_factory=list)  # [edge]: public paths that the edge may cache
     publishes: list[str] = field(default_factory=list)  # event types of an external service; others have events.py
@@ -67,6 +68,11 @@ class Service:
         """Its environment under this runtime, with the addresses put in."""
         declared = self.environment | self.overrides.get(runtime, {})
         return {name: value.format(host=HOSTS[runtime], **addresses) for name, value in declared.items()}
+
+    def passed(self, runtime: str) -> dict[str, str]:
+        """The variables of `pass_env` that the shell or .env sets, and its own environment does not."""
+        declared = self.environment | self.overrides.get(runtime, {})
+        return login.given(*(name for name in self.pass_env if name not in declared))
 
     @property
     def calls_host(self) -> bool:
@@ -98,6 +104,7 @@ def _service(file: Path) -> Service:
         toml_file.check(file, declared, EXTERNAL_FIELDS)
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
+    declared.setdefault("pass_env", [])
     toml_file.check(file, declared, FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}

@@ -174,6 +174,7 @@ def _on_own_servers(one: Service) -> str:
     kept = {key: value for key, value in (common | _variables(one)).items() if key not in OUR_ADDRESSES}
     # A variable without a value would unset that of an `env_file`.
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items() if value is not None)
+    variables += "".join(f"      {key}:\n" for key in one.pass_env if kept.get(key, "") is None)
     needed = [f"migrate-{name}: *done", *map(_started, one.depends_on)]
     files = f'[*settings, {{path: "${{OWN_SERVERS}}/{name}.env", required: false}}]'
     return f"""
@@ -262,8 +263,9 @@ def _service(one: Service) -> str:
 {_mounted(passwords)}{_shared(_shared_with(one))}"""
 
 
-def _variables(one: Service) -> dict[str, str]:
-    return one.variables(**ADDRESSES) | _paths(_shared_with(one))
+def _variables(one: Service) -> dict[str, str | None]:
+    """Compose takes a variable without a value from the shell or from .env."""
+    return dict.fromkeys(one.pass_env) | one.variables(**ADDRESSES) | _paths(_shared_with(one))
 
 
 def _shared_with(one: Service) -> list[SharedSecret]:

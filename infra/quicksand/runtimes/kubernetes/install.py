@@ -243,8 +243,10 @@ def _own_values(files: list[str]) -> Row:
 
 
 def _options(replicas: int | None, settings: Settings) -> Row:
-    """From `--replicas` and `--set`, and the shell's settings for a login."""
+    """From `--replicas` and `--set`, and the settings of the shell and .env."""
     services: Row = {name: {"env": dict(variables)} for name, variables in settings.items() if name != "edge"}
+    passed = {name: {"env": found} for name, one in SERVICES.items() if (found := one.passed("kubernetes"))}
+    services = _merged(passed, services)
     if replicas is not None:
         services = _merged(services, {name: {"replicas": replicas} for name in SERVICES})
     edge = login.given(*login.EDGE) | dict(settings.get("edge", {}))
