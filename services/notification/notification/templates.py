@@ -23,7 +23,7 @@ from notification.models import Kind
 
 BUILT_IN = Path(__file__).with_name("mails")
 SAMPLE = {"order_id": UUID(int=0), "email": "customer@example.com", "amount_cents": 2500, "currency": "EUR"}
-SAMPLE_REASONS = (None, "customer_request", "expired", "provider_unavailable", "payment_declined")
+SAMPLE_REASONS = (None, "customer_request", "staff_request", "expired", "provider_unavailable", "payment_declined")
 
 
 class BrokenTemplateError(Exception):
