@@ -62,8 +62,9 @@ function record(kind, ...fields) {
 }
 
 // Each run has its own product, so that `verify` knows its price and stock from the start.
+// The prefix keeps it out of the catalogue.
 export function setup() {
-  const sku = `k6-${Date.now().toString(36)}-${Math.floor(Math.random() * 1e6)}`;
+  const sku = `qs-test-k6-${Date.now().toString(36)}-${Math.floor(Math.random() * 1e6)}`;
   const [response, exchange] = send("PUT", `/products/${sku}`, ADMIN, PRODUCT);
   record("product_put", exchange, { sku }, PRODUCT);
   if (response.status !== 200) {

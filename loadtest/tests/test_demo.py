@@ -9,10 +9,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from order.samples import SAMPLES
 from quicksand.runtimes.native import Stack
 from quicksand.runtimes.native.processes import is_frozen
-from shop.demo.stories import PRODUCTS
 
 pytestmark = pytest.mark.long
 
@@ -68,10 +66,6 @@ def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(stack: St
     chains = told.partition("quicksand verify")[0]
     assert max(map(len, chains.splitlines())) <= COLUMNS
     assert in_force(stack) == faults
-
-
-def test_it_orders_the_sample_products_at_their_prices() -> None:
-    assert {product.sku: (product.name, product.price_cents) for product in PRODUCTS} == SAMPLES
 
 
 def test_interrupted_it_leaves_nothing_frozen_and_no_faults(stack: Stack, faults: dict[str, float]) -> None:

@@ -61,7 +61,7 @@ def test_a_terminal_shows_the_progress(world: World) -> None:
 
 
 def test_red_is_status_1_and_json_names_everybody(world: World) -> None:
-    mine, harm = "sku = 'concert-floor'", "UPDATE stock SET sold = sold - 1, available = available + 1"
+    mine, harm = "sku = 'qs-test-concert-floor'", "UPDATE stock SET sold = sold - 1, available = available + 1"
     with harmed(world.stack, "orders", "stock", mine, f"{harm} WHERE {mine}"):
         done = verify("--stack", world.stack.name, "--json")
     document = json.loads(done.stdout)
@@ -69,7 +69,7 @@ def test_red_is_status_1_and_json_names_everybody(world: World) -> None:
     (red,) = [invariant for invariant in document["invariants"] if not invariant["ok"]]
     (finding,) = red["findings"]
     assert red["number"] == 4
-    assert [name.partition(":")[0] for name in finding["names"]] == ["concert-floor"]
+    assert [name.partition(":")[0] for name in finding["names"]] == ["qs-test-concert-floor"]
 
 
 @pytest.mark.parametrize(

@@ -135,14 +135,14 @@ STRANGER = "00000000-0000-7000-8000-000000000000"
 
 DAMAGES = {
     "stock": Damage(
-        row("orders", "stock", "sku = 'concert-floor'", "sold = sold + 1, available = available - 1"),
+        row("orders", "stock", "sku = 'qs-test-concert-floor'", "sold = sold + 1, available = available - 1"),
         {4},
-        lambda _: "concert-floor",
+        lambda _: "qs-test-concert-floor",
     ),
     "stock raised": Damage(
-        row("orders", "stock", "sku = 'concert-floor'", "stocked = stocked + 1, available = available + 1"),
+        row("orders", "stock", "sku = 'qs-test-concert-floor'", "stocked = stocked + 1, available = available + 1"),
         {4},
-        lambda _: "concert-floor",
+        lambda _: "qs-test-concert-floor",
     ),
     "order's total": Damage(
         row("orders", "orders", "id = '{0.paid}'", "total_cents = total_cents + 1"), {1, 3, 13, 14, 16}, paid
@@ -164,6 +164,9 @@ DAMAGES = {
     ),
     "cancelled unasked": Damage(
         row("orders", "orders", "id = '{0.declined}'", "reason = 'customer_request'"), {5, 12, 14, 16}, declined
+    ),
+    "cancelled by nameless staff": Damage(
+        row("orders", "orders", "id = '{0.declined}'", "reason = 'staff_request'"), {5, 12, 14, 16}, declined
     ),
     "cancelled on a whim": Damage(
         row("orders", "orders", "id = '{0.declined}'", "reason = 'whim'"), {5, 12, 14, 16}, declined

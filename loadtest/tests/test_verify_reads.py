@@ -14,7 +14,7 @@ from shop.history.lines import Cancelled, OrderSeen, Placed, ProductPut, Product
 pytest_plugins = ("verify_fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
 
-SKU, CENTS = "concert-floor", 4500
+SKU, CENTS = "qs-test-concert-floor", 4500
 
 
 async def check(world: World, *more: Line) -> Report:

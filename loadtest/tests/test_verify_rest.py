@@ -54,7 +54,7 @@ async def test_an_order_on_its_way_is_waited_for(
 ) -> None:
     async with sampler(world.addresses) as sampling:
         with world.stack.frozen("payment"):
-            order = await stage.shop.place({"concert-floor": 1}, "tok_ok")
+            order = await stage.shop.place({"qs-test-concert-floor": 1}, "tok_ok")
             sample, on_its_way = await wait(sampling, 1.5)
         await stage.shop.wait_until(order, "confirmed")
         _, at_its_end = await wait(sampling, 20)

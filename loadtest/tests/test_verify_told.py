@@ -50,7 +50,7 @@ async def test_two_orders_for_one_key_are_named(world: World) -> None:
 
 
 async def test_an_order_over_something_else_is_named(world: World) -> None:
-    other = replace(line_of(world, world.paid), items={"concert-floor": 3})
+    other = replace(line_of(world, world.paid), items={"qs-test-concert-floor": 3})
     assert str(world.paid) in found(await check(world, other), 1, 13)
 
 
@@ -104,7 +104,7 @@ async def test_a_request_without_an_answer_is_looked_up(world: World, status: St
 
 @pytest.mark.parametrize("later", [None, 401, 429])
 async def test_an_order_made_unseen_must_be_what_was_asked_for(world: World, later: int | None) -> None:
-    unseen = replace(line_of(world, world.paid), status="timeout", order_id=None, items={"concert-floor": 7})
+    unseen = replace(line_of(world, world.paid), status="timeout", order_id=None, items={"qs-test-concert-floor": 7})
     refused = [replace(unseen, status=later)] if later else []  # which says nothing of the first one
     report = await check(world, unseen, *refused)
     assert str(world.paid) in found(report, 9)

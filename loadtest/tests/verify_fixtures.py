@@ -55,7 +55,7 @@ async def world(stack: Stack, addresses: Addresses, stage: Stage, record: Path) 
     with client_record.Recorder(record) as recorder:
         async with aiohttp.ClientSession() as http:
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name), UNMAILABLE)
-            played.append(await shop.place({"concert-floor": 1}, "tok_ok"))
+            played.append(await shop.place({"qs-test-concert-floor": 1}, "tok_ok"))
     for order in played:
         await stage.chains.complete(order)
     # The voided order's charge may still be delayed at the provider. A later request with the same delay ends after it.

@@ -49,6 +49,9 @@ async def play_starter(system):
 async def play_shop(system):
     """Its own stories. Only their ways to wait and to slow the provider down are replaced."""
     stories, user = PROJECT.module("demo.stories"), system.user("demo")
+    for product in stories.PRODUCTS:
+        body = {"name": product.name, "price_cents": product.price_cents, "stocked": 100}
+        await system.user("admin").request("PUT", f"/products/{product.sku}", body)
 
     async def place(items, token, **_):
         lines = [{"sku": sku, "quantity": quantity} for sku, quantity in items.items()]

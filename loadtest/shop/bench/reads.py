@@ -17,8 +17,9 @@ from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import NativeStack
 from quicksand.stack import remembered
 from shop.bench.client import BrokenOffError, connect, request
+from shop.skus import tool_sku
 
-SKU = "bench-reads"
+SKU = tool_sku("bench-reads")
 CONNECTIONS = 8
 TURNS = 5
 AT_MOST = 15_000  # reads of each place: the edge lets one address ask 20,000 times in ten seconds

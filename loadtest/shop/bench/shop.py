@@ -15,8 +15,9 @@ from quicksand.stack import Stack
 from shop.bench.client import BrokenOffError, Connection, connect, request
 from shop.history.lines import ACCEPTED
 from shop.simulators import provider_faults
+from shop.skus import tool_sku
 
-SKUS = tuple(f"bench-{number}" for number in range(8))
+SKUS = tuple(tool_sku(f"bench-{number}") for number in range(8))
 SHELF = dict.fromkeys(SKUS, 1_000_000_000)  # never sold out, however often the bench runs
 PRICE_CENTS = 1000
 CUSTOMERS = 100

@@ -11,14 +11,15 @@ from quicksand.clients.history import Recorder
 from quicksand.control_room.places import Places
 from quicksand.control_room.visitors import Client
 from shop.demo.shop import Product, Shop
+from shop.skus import tool_sku
 
 Card = Literal["pays", "declined", "slow", "answer lost"]
 
 # Sold by nobody else: `verify` knows from the client history how many there must be.
 PRODUCTS = (
-    Product("room-concert", "Concert", 2_500),
-    Product("room-festival", "Festival", 4_000),
-    Product("room-theatre", "Theatre", 3_500),
+    Product(tool_sku("room-concert"), "Concert", 2_500),
+    Product(tool_sku("room-festival"), "Festival", 4_000),
+    Product(tool_sku("room-theatre"), "Theatre", 3_500),
 )
 CARDS: dict[Card, str] = {
     "pays": "tok_ok",

@@ -10,11 +10,13 @@ from shop.demo.expiry import HastyOrders
 from shop.demo.shop import Product, Shop
 from shop.invariants.endings import STAGED_EXPIRY
 from shop.simulators import provider_faults
+from shop.skus import tool_sku
 
+FLOOR, BALCONY, FESTIVAL = map(tool_sku, ("concert-floor", "concert-balcony", "festival-day"))
 PRODUCTS = (
-    Product("concert-floor", "Concert, on the floor", 4_500),
-    Product("concert-balcony", "Concert, on the balcony", 6_000),
-    Product("festival-day", "Festival, one day", 12_900),
+    Product(FLOOR, "Concert, on the floor", 4_500),
+    Product(BALCONY, "Concert, on the balcony", 6_000),
+    Product(FESTIVAL, "Festival, one day", 12_900),
 )
 SLOW_MS = 1500
 """Longer than it takes to change one's mind, shorter than the payment service waits."""
@@ -36,7 +38,7 @@ Story = Callable[[Stage], Awaitable[UUID]]
 
 async def paid(stage: Stage) -> UUID:
     """A good card: confirmed"""
-    order = await stage.shop.place({"concert-floor": 2, "festival-day": 1}, "tok_ok")
+    order = await stage.shop.place({FLOOR: 2, FESTIVAL: 1}, "tok_ok")
     await stage.shop.wait_until(order, "confirmed")
     return order
 
@@ -52,7 +54,7 @@ async def poor(stage: Stage) -> UUID:
 
 
 async def _declined(stage: Stage, payment_token: str) -> UUID:
-    order = await stage.shop.place({"concert-balcony": 1}, payment_token)
+    order = await stage.shop.place({BALCONY: 1}, payment_token)
     await stage.shop.wait_until(order, "cancelled")
     return order
 
@@ -60,7 +62,7 @@ async def _declined(stage: Stage, payment_token: str) -> UUID:
 async def cancelled_before_capture(stage: Stage) -> UUID:
     """Cancelled while it is being charged (the provider takes 1.5 s): voided, whichever came first"""
     async with provider_faults(stage.provider, latency_ms=SLOW_MS):
-        order = await stage.shop.place({"concert-floor": 1}, "tok_ok")
+        order = await stage.shop.place({FLOOR: 1}, "tok_ok")
         await stage.chains.asked_for(order, "payment", "charge")
         await stage.shop.cancel(order)
         await stage.chains.asked_for(order, "payment", "void")
@@ -81,7 +83,7 @@ async def expired(stage: Stage) -> UUID:
     await stage.hasty.ready()
     stage.shop.broken("payment frozen")
     with stage.stack.frozen("payment"):
-        order = await stage.shop.place({"festival-day": 2}, "tok_ok", at=stage.hasty.url, customer=STAGED_EXPIRY)
+        order = await stage.shop.place({FESTIVAL: 2}, "tok_ok", at=stage.hasty.url, customer=STAGED_EXPIRY)
         stage.hasty.extra.stop()
         await stage.shop.wait_until(order, "cancelled", STAGED_EXPIRY)
     return order

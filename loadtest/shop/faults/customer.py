@@ -20,8 +20,9 @@ from shop.client import Client
 from shop.journeys import bank
 from shop.journeys.options import PLENTY
 from shop.journeys.shelf import shelve
+from shop.skus import tool_sku
 
-SKU = "drill"
+SKU = tool_sku("drill")
 POLL_SECONDS, POLLS = 0.5, 20
 
 

@@ -28,8 +28,8 @@ handler-hangs:
   fault: handler-hangs
 stock-locked:
   title: One stock row is locked
-  fault: {service: order, lock: SELECT FROM stock WHERE sku = 'load-5' FOR UPDATE}
-  sku: load-5
+  fault: {service: order, lock: SELECT FROM stock WHERE sku = 'qs-test-load-5' FOR UPDATE}
+  sku: qs-test-load-5
 handler-busy:
   title: A handler burns CPU for a second, for one order in a hundred
   fault: {service: payment, bug: cpu, event: order.placed.v1, one_in: 100}

@@ -7,6 +7,7 @@ from pydantic import Field, NonNegativeFloat, NonNegativeInt, PositiveInt
 from pydantic.dataclasses import dataclass
 
 from quicksand.load.profiles import STRICT, Share
+from shop.skus import tool_sku
 
 PLENTY = 1_000_000_000
 TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}
@@ -52,8 +53,8 @@ class Shelf:
     def stock(self, run: str, expected_orders: float) -> dict[str, int]:
         """Pieces by product, the hot ones first. What is on sale is new in each run."""
         if self.on_sale:
-            return {f"onsale-{run}": max(1, int(expected_orders / 2))}
-        return {f"load-{number}": PLENTY for number in range(self.products)}
+            return {tool_sku(f"onsale-{run}"): max(1, int(expected_orders / 2))}
+        return {tool_sku(f"load-{number}"): PLENTY for number in range(self.products)}
 
 
 @dataclass(frozen=True, config=STRICT)

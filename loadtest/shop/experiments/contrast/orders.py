@@ -15,6 +15,7 @@ from quicksand.base.errors import StackError
 from quicksand.clients.history import Line, unknown
 from quicksand.clients.tokens import Tokens
 from shop.bench.shop import Customer, Wanted
+from shop.skus import tool_sku
 
 PRODUCTS = 5
 CUSTOMERS = 100
@@ -35,7 +36,7 @@ def draw(seed: int, count: int) -> list[Wanted]:
         Wanted(
             key=f"contrast-{run}-{number}",
             customer=f"contrast-{random.randrange(CUSTOMERS)}",
-            sku=f"contrast-{run}-{random.randrange(PRODUCTS)}",
+            sku=tool_sku(f"contrast-{run}-{random.randrange(PRODUCTS)}"),
             quantity=random.randint(1, 3),
             payment_token="tok_declined" if random.random() < DECLINED else "tok_ok",
         )
