@@ -43,6 +43,7 @@ services:
       QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
       QS_PAYMENT_URL: "http://edge:8081"
       QS_NOTIFICATION_URL: "http://edge:8081"
+      QS_MAX_UNPAID_UNITS:
     env_file: [*settings, {path: "${OWN_SERVERS}/order.env", required: false}]
     volumes: *certificates
 

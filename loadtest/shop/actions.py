@@ -1,4 +1,4 @@
-"""What customers and the provider can do in `quicksand explore`, and what must hold when all orders have ended."""
+"""What customers, staff and the provider can do in `quicksand explore`, and what must hold in the end."""
 
 from collections.abc import Iterable
 
@@ -41,14 +41,23 @@ async def prepare(system: System) -> None:
 async def place(system: System, card: str, quantity: int = 1, refund: str = "at once", email: str = EMAIL) -> str:
     body = {"payment_token": card, "items": [{"sku": "ticket", "quantity": quantity}], "email": email}
     order: str = (await system.user("ann").post("/orders", body))["id"]
+    assert not await system.fetch("order", "SELECT sku FROM products WHERE withdrawn"), "a withdrawn product was sold"
     if refund in REFUNDS:
         system.fake(FakeProvider).slow_refunds[order] = REFUNDS[refund]
     return order
 
 
-@action(after=place)
-async def cancel(system: System, order: str) -> None:
-    assert (await system.user("ann").post(f"/orders/{order}/cancel"))["status"] == "cancelled"
+@action(after=place, by=["customer", "customer", "customer", "staff", "staff", "staff, after a withdrawal"])
+async def cancel(system: System, order: str, by: str = "customer") -> None:
+    if by == "customer":
+        assert (await system.user("ann").post(f"/orders/{order}/cancel"))["status"] == "cancelled"
+        return
+    staff = system.user("admin")
+    if by != "staff":
+        await staff.post("/products/ticket/withdraw")
+    before, after = await staff.get(f"/orders/staff/{order}"), await staff.post(f"/orders/staff/{order}/cancel")
+    changed = {"status": "cancelled", "reason": "staff_request", "cancelled_by": "admin"}
+    assert after == (before if before["status"] == "cancelled" else before | changed)
 
 
 @action(after=place)

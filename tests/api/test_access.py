@@ -10,8 +10,10 @@ from fastapi.routing import APIRoute
 import notification.api
 import order.api
 import order.products
+import order.staff
 import order.timeline
 import payment.api
+import payment.mode
 import payment.settlement.api
 from outside.forger import Forger
 from outside.http import PROBLEM, Answer
@@ -25,7 +27,9 @@ ROUTERS = (
     order.api.router,
     order.timeline.router,
     order.products.router,
+    order.staff.router,
     payment.api.router,
+    payment.mode.router,
     payment.settlement.api.router,
     notification.api.router,
 )
@@ -62,11 +66,16 @@ CASES = [
     Case("GET", "/orders/{order_id}", owner=200, other=404, admin=404),
     Case("POST", "/orders/{order_id}/cancel", owner=200, other=404, admin=404),
     Case("GET", "/orders/{order_id}/timeline", owner=200, other=404, admin=404),
+    Case("POST", "/orders/staff/search", owner=403, other=403, admin=200),
+    Case("GET", "/orders/staff/{order_id}", owner=403, other=403, admin=200),
+    Case("POST", "/orders/staff/{order_id}/cancel", owner=403, other=403, admin=200),
     Case("GET", "/products", owner=200, other=200, admin=200, anonymous=True),
     Case("GET", "/products/{sku}", owner=200, other=200, admin=200, anonymous=True),
     Case("GET", "/products/{sku}/stock", owner=200, other=200, admin=200, anonymous=True),
+    Case("POST", "/products/{sku}/withdraw", owner=403, other=403, admin=200),
     Case("PUT", "/products/{sku}", owner=403, other=403, admin=200),
     Case("GET", "/payments", owner=200, other=200, admin=200),
+    Case("GET", "/payments/mode", owner=200, other=200, admin=200, anonymous=True),
     Case("GET", "/settlements/{day}", owner=403, other=403, admin=404),
     Case("GET", "/notifications", owner=200, other=200, admin=200),
 ]
@@ -74,7 +83,7 @@ CASES = [
 
 def test_the_table_has_every_route() -> None:
     routes = {
-        (method, route.path)
+        (method, route.path_format)
         for router in ROUTERS
         for route in router.routes
         if isinstance(route, APIRoute)
@@ -103,6 +112,8 @@ async def ask(shop: Shop, case: Case, world: World, authorization: str | None) -
         items = [{"sku": world.sku, "quantity": 1}]
         body = {"items": items, "payment_token": "tok_ok", "email": email_of(world.owner)}
         headers["Idempotency-Key"] = fresh("key")
+    elif case.route == "/orders/staff/search":
+        body = {"email": email_of(world.owner)}
     elif case.route in ("/payments", "/notifications"):
         path += f"?order_id={world.order_id}"
     return await shop.ask(case.method, path, body=body, headers=headers)

@@ -43,6 +43,7 @@ class Network:
     def __init__(self, session: aiohttp.ClientSession, edge: str, token: str) -> None:
         self.faults: deque[Literal["cut", "expire", "hold", "shed"]] = deque()
         self.requests: list[Request] = []
+        self.documents: dict[str, object] = {}  # by path: served in place of the edge's response
         self.held = asyncio.Event()
         self._session, self._edge, self._token = session, edge, token
 
@@ -55,6 +56,8 @@ class Network:
         self.requests.append(Request(path, request.headers, time.monotonic()))
         if path == "GET /front/token":
             return web.Response(text=self._token)
+        if request.path in self.documents:
+            return web.json_response(self.documents[request.path])
         fault = self.faults.popleft() if self.faults and path == "POST /orders" else None
         if fault == "shed":
             return web.Response(status=503, headers={"Retry-After": str(RETRY_AFTER_SECONDS)})

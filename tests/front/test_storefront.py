@@ -176,6 +176,56 @@ async def test_stock_is_live_and_a_rejected_order_can_be_changed(buyer: Customer
     assert len({post.headers["Idempotency-Key"] for post in buyer.network.posts}) == 3
 
 
+async def test_a_changed_price_is_charged_only_after_another_click(
+    buyer: Customer, shop: Shop, sku: str, look: Look
+) -> None:
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Pay €12.50")
+    await shop.stock_up(price_cents=2500, sku=sku)
+    await buyer.click(part("pay"), times=2)
+    await buyer.says("your total is now €25.00, not €12.50", "Pay €25.00")
+    await buyer.page.until("document.forms[0].dataset.state == 'editing'")
+    await look("repriced")
+    assert (await shop.stock(sku))["available"] == 1000
+    await buyer.click(part("pay"))
+    await buyer.says("Your tickets are booked", "€25.00")
+
+
+async def test_a_withdrawn_product_is_not_sold_and_its_cancelled_order_keeps_its_name(
+    buyer: Customer, shop: Shop, look: Look
+) -> None:
+    sku = fresh("sku")
+    await shop.put_product(sku, {"name": "Opera", "price_cents": 5000, "stocked": 20})
+    order_id = await shop.placed(buyer.name, {sku: 1})
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Pay €50.00")
+    await shop.ask("POST", f"/products/{sku}/withdraw", customer="admin")
+    await buyer.click(part("pay"))
+    await buyer.says("This event is no longer on sale")
+    await look("withdrawn")
+    await shop.ask("POST", f"/orders/staff/{order_id}/cancel", customer="admin")
+    await buyer.go(f"orders/{order_id}")
+    await buyer.says("We have cancelled your order", "Opera")
+    await look("cancelled-by-staff")
+
+
+async def test_the_quota_is_explained(buyer: Customer, stack: Stack, shop: Shop, sku: str, look: Look) -> None:
+    with stack.configured("order", {"QS_MAX_UNPAID_UNITS": "2"}):
+        await shop.opened()
+        await shop.placed(buyer.name, {sku: 2}, token="tok_3ds")
+        await buyer.buy(sku)
+        await buyer.says("You can reserve at most 2 at a time", "your unpaid orders")
+        await look("quota")
+
+
+async def test_production_on_the_simulator_says_so(buyer: Customer, shop: Shop, look: Look) -> None:
+    settings = (await shop.ask("GET", "/shop/settings.json")).json()
+    buyer.network.documents["/shop/settings.json"] = settings | {"environment": "production"}
+    await buyer.go()
+    await buyer.says("Payments are simulated", "available")
+    await look("simulated")
+
+
 async def test_lists_have_pages_and_amounts_have_the_decimals_of_their_currency(buyer: Customer, shop: Shop) -> None:
     sku = fresh("sku")
     await shop.put_product(sku, {"name": "Opera", "price_cents": 5000, "currency": "JPY", "stocked": 20})

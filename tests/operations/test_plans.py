@@ -40,6 +40,7 @@ READ_ALL = {
     "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
+    "UNPAID": "reads what is pending, which load shedding limits; only with a quota",
     "BOOKED": "a whole day",
     "ADVANCE": "for tests",
     "DROP_SUSPECTS": "once an hour",

@@ -26,7 +26,7 @@ def line(exchange: Exchange) -> Line | None:
     match exchange.method, path.strip("/").split("/"):
         case "POST", ["orders"] if exchange.key and exchange.customer and (order := _order(exchange)):
             kind, asked = lines.Placed, order
-        case "POST", ["orders", order_id, "cancel"]:
+        case "POST", ["orders", order_id, "cancel"] | ["orders", "staff", order_id, "cancel"]:
             kind, asked = lines.Cancelled, {"order_id": order_id}
         case "GET", ["orders", order_id]:
             kind, asked = lines.OrderSeen, {"order_id": order_id}

@@ -97,7 +97,10 @@ class NotificationShown:
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Cancelled(Request):
-    """POST /orders/{id}/cancel. `shown`: the order's status in the answer. `order`: all of the answer."""
+    """POST /orders/{id}/cancel, or /orders/staff/{id}/cancel with a member of staff as `customer`.
+
+    `shown`: the order's status in the answer. `order`: all of the answer.
+    """
 
     kind: Literal["cancelled"] = "cancelled"
     order_id: UUID

@@ -10,7 +10,8 @@ from quicksand.verify.report import Result
 from shop.history.lines import OK, Cancelled
 from shop.invariants.rows import CLOCKS, Facts, Order
 
-REASONS = ("customer_request", "expired", "payment_declined", "provider_unavailable")
+REQUESTED = ("customer_request", "staff_request")
+REASONS = (*REQUESTED, "expired", "payment_declined", "provider_unavailable")
 IN_TIME = timedelta(seconds=5)  # for an answer to get from the provider to the order
 NOTICED = timedelta(seconds=30)  # likewise a confirmation whose webhook is lost: polls are 20 s apart at most
 FAILED_BEFORE = timedelta(minutes=5)  # a breaker stays open for other orders' failures
@@ -41,14 +42,14 @@ def check_endings(facts: Facts) -> Result:
     cancels = facts.record.cancelled
     result = Result(12, "endings", {"cancelled": len(cancelled)})
     result.counts["cancels answered"] = sum(line.status == OK for line in cancels)
-    wished = {line.order_id for line in cancels}
+    wished = {(line.order_id, line.customer) for line in cancels}
     result.judge(cancelled, partial(_order_faults, facts, wished), lambda order: _shown(facts, order.id))
     judged = (line for line in cancels if not facts.excused(line.order_id))
     result.judge(judged, partial(_cancel_faults, facts), lambda line: _shown(facts, line.order_id))
     return result
 
 
-def _order_faults(facts: Facts, wished: set[UUID], order: Order) -> Iterator[str]:
+def _order_faults(facts: Facts, wished: set[tuple[UUID, str]], order: Order) -> Iterator[str]:
     placed, requests = facts.record.accepted.get(order.id), facts.requests(order.id)
     ended = facts.ended(order.id).cancelled_at
     told = placed.expires_at if placed and placed.expires_at else order.expires_at
@@ -57,8 +58,10 @@ def _order_faults(facts: Facts, wished: set[UUID], order: Order) -> Iterator[str
     expired = ended is None or ended >= told - CLOCKS
     if order.reason not in REASONS:
         yield "cancelled with an unknown reason"
-    if order.reason == "customer_request" and placed and order.id not in wished:
+    if order.reason == "customer_request" and placed and (order.id, placed.customer) not in wished:
         yield "cancelled as customer_request, but the customer never requested it"
+    if order.reason == "staff_request" and not order.cancelled_by:
+        yield "cancelled as staff_request, but no member of staff is recorded"
     if order.reason == "expired" and not expired:
         yield "expired before the acknowledged expiry time"
     explained = facts.excused(order.id) or facts.record.disturbed(told.timestamp())

@@ -29,9 +29,10 @@ ROWS_EACH = 10  # a slice also ends where one source has so many rows for each o
 ROWS_AT_A_TIME = 2_000
 
 NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
+# `cancelled_by` is read from JSON, because a stack that is about to be upgraded lacks the column.
 ORDERS = """
     SELECT id, version, customer, status, reason, total_cents, currency, email, items, created_at, expires_at, action,
-           action_required_at
+           action_required_at, CASE reason WHEN 'staff_request' THEN to_jsonb(orders) ->> 'cancelled_by' END
     FROM orders WHERE id BETWEEN $1 AND $2
 """
 ENDS = """

@@ -12,7 +12,7 @@ from quicksand.verify.bounds import Bounds
 from quicksand.verify.gaps import RETRY_SECONDS, Waits, served, waiting
 from quicksand.verify.report import Result
 from shop.history.lines import Placed
-from shop.invariants.endings import IN_TIME, STAGED_EXPIRY
+from shop.invariants.endings import IN_TIME, REQUESTED, STAGED_EXPIRY
 from shop.invariants.money import NEVER_PAY
 from shop.invariants.rows import Ends, Facts, Order
 
@@ -92,13 +92,13 @@ def _beside_the_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float,
 
 
 def _unasked(order: Order, facts: Facts) -> str:
-    """Why it ended badly, if that was not its customer's wish or card, or what they did at the bank."""
+    """Why it ended badly, if that was not requested, or due to the card or to what its customer did at the bank."""
     placed, decided = facts.record.accepted.get(order.id), facts.decided_at(order.id)
     abandoned = order.reason == "expired" and (decided is None or decided > order.expires_at - IN_TIME)
     if order.action_required_at and (abandoned or order.reason == "payment_declined"):
         return ""
     card = order.reason == "payment_declined" and (placed is None or placed.payment_token in NEVER_PAY)
-    if order.status != "cancelled" or order.reason == "customer_request" or card or _staged(order):
+    if order.status != "cancelled" or order.reason in REQUESTED or card or _staged(order):
         return ""
     return order.reason or "no reason"
 

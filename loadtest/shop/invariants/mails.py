@@ -29,6 +29,7 @@ WORDS = {  # what a mail of each kind says in its subject or its text
 }
 REASONS = {  # what the mail about a cancellation says for each reason
     "customer_request": "you asked for it",
+    "staff_request": "our staff did this",
     "expired": "not paid in time",
     "provider_unavailable": "could not be reached",
     "payment_declined": "card was declined",
@@ -40,7 +41,7 @@ CLAIMS: dict[str, Collection[str]] = {  # where each is true: kinds of mail, and
     "tickets are yours": {"order_confirmed"},
     "was cancelled": REASONS,
     "not charged": {"expired", "provider_unavailable", "payment_declined"},
-    "on its way back": {"customer_request", "payment_refunded"},
+    "on its way back": {"customer_request", "staff_request", "payment_refunded"},
     "We have refunded": {"payment_refunded"},
 }
 ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")

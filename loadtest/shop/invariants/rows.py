@@ -36,6 +36,7 @@ class Order(NamedTuple):
     expires_at: datetime
     action: str | None = None
     action_required_at: datetime | None = None
+    cancelled_by: str | None = None
 
     @property
     def total(self) -> str:

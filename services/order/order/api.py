@@ -1,4 +1,4 @@
-"""The order service's HTTP: the caller's orders. Products and timelines have files of their own."""
+"""The order service's HTTP: the caller's orders. Products, timelines and the staff's routes have files of their own."""
 
 from collections.abc import Callable, Coroutine
 from datetime import datetime
@@ -27,7 +27,7 @@ from order import metrics
 from order.email import Email
 from order.errors import OrderRejectedError
 from order.events import CancelRequested, OrderCancelled, OrderPlaced
-from order.models import Order, Status
+from order.models import MAX_TOTAL_CENTS, Order, Status
 from order.products import SKU
 from order.settings import Settings
 from order.stock import Item
@@ -82,12 +82,20 @@ class Line(BaseModel, extra="forbid"):
     quantity: int = Field(ge=1, le=MAX_QUANTITY, strict=True)
 
 
+class ExpectedTotal(BaseModel, extra="forbid"):
+    """What the customer has agreed to pay."""
+
+    total_cents: int = Field(ge=1, le=MAX_TOTAL_CENTS, strict=True, description=MINOR_UNIT)
+    currency: str = Field(pattern="^[A-Z]{3}$")  # an old product may have one that ISO 4217 no longer lists
+
+
 class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMPLE]}):
     """What a customer sends to order something."""
 
     items: list[Line] = Field(min_length=1, max_length=MAX_LINES)
     payment_token: Annotated[str, Code("_-", sign_first=True)]
     email: Email
+    expected: ExpectedTotal | None = Field(None, description="If the order's total differs, the response is 409.")
 
     @field_validator("items")
     @classmethod
@@ -169,6 +177,8 @@ async def place_order(
         email=body.email,
         ttl_seconds=settings.order_ttl_seconds,
         partition=partitions.choose(id_, customer),
+        expected=(body.expected.total_cents, body.expected.currency) if body.expected else None,
+        max_unpaid_units=settings.max_unpaid_units,
     )
     emit(changes, order, OrderPlaced.of(order, payment_token=body.payment_token))
     response.headers["Location"] = f"/orders/{order.id}"

@@ -7,7 +7,7 @@ from chassis.messaging import Consumers, PartitionDepths
 from chassis.overload import LoadShedding, RateLimit, StandingQueue
 from chassis.reads import ReplicaReads
 from chassis.service import Clients, Service
-from order import api, metrics, products, timeline
+from order import api, metrics, products, staff, timeline
 from order.events import CONTRACT
 from order.handlers import consumer, erasures
 from order.models import PENDING, UNFINISHED
@@ -22,7 +22,7 @@ service = Service(
     settings,
     CONTRACT,
     Clients(timeline.Peers(settings.payment_url, settings.notification_url)),
-    Http(api.router, api.erasures, timeline.router, products.router),
+    Http(api.router, api.erasures, timeline.router, products.router, staff.router),
     Consumers(consumer),
     erasures,
     PartitionDepths(PENDING),

@@ -1,5 +1,6 @@
 """What happens to orders: what the service publishes, its own copies of what it consumes, and what is no message."""
 
+from dataclasses import dataclass
 from datetime import datetime
 
 from chassis.messaging import Contract, Event
@@ -74,8 +75,11 @@ class DeadlinePassed:
     """Nobody has paid for the order in time."""
 
 
+@dataclass(frozen=True)
 class CancelRequested:
-    """The customer does not want the order any more."""
+    """The customer cancels the order, or this member of staff does."""
+
+    staff: str | None = None
 
 
 CONTRACT = Contract(

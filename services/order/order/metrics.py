@@ -10,7 +10,7 @@ from order.errors import REASONS
 from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 from order.models import EndedAfterAction
 
-OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request")
+OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request", "staff_request")
 FIRST_OUTCOME = 2  # an order's version: it was placed, and now it has its outcome; what comes later undoes that
 PACE_SECONDS = 2.0
 

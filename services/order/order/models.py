@@ -11,8 +11,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from chassis.data import Base, Changes, StateMachine, Verdict, table
 from chassis.personal import personal
 from chassis.values import amount
-from order import stock
-from order.errors import OrderRejectedError
+from order import quota, stock
+from order.errors import OrderRejectedError, PriceChangedError, WithdrawnError
 from order.events import (
     CancelRequested,
     DeadlinePassed,
@@ -52,7 +52,7 @@ PLACES: dict[str, stock.Place] = {"pending": "reserved", "confirmed": "sold", "c
 
 
 class Product(Base):
-    """What is sold. Its price is copied into an order when that is placed."""
+    """What is sold. Its price is copied into an order when that is placed. It is withdrawn, never deleted."""
 
     __tablename__ = "products"
 
@@ -61,6 +61,7 @@ class Product(Base):
     price_cents: Mapped[int]
     currency: Mapped[str]
     version: Mapped[int] = mapped_column(default=1)
+    withdrawn: Mapped[bool] = mapped_column(default=False)
 
 
 # An order that waits for its customer is no backlog, so neither query counts it.
@@ -69,7 +70,8 @@ PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' 
 UNFINISHED = text("""
     SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
         SELECT status, action, customer FROM orders
-        WHERE created_at <= now() - make_interval(secs => :seconds) AND reason IS DISTINCT FROM 'customer_request'
+        WHERE created_at <= now() - make_interval(secs => :seconds)
+            AND reason IS DISTINCT FROM 'customer_request' AND reason IS DISTINCT FROM 'staff_request'
         ORDER BY id DESC LIMIT :last
     ) AS last
 """)
@@ -95,6 +97,7 @@ class Order(StateMachine):
     expires_at: Mapped[datetime]
     action: Mapped[dict[str, str | None] | None] = mapped_column(JSONB(none_as_null=True))
     action_required_at: Mapped[datetime | None]
+    cancelled_by: Mapped[str | None]  # a member of staff
 
     @classmethod
     async def place(
@@ -107,24 +110,34 @@ class Order(StateMachine):
         email: str,
         ttl_seconds: float,
         partition: int,
+        expected: tuple[int, str] | None = None,
+        max_unpaid_units: int = 0,
     ) -> "Order":
-        """Reserve stock at today's prices. Raises `OrderRejectedError`, here or before the commit."""
+        """Reserve stock at today's prices. Raises `OrderRejectedError`, here or before the commit.
+
+        `expected` is a precondition: the total and the currency that the customer has agreed to.
+        """
         products = await changes.find(Product, wanted)
         if unknown := sorted(wanted.keys() - products.keys()):
             detail = f"items: no such product: {', '.join(unknown)}"
             raise OrderRejectedError("unknown_product", detail, products=unknown)
+        if withdrawn := sorted(sku for sku, product in products.items() if product.withdrawn):
+            raise WithdrawnError(withdrawn)
         if len(currencies := {product.currency for product in products.values()}) > 1:
             detail = f"items: one order cannot mix currencies ({', '.join(sorted(currencies))})"
             raise OrderRejectedError("mixed_currencies", detail)
+        [currency] = currencies
         items = [
             Item(sku=sku, quantity=wanted[sku], unit_price_cents=product.price_cents)
             for sku, product in products.items()
         ]
         total_cents = sum(item["quantity"] * item["unit_price_cents"] for item in items)
         if total_cents > MAX_TOTAL_CENTS:
-            most = amount(MAX_TOTAL_CENTS, *currencies)
+            most = amount(MAX_TOTAL_CENTS, currency)
             detail = f"items: together they cost more than {most}; order less at once"
             raise OrderRejectedError("too_expensive", detail)
+        if expected not in (None, (total_cents, currency)):
+            raise PriceChangedError(total_cents, currency)
         order = cls(
             id=id_,
             partition=partition,
@@ -133,10 +146,12 @@ class Order(StateMachine):
             status="pending",
             items=items,
             total_cents=total_cents,
-            currency=currencies.pop(),
+            currency=currency,
             created_at=changes.now,
             expires_at=changes.now + timedelta(seconds=ttl_seconds),
         )
+        if max_unpaid_units:
+            changes.state(quota.Claims).append(quota.Claim(id_, customer, sum(wanted.values()), max_unpaid_units))
         stock.reserve(changes, items)
         return changes.create(order)
 
@@ -150,6 +165,8 @@ class Order(StateMachine):
             return True
         stock.move(changes, self.items, PLACES[before], PLACES[self.status])
         self.reason = _reason(event)
+        if isinstance(event, CancelRequested):
+            self.cancelled_by = event.staff
         if self.action is not None:
             self.action = None
             changes.state(EndedAfterAction).add(self.id)
@@ -170,6 +187,6 @@ def _reason(event: object) -> str | None:
             return "payment_declined"
         case DeadlinePassed():
             return "expired"
-        case CancelRequested():
-            return "customer_request"
+        case CancelRequested(staff):
+            return "customer_request" if staff is None else "staff_request"
     return None

@@ -1,10 +1,11 @@
 """Products over HTTP: what is sold, and, as a resource of its own, how many there are now."""
 
+from operator import not_
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import BaseModel, Field
-from sqlalchemy import select, text
+from sqlalchemy import func, or_, select, text, update
 
 from chassis.cache import CachedRows, CacheReader, Row, cached, invalidate
 from chassis.http import (
@@ -33,13 +34,24 @@ SKUInPath = Annotated[SKU, Path(examples=["concert"])]
 
 PRINTABLE = r"[^\x00-\x1f\x7f]"
 
+# The catalogue omits the products of load tests, drills and the demo.
+IS_TEST_PRODUCT = or_(
+    Product.sku.startswith("qs-test-"),
+    # The tools of releases up to 1.1 use no prefix. SKU, name and price tell their products from real ones.
+    Product.name == "Load test " + Product.sku,
+    func.concat_ws(" ", Product.sku, Product.name, Product.price_cents).regexp_match(
+        r"^((bench-(\d|reads)|contrast-\w+-\d+) Bench 1000|k6-\S+ Ticket from k6 1800"
+        r"|room-(concert Concert 2500|festival Festival 4000|theatre Theatre 3500))$"
+    ),
+)
+
 router = APIRouter(prefix="/products", route_class=ServiceRoute)
 
 PUT_PRODUCT = text("""
     INSERT INTO products (sku, name, price_cents, currency, version)
     VALUES (:sku, :name, :price_cents, :currency, 1)
     ON CONFLICT (sku) DO UPDATE SET name = excluded.name, price_cents = excluded.price_cents,
-        currency = excluded.currency, version = products.version + 1
+        currency = excluded.currency, withdrawn = false, version = products.version + 1
     RETURNING version
 """)
 PUT_STOCK = text("""
@@ -74,6 +86,7 @@ class ProductOut(BaseModel, from_attributes=True):
     name: str
     price_cents: int = Field(description=MINOR_UNIT)
     currency: str
+    withdrawn: bool = Field(default=False, exclude_if=not_, description="Only present if it is no longer on sale.")
 
 
 class ProductPage(BaseModel):
@@ -109,12 +122,23 @@ PRODUCTS = CachedRows("products", load_product, load_skus)
 
 @router.put("/{sku}")
 async def put_product(_: AdminId, sku: SKUInPath, body: ProductIn, transaction: CurrentTransaction) -> ProductOut:
-    """Create or update a product and its stock. Reserved and sold units do not change."""
+    """Create or update a product and its stock, and put it on sale. Reserved and sold units do not change."""
     version = await transaction.scalar(PUT_PRODUCT, {"sku": sku, **body.model_dump(exclude={"stocked"})})
     await invalidate(transaction, PRODUCTS.name, sku, version)
     if await transaction.scalar(PUT_STOCK, {"sku": sku, "stocked": body.stocked}) is None:
         raise ProblemError(409, f"stocked: more than {body.stocked} of {sku} are reserved or sold already")
     return ProductOut(sku=sku, name=body.name, price_cents=body.price_cents, currency=body.currency)
+
+
+@router.post("/{sku}/withdraw")
+async def withdraw_product(_: AdminId, sku: SKUInPath, transaction: CurrentTransaction) -> ProductOut:
+    """Stop selling a product until the next PUT. Its orders go on, so it can still be read by its SKU."""
+    withdraw = update(Product).where(Product.sku == sku).values(withdrawn=True, version=Product.version + 1)
+    product = await transaction.scalar(withdraw.returning(Product))
+    if product is None:
+        raise ProblemError(404, f"there is no product {sku}")
+    await invalidate(transaction, PRODUCTS.name, sku, product.version)
+    return ProductOut.model_validate(product)
 
 
 @router.get("", response_model=ProductPage)
@@ -125,8 +149,8 @@ async def list_products(
     cursor: SKU | None = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> Response:
-    """The product catalogue."""
-    wanted = select(Product).order_by(Product.sku).limit(limit + 1)
+    """The catalogue: the products that are on sale, without those whose SKU begins with `qs-test-`."""
+    wanted = select(Product).where(~Product.withdrawn, ~IS_TEST_PRODUCT).order_by(Product.sku).limit(limit + 1)
     if cursor is not None:
         wanted = wanted.where(Product.sku > cursor)
     products = (await query.scalars(wanted)).all()

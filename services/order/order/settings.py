@@ -22,6 +22,9 @@ class Settings(ServiceSettings):
     notification_url: str = Field(pattern=r"^https?://", description="URL of the notification service")
 
     order_ttl_seconds: float = Field(120, gt=0, description="time until a pending order expires")
+    max_unpaid_units: int = Field(
+        0, ge=0, description="units that a customer's pending orders may hold, and so the largest order; 0: no limit"
+    )
     max_pending_seconds: float = Field(
         10,
         gt=0,

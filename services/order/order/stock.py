@@ -15,6 +15,7 @@ from typing_extensions import TypedDict  # pydantic needs this one before Python
 
 from chassis.data import Base, Changes, HotRows, Transaction, Write
 from order.errors import OutOfStockError
+from order.quota import Quotas
 
 Place = Literal["available", "reserved", "sold"]
 
@@ -89,7 +90,11 @@ def move(changes: Changes, items: Sequence[Item], source: Place, target: Place) 
 
 
 async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Changes, Exception]:
-    """Allot the stock to these orders as they arrived. One whose product is short or locked gets nothing."""
+    """Allot the stock to these orders as they arrived. One whose product is short or locked gets nothing.
+
+    Quotas are granted in the same pass, so that an order that is rejected for either uses up neither.
+    """
+    quotas = await Quotas.lock(transaction, orders)
     skus = {sku for order in orders for sku in order.state(Moves)}
     rows, locked = await ROWS.lock(transaction, skus)
     left = Counter({sku: row.available for sku, row in rows.items()})
@@ -101,6 +106,9 @@ async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Ch
             continue
         if short := sorted(sku for sku, change in moves.items() if left[sku] + change["available"] < 0):
             refused[order] = OutOfStockError(short)
+            continue
+        if error := quotas.grant(order):
+            refused[order] = error
             continue
         for sku, change in moves.items():
             left[sku] += change["available"]

@@ -11,7 +11,7 @@ from chassis.overload import LoadShedding, RateLimit
 from chassis.reads import ReplicaReads
 from chassis.service import Clients, Service
 from chassis.webhooks import webhook_router
-from payment import api, metrics
+from payment import api, metrics, mode
 from payment.choice import chosen_gateway
 from payment.effects import Charger, Checker, Refunder, Voider
 from payment.events import CONTRACT
@@ -32,7 +32,7 @@ service = Service(
     settings,
     CONTRACT,
     Clients(provider, ledger),
-    Http(api.router, settlements.router, webhooks),
+    Http(api.router, mode.router, settlements.router, webhooks),
     Consumers(consumer),
     Effects(
         settings.effect,

@@ -6,7 +6,7 @@ fault:
   lock: LOCK TABLE $TABLE IN ACCESS EXCLUSIVE MODE
 symptom:
   query: sum(rate(http_server_request_duration_seconds_count{service="$ENTRY",status="503"}[1m])) > 0
-  panel: Request rate
+  panel: Failed requests
 recovery: 60
 holds: >-
   HTTP, workers and reads have separate connection pools, and few commands may be in their transactions at once. So no

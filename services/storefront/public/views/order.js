@@ -9,6 +9,7 @@ const SLOW_PAYMENT_MS = 5_000;
 
 const CANCELLED = {
   customer_request: ["Your order is cancelled", "Anything that you have paid goes back to your card."],
+  staff_request: ["We have cancelled your order", "Anything that you have paid goes back to your card."],
   payment_declined: ["Your payment was declined", "You were not charged. Please try another card."],
   provider_unavailable: ["We could not reach your bank", "Your order is cancelled at no cost. Please try again later."],
   expired: ["Your order has expired", "It was not paid in time. Anything that was charged goes back to your card."],

@@ -51,6 +51,10 @@ export class Api {
     return this.#browse(`/products/${encodeURIComponent(sku)}/stock`, options);
   }
 
+  paymentMode(options) {
+    return this.#browse("/payments/mode", options);
+  }
+
   orders(cursor, options) {
     return this.#read(`/orders${query({ cursor, limit: 10 })}`, options);
   }

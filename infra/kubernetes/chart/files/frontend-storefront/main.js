@@ -119,6 +119,11 @@ function showAccount({ login, session }) {
   };
 }
 
+// In development everybody expects it. The request is retried for as long as the payment service is down.
+async function warnOfSimulatedPayments({ settings, api }) {
+  if (settings.environment !== "development") element("simulated").hidden = !(await api.paymentMode()).simulated;
+}
+
 function open(shop, options) {
   const visit = new Visit(shop, options);
   const route = ROUTES.find(({ pattern }) => pattern.test(location.hash));
@@ -143,6 +148,7 @@ async function start() {
   const session = await login.session().catch(loginFailed);
   const shop = { settings, login, session, api: new Api(session) };
   showAccount(shop);
+  warnOfSimulatedPayments(shop).catch(reportError);
   let visit = open(shop, { moveFocus: false });
   addEventListener("hashchange", () => {
     visit.end();

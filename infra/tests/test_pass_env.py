@@ -1,0 +1,20 @@
+"""A variable in a service's `pass_env` reaches that service from .env, on every runtime."""
+
+import yaml
+
+from quicksand.base import login
+from quicksand.runtimes.kubernetes.install import _options
+from quicksand.runtimes.swarm import deploy
+from quicksand.stack.settings import with_login
+
+NAME = "QS_MAX_UNPAID_UNITS"
+
+
+def test_it_reaches_only_its_service_and_an_option_overrides_it(tmp_path, monkeypatch):
+    (tmp_path / ".env").write_text(f"{NAME}=8\n")
+    monkeypatch.setattr(login, "CHECKOUT", tmp_path)
+    for option, value in (({}, "8"), ({"order": {NAME: "2"}}, "2")):
+        assert with_login(option) == {"order": {NAME: value}}
+        assert _options(None, option)["services"] == {"order": {"env": {NAME: value}}}
+    containers = yaml.safe_load(deploy.FILE.read_text())["services"]  # generated from the Compose files
+    assert deploy._resolved(containers["order"]["environment"])[NAME] == "8"

@@ -1,0 +1,73 @@
+"""A quota: a customer's pending orders may hold only so many units, so that nobody reserves the stock without paying.
+
+Two transactions that each count a customer's orders and then add one would both pass (write skew). A customer has no
+row to lock, so an advisory lock takes its place. It is never awaited, because other customers' orders share the
+transaction: only that customer's order is retried.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import text
+from sqlalchemy.orm.exc import StaleDataError
+
+from chassis.data import Changes, Transaction
+from order.errors import QuotaExceededError
+
+TRY_LOCK = text("""
+    SELECT customer FROM unnest(CAST(:customers AS text[])) AS customer
+    WHERE pg_try_advisory_xact_lock(hashtext('quota'), hashtext(customer))
+""")
+UNPAID = text("SELECT id, customer, items FROM orders WHERE customer = ANY(:customers) AND status = 'pending'")
+
+
+class Claim(NamedTuple):
+    """The units of a new order, and its customer's limit."""
+
+    order_id: UUID
+    customer: str
+    units: int
+    limit: int
+
+
+class Claims(list[Claim]):
+    """The claims of one command that are not granted yet. They are decided together with its stock."""
+
+
+class Quotas:
+    """The unpaid units of the customers whom a transaction has locked."""
+
+    def __init__(self, locked: Collection[str] = ()) -> None:
+        self._locked = locked
+        self._unpaid: Counter[str] = Counter()
+
+    @classmethod
+    async def lock(cls, transaction: Transaction, commands: Sequence[Changes]) -> "Quotas":
+        """Lock these commands' customers until the commit. It takes two statements, and none without claims."""
+        new = {claim.order_id: claim.customer for command in commands for claim in command.state(Claims)}
+        if not new:
+            return cls()
+        locked = list(await transaction.scalars(TRY_LOCK, {"customers": sorted({*new.values()})}))
+        quotas = cls(locked)
+        # A second statement, because only a snapshot from after the lock has the orders of its last holder.
+        for id_, customer, items in await transaction.execute(UNPAID, {"customers": locked}):
+            if id_ not in new:  # a flush may have written it already
+                quotas._unpaid[customer] += sum(item["quantity"] for item in items)
+        return quotas
+
+    def grant(self, command: Changes) -> Exception | None:
+        """Count all claims of a command. If one does not fit, count none, and return its error."""
+        if not (claims := command.state(Claims)):
+            return None
+        unpaid = self._unpaid.copy()
+        for _, customer, units, limit in claims:
+            if customer not in self._locked:
+                return StaleDataError("another transaction is adding to the unpaid units")  # the route retries it
+            if unpaid[customer] + units > limit:
+                return QuotaExceededError(limit, unpaid[customer])
+            unpaid[customer] += units
+        self._unpaid = unpaid
+        claims.clear()
+        return None

@@ -1,0 +1,81 @@
+"""Routes for the shop's staff: find, read and cancel the orders of any customer.
+
+They have their own router, which requires the scope `admin`, so that no customer's route needs an exception.
+A cancellation stores who made it. Reads may run on the replica, so they are only logged.
+"""
+
+from uuid import UUID
+
+from fastapi import APIRouter
+from pydantic import BaseModel, Field
+from sqlalchemy import func, select
+
+from chassis.http import Admin, AdminId, CurrentQuery, CurrentTransaction, ProblemError, ServiceRoute
+from chassis.messaging import emit
+from chassis.telemetry import get_logger
+from order.api import MAX_PAGE, Action, OrderOut
+from order.email import Email
+from order.events import CancelRequested, OrderCancelled
+from order.models import Order
+
+router = APIRouter(prefix="/orders/staff", route_class=ServiceRoute, dependencies=[Admin])
+
+
+class OrderSearch(BaseModel, extra="forbid", json_schema_extra={"examples": [{"email": "me@shop.example"}]}):
+    """A whole email address, in upper or lower case."""
+
+    email: Email
+    cursor: UUID | None = None
+    limit: int = Field(20, ge=1, le=MAX_PAGE, strict=True)
+
+
+class StaffOrder(OrderOut):
+    """An order as the staff see it. It has no `action`, with which they could confirm the customer's payment."""
+
+    action: Action | None = Field(None, exclude=True)
+    customer: str
+    cancelled_by: str | None = Field(description="The member of staff who cancelled it: the subject of their token.")
+
+
+class StaffOrderPage(BaseModel):
+    """Orders, newest first; `cursor` asks for the next page and is absent on the last."""
+
+    orders: list[StaffOrder]
+    cursor: UUID | None = None
+
+
+@router.post("/search")
+async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) -> StaffOrderPage:
+    """The orders with an email address. This query is a POST, because URLs reach access logs and traces."""
+    wanted = select(Order).where(func.lower(Order.email) == body.email.lower())
+    if body.cursor is not None:
+        wanted = wanted.where(Order.id < body.cursor)
+    # It scans the table: an index would slow every order down for a rare query.
+    wanted = wanted.order_by(Order.id.desc()).limit(body.limit + 1).execution_options(report=True)
+    orders = (await query.scalars(wanted)).all()
+    page = [StaffOrder.model_validate(order) for order in orders[: body.limit]]
+    get_logger().info("staff searched for orders", staff=staff, orders=[str(order.id) for order in page])
+    return StaffOrderPage(orders=page, cursor=page[-1].id if len(orders) > body.limit else None)
+
+
+@router.get("/{order_id:uuid}")
+async def read_any_order(staff: AdminId, order_id: UUID, query: CurrentQuery) -> StaffOrder:
+    """An order of any customer."""
+    order = _found(await query.get(Order, order_id), order_id)
+    get_logger().info("staff read an order", staff=staff, subject=order_id)
+    return StaffOrder.model_validate(order)
+
+
+@router.post("/{order_id:uuid}/cancel")
+async def cancel_any_order(staff: AdminId, order_id: UUID, transaction: CurrentTransaction) -> StaffOrder:
+    """Cancel an order of any customer, and void or refund its payment. A cancelled order stays as it is."""
+    order = _found(await transaction.locked(Order, order_id), order_id)
+    if order.apply(CancelRequested(staff), transaction):
+        emit(transaction, order, OrderCancelled.of(order))
+    return StaffOrder.model_validate(order)
+
+
+def _found(order: Order | None, order_id: UUID) -> Order:
+    if order is None:
+        raise ProblemError(404, f"there is no order {order_id}")
+    return order
