@@ -78,6 +78,27 @@ def test_the_time_of_a_request_begins_when_it_was_due(tmp_path: Path) -> None:
     assert found["by_name"][results.PLACE]["service_p50"] == 1.0
 
 
+@pytest.mark.parametrize(
+    ("spoil", "last"),
+    [
+        ({}, "passed: every criterion is met; every invariant holds"),
+        (
+            {"late": {"orders-latency": 0.02}, "faults": ["failover postgres", "kill payment"]},
+            (
+                "failed: orders-latency: not within 0.3 s: 2.00%, wanted: at most 1.0%; every invariant holds;"
+                " faults injected meanwhile: failover postgres, kill payment"
+            ),
+        ),
+        (
+            {"requests": 0, "alerts": None, "system": {"seconds": 10, "cores": 2, "cpu": {"others on the machine": 8}}},
+            "invalid: no request was sent (and 1 more); other processes used 40% of the host's CPU time",
+        ),
+    ],
+)
+def test_the_last_line_has_the_reason_and_the_faults(tmp_path, spoil, last):
+    assert [*judge(Gates(), run(tmp_path / "run", STEADY) | spoil, HOLDS).lines][-1] == last
+
+
 def test_a_good_run_passes(tmp_path: Path) -> None:
     verdict = run(tmp_path / "good", STEADY)["verdict"]
     assert verdict["outcome"] == "passed", verdict
@@ -311,9 +332,33 @@ def test_capacity_multiplies_the_cost_of_an_order(tmp_path: Path) -> None:
     run(tmp_path / "costs", STEADY)
     said = "\n".join(capacity.lines(tmp_path / "costs", per_day=864_000, peak_factor=3))
     assert "30.0 a second at the peak" in said
-    assert "order             0.50   (10.00 ms an order, so 1 instances)" in said  # 30 x 10 ms / 60 %
+    assert "order             0.50   (0.000 when idle + 10.00 ms an order, so 1 instance)" in said  # 30 x 10 ms / 60 %
     assert "disk in a month, if nothing is dropped: 129.6 GB" in said  # 5 KB x 864,000 x 30
     assert "saturated first: the host, with its 2 cores: 34 orders a second, enough" in said
+
+
+def estimate(directory, orders, seconds):
+    """For 30 orders/s, from a run in which each component uses 0.03 cores when idle, and 10 ms for an order."""
+    found = run(directory, STEADY)
+    names = found["system"]["cpu"]
+    used = {"cpu": dict.fromkeys(names, 0.03 * seconds + 0.01 * orders), "idle_cores": dict.fromkeys(names, 0.03)}
+    found["system"] |= used | {"seconds": seconds}
+    results.write(directory, found | {"outcomes": {"confirmed": orders}, results.ACCEPTED: orders / seconds})
+    return "\n".join(capacity.lines(directory, per_day=864_000, peak_factor=3))
+
+
+@pytest.mark.parametrize(("rate", "notes"), [(4, ["too high"]), (30, []), (90, ["too low"])])
+def test_capacity_counts_the_idle_cost_once_at_any_rate(tmp_path, rate, notes):
+    said = estimate(tmp_path / "costs", 100 * rate, 100)
+    assert "order             0.55   (0.030 when idle + 10.00 ms an order, so 1 instance)" in said
+    assert "total             3.30" in said
+    assert [note for note in ("too high", "too low") if note in said] == notes
+
+
+@pytest.mark.parametrize(("orders", "seconds", "why"), [(0, 9, "has 0 orders"), (99, 9, "has 99"), (200, 100, "idle")])
+def test_capacity_rejects_a_run_that_is_too_light(tmp_path, orders, seconds, why):
+    with pytest.raises(StackError, match=f"too light .*{why}.*: measure with quicksand load steady"):
+        estimate(tmp_path / "costs", orders, seconds)
 
 
 def test_capacity_needs_the_cpu_of_the_services_but_not_of_external_servers(tmp_path):

@@ -73,6 +73,7 @@ def test_a_run_passes_and_has_a_report(finished: Path) -> None:
     assert results["verdict"]["outcome"] == "passed"
     assert {row["ok"] for row in results["verify"]["invariants"]} == {True}
     assert results["lost_reads"] == 0
+    assert results["system"]["idle_cores"]["postgres"] > 0
     asked = {check.name: check.wanted for check in judge(PROFILES["smoke"].gates, results, results["verify"]).checks}
     assert asked["orders-latency: not within 0.3 s"] == "at most 1.0%"
     assert results["alerts"] is not None  # Prometheus was asked
@@ -101,7 +102,7 @@ def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lo
         harm.enter_context(mail_copied(stack, confirmation(copied.order_id), f"{copied.customer}@mail.example"))
         status, said = load("verdict", NAME)
 
-    assert (status, said.splitlines()[-2]) == (1, "failed"), said
+    assert (status, said.splitlines()[-1].split()[:2]) == (1, ["failed:", "invariant"]), said
     for number, words, name in (
         (1, "there is no such order", lost.order_id),
         (3, "an order without a payment", unpaid.order_id),
@@ -144,7 +145,7 @@ def test_a_run_is_not_overwritten_and_serves_others(stack: Stack, finished: Path
     status, said = load(*WORDS, "--stack", stack.name)
     assert (status, f"there is a run '{NAME}' already" in said) == (2, True)
     status, said = load("capacity", "--orders-per-day", "100000", "--run", NAME)
-    assert (status, "saturated first" in said) == (0, True), said
+    assert (status, "is too light" in said) == (2, True), said
     status, said = load("compare", NAME, NAME)
     (RUNS / f"compare-{NAME}-{NAME}.html").unlink()
     assert (status, "too few repeats" in said) == (0, True), said

@@ -79,7 +79,7 @@ def test_with_docker_and_python_alone(user: User, wheel: Path, tmp_path: Path, d
         assert "compose: the native runtime needs Linux" in said
         assert "every invariant holds" in user.types("demo")
         if drill:
-            assert "passed; report:" in user.types("drill", drill, "--rate", "5")
+            assert "\npassed: " in user.types("drill", drill, "--rate", "5")
             on_linux = user.having(*user.program, AS_ON_WINDOWS="")
             assert "0 parked" in on_linux.types("parked", "list", "payment")  # by way of the container `tools`
 
@@ -102,7 +102,7 @@ def test_as_plain_processes_when_the_installer_has_cleaned_up(user: User, tmp_pa
         assert "every invariant holds" in user.types("demo")
         assert user.types("parked", "list", "payment").strip() == "0 parked"
         if drill:
-            assert "passed; report:" in user.types("drill", drill, "--rate", "5")
+            assert "\npassed: " in user.types("drill", drill, "--rate", "5")
 
 
 @pytest.mark.long

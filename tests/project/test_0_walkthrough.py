@@ -95,11 +95,11 @@ def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime, faults
         (user.directory / "loadtest" / "profiles.yml").write_text(SMOKE)
         git(user, "add", "--all")
         git(user, "commit", "--message", "room")
-        assert "passed\nreport:" in user.types("load", "--rate", "3", "--duration", "10")
+        assert "\npassed: " in user.types("load", "--rate", "3", "--duration", "10")
         assert user.types("admin", "primary", "-d", "rooms", "-Atc", "SELECT count(*) > 0 FROM rooms") == "t\n"
         assert "older than their subscriber" in user.types("verify")
         if faults:
-            assert "passed; report:" in user.types("drill", "broker-down", "--rate", "3")
+            assert "\npassed: " in user.types("drill", "broker-down", "--rate", "3")
             assert HOLDS in user.types("chaos", "--bookings", "60", "--rate", "3")
         user.types("doctor")
         assert "already" in user.types("upgrade")

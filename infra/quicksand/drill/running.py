@@ -66,7 +66,8 @@ def loaded(
     with alone(target.stack.name):
         wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed)
         verdict = run_to_undo(run(target, wish, act, panels))
-    failed = [f"{check.name}: {check.found}, wanted: {check.wanted}" for check in verdict.checks if not check.ok]
-    print("\n".join([*failed, *verdict.broken, *verdict.doubts] or ["every invariant holds"]))
-    print(f"{verdict.outcome}; report: {page.write(directory)}")
+    failed = [check for check in verdict.checks if not check.ok]
+    for line in (*failed, *verdict.broken, *verdict.doubts):
+        print(line)
+    print(f"report: {page.write(directory)}\n{verdict.summary}")
     return verdict

@@ -53,10 +53,12 @@ def _verdict(arguments: argparse.Namespace) -> int:
 
 
 def _told(verdict: Verdict, name: str) -> int:
-    print("\n".join(verdict.lines))
+    *details, summary = verdict.lines
+    print("\n".join(details))
     if Plan.read(RUNS / name / "plan.json").profile.stops:
         print(results.knee_in_words(results.read(RUNS / name)["steps"]))
     _report(argparse.Namespace(run=name))
+    print(summary)
     return EXIT[verdict.outcome]
 
 

@@ -1,13 +1,13 @@
 """What a saga cost in a run, what grew meanwhile, and what so many sagas a day need. docs/how-to/capacity-planning.md
 
-The estimate is linear: right for what is paid by the saga (CPU, bytes), too high for what is shared at higher rates
-(flushes, commits), and blind to whatever appears only at a size nobody has measured.
+CPU is a fixed cost, measured on the idle stack, plus a cost per saga. Batching makes a saga cheaper at higher rates, so
+the estimate is too high above the run's rate, and too low below it.
 """
 
 import json
 import math
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from statistics import linear_regression
 from typing import Any, NamedTuple
@@ -23,6 +23,8 @@ SHARED = ("postgres", "rabbitmq", "edge")  # use several cores
 NODES = 2  # primary and replica; each writes all of the WAL
 SERVICE_CORES = 1  # one event loop
 LEAST_SAMPLES = 6  # for a slope
+LEAST_SAGAS = 100
+NEAR = 2  # within this factor of the run's rate, a saga's cost is about the same
 
 
 def per_saga(results: dict[str, Any]) -> dict[str, Any]:
@@ -89,35 +91,81 @@ def _growth(name: str, hours: list[float], values: list[float]) -> Growth:
     return Growth(name, values[0], values[-1], linear_regression(hours, values).slope)
 
 
+class Cpu(NamedTuple):
+    """A component's cost: `idle` in cores, and `ms` of CPU time for each saga beyond that."""
+
+    idle: float
+    ms: float
+
+    def cores(self, rate: float) -> float:
+        """The cores that it needs at so many sagas a second."""
+        return (self.idle + self.ms * rate / 1000) / BUSY
+
+    def limit(self, cores: float) -> float:
+        """The sagas a second that it sustains on these cores."""
+        return max(0.0, BUSY * cores - self.idle) * 1000 / max(self.ms, 1e-9)
+
+
 def lines(directory: Path, per_day: float, peak_factor: float) -> Iterator[str]:
-    """The page, for a terminal. Raises `StackError` if the run has no sagas, or no CPU time of a service."""
+    """The estimate, for a terminal. Raises `StackError` if the run is too light, or lacks a service's CPU time."""
     found = results.read(directory)
     costs = per_saga(found)
-    if not costs["sagas"]:
-        raise StackError(f"run {directory.name} has no {SUBJECTS}: measure with quicksand load steady")
+    measured = _cpu(directory.name, found["system"], costs["sagas"])
     replicas = int(json.loads((directory / "manifest.json").read_bytes())["stack"].get("replicas", 1))
-    peak = peak_factor * per_day / DAY_SECONDS
-    cpu_ms = {row["name"]: row["cpu_ms"] for row in costs["components"]}
-    if missing := [name for name in SERVICES if name not in cpu_ms]:
-        raise StackError(
-            f"run {directory.name} has no CPU time of {', '.join(missing)}: measure on the host that runs the stack,"
-            " with quicksand load steady"
-        )
+    peak, rate = peak_factor * per_day / DAY_SECONDS, found[results.ACCEPTED]
     yield f"{per_day:,.0f} {SUBJECTS} a day, {peak:,.1f} a second at the peak ({peak_factor:g} times the average)"
-    yield f"from run {directory.name}: {costs['sagas']:,} {SUBJECTS} at {found[results.ACCEPTED]:.1f} a second"
+    yield f"from run {directory.name}: {costs['sagas']:,} {SUBJECTS} at {rate:.1f} a second"
+    if "idle_cores" not in found["system"]:
+        yield f"note: this run has not measured the idle stack, so the fixed cost counts as that of the {SUBJECTS}"
+    if not rate / NEAR <= peak <= rate * NEAR:
+        bound = "too high" if peak > rate else "too low"
+        yield f"note: {ONE} costs less at higher rates, so the estimate is {bound}: measure nearer to the peak's rate"
     yield ""
     yield f"CPU cores at the peak, each at most {BUSY:.0%} busy"
-    needed = {name: cpu_ms[name] * peak / 1000 / BUSY for name in (*SERVICES, *SHARED) if name in cpu_ms}
-    for name, cores in needed.items():
-        instances = f", so {math.ceil(cores / SERVICE_CORES)} instances" if name in SERVICES else ""
-        yield f"  {name:14}{cores:8.2f}   ({cpu_ms[name]:.2f} ms {ONE}{instances})"
-    yield f"  {'total':14}{sum(needed.values()):8.2f}"
+    total, instances = 0.0, 0
+    for name in filter(measured.__contains__, (*SERVICES, *SHARED)):
+        cost, count = measured[name], 0
+        if name in SERVICES:  # each instance has the fixed cost
+            one = Cpu(cost.idle / replicas, cost.ms)
+            count = math.ceil(peak / max(one.limit(SERVICE_CORES), 1e-9))
+            cost = Cpu(one.idle * count, one.ms)
+        so = f", so {_instances(count)}" if count else ""
+        yield f"  {name:14}{cost.cores(peak):8.2f}   ({cost.idle:.3f} when idle + {cost.ms:.2f} ms {ONE}{so})"
+        total, instances = total + cost.cores(peak), instances + count
+    yield f"  {'total':14}{total:8.2f}"
     yield from _disk(costs, found, per_day, peak)
-    instances = sum(math.ceil(needed[name]) for name in SERVICES)
     each = costs["connections"] / (len(SERVICES) * replicas)
     yield f"database connections: {math.ceil(instances * each)} (at most {each:.0f} for each of {instances} instances)"
     yield ""
-    yield from _first(cpu_ms, replicas, peak, (found["system"]["cores"] or 1, costs["cpu_ms"]))
+    yield from _first(measured, replicas, peak, found["system"]["cores"] or 1)
+
+
+def _cpu(run: str, used: dict[str, Any], sagas: int) -> dict[str, Cpu]:
+    """By component of the stack. Raises `StackError` if the run cannot tell the two costs apart."""
+    if missing := [name for name in SERVICES if name not in used["cpu"]]:
+        raise StackError(
+            f"run {run} has no CPU time of {', '.join(missing)}: measure on the host that runs the stack,"
+            " with quicksand load steady"
+        )
+    light = f"run {run} is too light for an estimate, because {{}}: measure with quicksand load steady"
+    if sagas < LEAST_SAGAS:
+        raise StackError(light.format(f"it has {sagas} {SUBJECTS}, and needs {LEAST_SAGAS}"))
+    found = {}
+    for name in used["cpu"].keys() - {cpu.GENERATOR, cpu.ELSEWHERE}:
+        idle = min(used.get("idle_cores", {}).get(name, 0.0), used["cpu"][name] / used["seconds"])
+        found[name] = Cpu(idle, max(0.0, used["cpu"][name] - idle * used["seconds"]) * 1000 / sagas)
+    sized = _together([found[name] for name in (*SERVICES, *SHARED) if name in found])
+    if sized.ms * sagas / 1000 < sized.idle * used["seconds"]:
+        raise StackError(light.format(f"its {SUBJECTS} used less CPU time than the idle stack"))
+    return found
+
+
+def _together(costs: Collection[Cpu]) -> Cpu:
+    return Cpu(sum(cost.idle for cost in costs), sum(cost.ms for cost in costs))
+
+
+def _instances(count: int) -> str:
+    return "1 instance" if count == 1 else f"{count} instances"
 
 
 def _disk(costs: dict[str, Any], found: dict[str, Any], per_day: float, peak: float) -> Iterator[str]:
@@ -134,18 +182,12 @@ def _disk(costs: dict[str, Any], found: dict[str, Any], per_day: float, peak: fl
         yield f"written to disk, all components: {writes * peak / 1000:,.1f} MB/s"
 
 
-def _first(cpu_ms: dict[str, float], replicas: int, peak: float, machine: tuple[int, float]) -> Iterator[str]:
-    """A service has one core for each instance; all components together have the machine's."""
-    cores, together = machine
-    instances = "1 instance" if replicas == 1 else f"{replicas} instances"
-    limits = {f"{name}, with {instances}": _most(replicas * SERVICE_CORES, cpu_ms[name]) for name in SERVICES}
-    limits[f"the host, with its {cores} cores"] = _most(cores, together)
+def _first(costs: dict[str, Cpu], replicas: int, peak: float, cores: int) -> Iterator[str]:
+    """A service has one core for each instance; all components together have the host's."""
+    limits = {f"{name}, with {_instances(replicas)}": costs[name].limit(replicas * SERVICE_CORES) for name in SERVICES}
+    limits[f"the host, with its {cores} cores"] = _together(costs.values()).limit(cores)
     first = min(limits, key=lambda name: limits[name])
     enough = "enough" if limits[first] >= peak else "not enough"
     yield f"saturated first: {first}: {limits[first]:.0f} {SUBJECTS} a second, {enough} for this peak; then"
     for name, limit in sorted(limits.items(), key=lambda pair: pair[1])[1:]:
         yield f"  {name}: {limit:.0f}"
-
-
-def _most(cores: int, cpu_ms: float) -> float:
-    return BUSY * cores * 1000 / max(cpu_ms, 1e-9)

@@ -11,7 +11,9 @@ import asyncpg
 
 from quicksand.load import cpu
 from quicksand.load.sagas import DATABASES, Reading
+from quicksand.stack import Stack
 
+IDLE_SECONDS = 5.0  # one scrape interval, so that each component is scraped once
 FIGURES = """
     SELECT (pg_current_wal_lsn() - '0/0')::float8 AS wal_bytes,
            (SELECT sum(pg_database_size(datname))::float8 FROM pg_database WHERE datname = ANY($1)) AS database_bytes,
@@ -84,6 +86,18 @@ def increase(samples: Sequence[Mapping[str, float]]) -> dict[str, float]:
         total |= {name: total.get(name, 0.0) + grown for name, grown in used(last, sample).items()}
         last |= sample
     return total
+
+
+async def idle_cores(stack: Stack) -> dict[str, float]:
+    """The CPU cores that each component uses now, measured for some seconds; empty if the stack cannot tell."""
+    if not (before := await asyncio.to_thread(stack.cpu_seconds)):
+        return {}
+    began = time.monotonic()
+    await asyncio.sleep(IDLE_SECONDS)
+    after = await asyncio.to_thread(stack.cpu_seconds)
+    seconds = time.monotonic() - began
+    spent = used(before, {name: after[name] for name in after.keys() & before.keys()})
+    return {name: value / seconds for name, value in cpu.as_shown(spent).items()}
 
 
 def consumption(samples: Sequence[Sample]) -> dict[str, Any]:

@@ -89,6 +89,8 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
     found["system"] = resources.consumption([before, *samples, after])
+    if act is None and backlog is not None:
+        found["system"]["idle_cores"] = await resources.idle_cores(target.stack)
     found["beside"] = [vars(check) for check in checks]
     seconds = found["seconds"] + (backlog or 0)
     lines = await asyncio.to_thread(_keep_series, target, directory, started, seconds, panels)

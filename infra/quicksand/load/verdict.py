@@ -1,9 +1,10 @@
 """Passed, failed or invalid: the gates of the profile, the invariants, and whether the generator can be believed."""
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any, Literal
 
+from quicksand.load.cpu import ELSEWHERE
 from quicksand.load.profiles import Gates
 from quicksand.load.results import ACCEPTED, OFFERED, saturated
 from quicksand.load.sagas import NO_EVENT, NO_EVENTS, NONE_FOUND
@@ -14,6 +15,8 @@ from quicksand.observe.slos import OBJECTIVES
 
 Outcome = Literal["passed", "failed", "invalid"]
 EXIT: Mapping[Outcome, int] = {"passed": 0, "failed": 1, "invalid": 3}
+MAX_NAMED = 5
+NOISY_SHARE = 0.25  # of the host's CPU time: with more for other processes, a failed gate may be their doing
 
 
 @dataclass(frozen=True)
@@ -25,14 +28,22 @@ class Check:
     found: str
     ok: bool
 
+    def __str__(self) -> str:
+        return f"{self.name}: {self.found}, wanted: {self.wanted}"
+
 
 @dataclass(frozen=True)
 class Verdict:
-    """`doubts`: why the run proves nothing, however its checks came out. A broken invariant fails it all the same."""
+    """`doubts`: why the run proves nothing, however its checks came out. A broken invariant fails it all the same.
+
+    `faults` were injected during the run. `noise` is the share of the host's CPU time that other processes used.
+    """
 
     checks: list[Check]
     doubts: list[str]
     broken: list[str]
+    faults: list[str] = field(default_factory=list)
+    noise: float = 0.0
 
     @property
     def outcome(self) -> Outcome:
@@ -43,14 +54,28 @@ class Verdict:
         return "passed" if all(check.ok for check in self.checks) else "failed"
 
     @property
+    def summary(self) -> str:
+        """One line: the outcome, its first reason, and the injected faults."""
+        reasons = self.broken or self.doubts or [str(check) for check in self.checks if not check.ok]
+        parts = [_first(reasons, 1) or "every criterion is met"]
+        if not (self.broken or self.doubts):
+            parts.append("every invariant holds")
+        if self.faults:
+            parts.append(f"faults injected meanwhile: {_first(self.faults)}")
+        if reasons and not self.broken and self.noise > NOISY_SHARE:
+            parts.append(f"other processes used {self.noise:.0%} of the host's CPU time")
+        return f"{self.outcome}: {'; '.join(parts)}"
+
+    @property
     def lines(self) -> Iterator[str]:
+        """A line for each check and finding, then the summary."""
         for check in self.checks:
             yield f"{'ok  ' if check.ok else 'RED '}  {check.name:42}{check.found:>12}   wanted: {check.wanted}"
         yield from (f"RED   {words}" for words in self.broken)
         yield from (f"invalid: {doubt}" for doubt in self.doubts)
         if not self.broken and not self.doubts:
             yield "ok    every invariant holds"
-        yield self.outcome
+        yield self.summary
 
     @property
     def document(self) -> dict[str, Any]:
@@ -80,7 +105,9 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
         doubts.append("Prometheus did not respond, so it is unknown which alerts fired")
     if verified is None:
         doubts.append("verify could not check the invariants")
-    return Verdict(list(_checks(gates, results)), doubts, list(_broken(verified)))
+    used = results["system"]
+    noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
+    return Verdict(list(_checks(gates, results)), doubts, list(_broken(verified)), results["faults"], noise)
 
 
 def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
@@ -128,6 +155,8 @@ def _seconds(name: str, most: float, found: float | None) -> Check:
 def _broken(verified: dict[str, Any] | None) -> Iterator[str]:
     for row in verified["invariants"] if verified else ():
         for finding in row["findings"]:
-            names = finding["names"]
-            more = f" and {len(names) - 5} more" if len(names) > 5 else ""
-            yield f"invariant {row['number']} ({row['name']}): {finding['words']}: {', '.join(names[:5])}{more}"
+            yield f"invariant {row['number']} ({row['name']}): {finding['words']}: {_first(finding['names'])}"
+
+
+def _first(items: Sequence[str], count: int = MAX_NAMED) -> str:
+    return ", ".join(items[:count]) + (f" (and {len(items) - count} more)" if len(items) > count else "")
