@@ -78,7 +78,7 @@ test-front: axe  # the pages in a headless browser, and 10,000 requests made fro
 
 .PHONY: test-room
 test-room:  # the control room in a browser: payment, the broker and the Postgres primary are broken (PICTURES=docs/control-room)
-	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_control_room.py
+	@infra/native/bootstrap browser && $(PY) -m pytest tests/front/test_dashboards.py tests/front/test_control_room.py
 
 .PHONY: test-room-drills
 test-room-drills:  # the control room's buttons: one drill for each kind of fault

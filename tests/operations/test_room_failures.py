@@ -12,7 +12,9 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from aiohttp import test_utils, web
 
+from outside.waiting import eventually
 from quicksand.base.checkout import INFRA
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.failures import Failures
@@ -167,3 +169,29 @@ def test_a_wrong_extension_is_named(module: dict[str, Any], said: str, monkeypat
     monkeypatch.setattr(Project, "module", lambda *_: SimpleNamespace(__file__="control_room.py", **module))
     with pytest.raises(DeclarationError, match=f"loadtest/shop/control_room.*{said}"):
         extension.load()
+
+
+async def test_the_drills_are_listed_before_the_first_visit_and_again_at_it(places, monkeypatch):
+    statuses, listings = [200, 503], [[{"name": "some", "cannot": why}] for why in ("", "it is starting")]
+
+    async def routes(_):
+        return web.Response(status=statuses.pop())
+
+    async def document(_):
+        assert statuses == []
+        return listings.pop()
+
+    async def offered():
+        return room.drills.offered
+
+    monkeypatch.setattr(drills, "document", document)
+    monkeypatch.setattr("quicksand.control_room.room.ROUTES_POLL_SECONDS", 0)
+    app = web.Application()
+    app.router.add_get("/routes", routes)
+    async with test_utils.TestServer(app) as edge:
+        room = Room(replace(places, edge_metrics=f"http://127.0.0.1:{edge.port}"))
+        async with room.open():
+            await eventually(offered, bool)
+            assert not room.drills.listed
+            await until(room, lambda _: room.drills.listed)
+    assert room.drills.offered["some"]["cannot"] == ""

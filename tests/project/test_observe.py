@@ -13,20 +13,28 @@ from outside.project import quicksand
 pytestmark = pytest.mark.servers
 
 
-def prometheus(project, path):
-    url = json.loads(quicksand(project, "env", "--json"))["PROMETHEUS_URL"]
+def get(project, server, path):
+    url = json.loads(quicksand(project, "env", "--json"))[f"{server}_URL"]
     with closing(HTTPConnection(urlsplit(url).netloc, timeout=30)) as connection:
         connection.request("GET", path)
         return connection.getresponse().read().decode()
 
 
 def test_prometheus_has_the_projects_rules_and_a_runbook_for_each_alert(hotel):
-    groups = json.loads(prometheus(hotel, "/api/v1/rules"))["data"]["groups"]
+    groups = json.loads(get(hotel, "PROMETHEUS", "/api/v1/rules"))["data"]["groups"]
     rules = [rule for group in groups for rule in group["rules"]]
     alerts = {rule["name"] for rule in rules if rule["type"] == "alerting"}
     assert [rule["name"] for rule in rules if rule["health"] == "err"] == []
     assert {"OutboxStalled", "AvailabilityBurning", "BookingsLatencyBurning"} <= alerts
-    assert set(re.findall(r'<section id="(\w+)"', prometheus(hotel, "/user/runbooks.html"))) == {"README", *alerts}
+    assert set(re.findall(r'<section id="(\w+)"', get(hotel, "PROMETHEUS", "/user/runbooks.html"))) == {
+        "README",
+        *alerts,
+    }
+
+
+def test_the_control_room_serves_the_dashboards(hotel):
+    assert "<h1>Overview" in get(hotel, "EDGE", "/dashboards")
+    assert "Component health" in get(hotel, "EDGE", "/room/panels/overview?width=1200")
 
 
 @pytest.mark.long

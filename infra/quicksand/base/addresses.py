@@ -1,8 +1,9 @@
 """The variables in which tools and shells are told where a stack answers, and what a person finds there."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
-from quicksand.base.frontends import FRONTENDS
+from quicksand.base.frontends import FRONTENDS, Frontend
+from quicksand.base.services import SERVICES, Service
 from quicksand.base.simulators import PORTS, SIMULATORS
 
 URLS = {  # by the port's name
@@ -20,6 +21,16 @@ SERVERS = {
     "rabbitmq": "AMQP_ADDRESS",
     "redis": "REDIS_ADDRESS",
 }
+ROOM_DASHBOARDS = "/room/dashboards"
+
+
+def dashboards_path(services: Iterable[Service], frontends: Iterable[Frontend]) -> str:
+    """The path of the control room's dashboards at the edge. A project that uses `/dashboards` itself keeps it."""
+    paths = [*(path for one in services for path in one.paths), *(one.path for one in frontends)]
+    return ROOM_DASHBOARDS if any(f"{path}/".startswith("/dashboards/") for path in paths) else "/dashboards"
+
+
+DASHBOARDS = dashboards_path(SERVICES.values(), FRONTENDS.values())
 
 
 def variables(places: Mapping[str, str]) -> dict[str, str]:

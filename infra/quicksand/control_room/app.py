@@ -17,18 +17,12 @@ from starlette.types import Scope
 from chassis.runtime import HeadAsGet
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
-from quicksand.control_room import extension, manual
-from quicksand.control_room.guard import Guard
+from quicksand.control_room import dashboards, extension, manual
+from quicksand.control_room.guard import HEADERS, Guard
 from quicksand.control_room.room import Room
 
 PAGE = Path(__file__).with_name("page")
 MOST_A_SECOND = 50
-HEADERS = {
-    "Cache-Control": "no-store",
-    "X-Content-Type-Options": "nosniff",
-    "Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
-    " img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
-}
 
 
 async def _room(request: Request) -> Room:
@@ -86,9 +80,9 @@ async def stream(room: TheRoom) -> Response:
 
 @router.get("/room/offers")
 async def offer(room: TheRoom) -> dict[str, Any]:
-    """The drills, as soon as they are known, and the rules that are checked."""
+    """The drills, as soon as they are known, and the rules that are checked. Unless `final`, ask again."""
     rules = {number: rule._asdict() for number, rule in room.rules.items()}
-    return {"drills": list(room.drills.offered.values()), "rules": rules}
+    return {"drills": list(room.drills.offered.values()), "final": room.drills.listed, "rules": rules}
 
 
 @router.get("/room/files/{path:path}")
@@ -162,6 +156,7 @@ def create_app(room: Room) -> FastAPI:
         docs_url=None,
         redoc_url=None,
     )
+    app.include_router(dashboards.router)
     app.include_router(router)
     app.mount("/room/page", Files(PAGE))
     app.mount("/room/extension", Files(extension.PAGE, PAGE / "default"))

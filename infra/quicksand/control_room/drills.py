@@ -76,6 +76,7 @@ class Drills:
         self._journal = journal
         self._interrupted: Interrupted | None = None
         self.offered: dict[str, Offer] = {}
+        self._provisional = False  # listed during the stack's start, when some instances may have been missing
         self._learning = asyncio.Lock()
         self._process: Process | None = None
 
@@ -102,14 +103,29 @@ class Drills:
             if self._interrupted:
                 self._interrupted.repaired = time.time()
 
+    async def prefetch(self) -> None:
+        """List the drills for the first viewer. `learn` lists them again, and reports a failure."""
+        async with self._learning:
+            if not self.offered:
+                with suppress(StackError):
+                    await self._list(provisional=True)
+
+    @property
+    def listed(self) -> bool:
+        return bool(self.offered) and not self._provisional
+
     async def learn(self) -> None:
         """Takes some seconds, once. After a failure, which the page shows, it tries again."""
         async with self._learning:
-            while not self.offered:
+            while not self.listed:
                 with self._failures.attempt("Listing the drills"):
-                    self.offered = {each["name"]: each for each in await document("quicksand.drill.steered")}
-                if not self.offered:
+                    await self._list(provisional=False)
+                if not self.listed:
                     await asyncio.sleep(AGAIN_SECONDS)
+
+    async def _list(self, *, provisional: bool) -> None:
+        self.offered |= {each["name"]: each for each in await document("quicksand.drill.steered")}
+        self._provisional = provisional
 
     async def play(self, run: Run, told: Path) -> None:
         """Until its alerts have ended. Cancelled, it undoes the fault first. Raises `StackError` if it fails."""

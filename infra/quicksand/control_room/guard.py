@@ -12,7 +12,13 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 OWN = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d+)?", re.IGNORECASE)
 SAME = {None, "same-origin", "none"}  # who sends no such header is no browser; `none` is somebody who typed the address
-LOOKED_AT = ("/", "/room/page/")  # may be opened from a link anywhere
+LINKABLE = re.compile(r"/|/room/page/.*|(/room)?/dashboards(/|/d/[^/]+)?")  # may be opened from a link anywhere
+HEADERS = {
+    "Cache-Control": "no-store",
+    "X-Content-Type-Options": "nosniff",
+    "Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
+    " img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+}
 
 
 class Guard:
@@ -20,16 +26,17 @@ class Guard:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        refusal = _refusal(scope["path"], Headers(scope=scope)) if scope["type"] == "http" else None
+        refusal = _refusal(scope) if scope["type"] == "http" else None
         await (refusal or self._app)(scope, receive, send)
 
 
-def _refusal(path: str, headers: Headers) -> JSONResponse | None:
+def _refusal(scope: Scope) -> JSONResponse | None:
+    path, headers, reads = scope["path"], Headers(scope=scope), scope["method"] in {"GET", "HEAD"}
     host, origin = headers.get("host", ""), headers.get("origin")
     if not OWN.fullmatch(host):
         return _refused(421, "the control room serves only loopback host names: use http://localhost")
     own = origin in {None, f"http://{host}", f"https://{host}"} and headers.get("sec-fetch-site") in SAME
-    if not own and path != LOOKED_AT[0] and not path.startswith(LOOKED_AT[1]):
+    if not own and not (reads and LINKABLE.fullmatch(path)):
         return _refused(403, "the control room rejects cross-origin requests")
     return None
 

@@ -8,7 +8,7 @@ import tempfile
 import time
 from collections import deque
 from collections.abc import AsyncIterator, Coroutine
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -34,6 +34,7 @@ ANSWER_SECONDS = 1.0
 LEAVE_SECONDS = 10.0  # a page that is loaded anew is away for a moment
 RETURN_SECONDS = 90.0  # for a part that was killed
 JUDGE_AGAIN_SECONDS = 3.0
+ROUTES_POLL_SECONDS = 2.0
 RECENT_LOOKS = 20  # before a drill that are in its curve
 MOST_RECORDED = 20_000  # sagas: in a container the client history is in memory (tmpfs)
 DRILL = "The drill"
@@ -48,7 +49,7 @@ class Room:
     """Whoever watches gets all that is known, twice a second. Raises `DeclarationError` if the extension is wrong."""
 
     def __init__(self, places: Places) -> None:
-        self._places = places
+        self.places = places
         self._extension = extension.load()
         self._sentences = self._extension.sentences()
         self._system = system.describe()
@@ -79,10 +80,10 @@ class Room:
                 for seconds in (ANSWER_SECONDS, REQUEST_SECONDS)
             ]
             directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-"))
-            self._lookout = Lookout(self._looking, self._places, self.failures, self._extension)
+            self._lookout = Lookout(self._looking, self.places, self.failures, self._extension)
             self.visitors = Visitors(
                 requesting,
-                self._places,
+                self.places,
                 Path(directory),
                 self.failures,
                 kind=self._extension.client,
@@ -97,12 +98,13 @@ class Room:
             stack.push_async_callback(self._end_tasks)
             stack.push_async_callback(self._stop_drill)
             self._recover_soon()
+            self._soon("Prefetching the drills", self._prefetch())
             yield
 
     async def watch(self) -> AsyncIterator[bytes]:
         """All that is known, as a JSON document, whenever it is new."""
         self._watching += 1
-        if not self.drills.offered:
+        if not self.drills.listed:
             self._soon("Listing the drills", self.drills.learn())
         try:
             while True:
@@ -127,8 +129,8 @@ class Room:
     async def story(self, subject: UUID) -> dict[str, Any]:
         """A `Story`'s fields, and the extension's details. Raises `StackError` if there is no such subject."""
         databases, details = self._lookout.databases, self._extension.details
-        story = asdict(await tell(databases, self._places.logs, subject, self._extension.compensations))
-        more = await details(databases, self._looking, self._places, subject) if details else {}
+        story = asdict(await tell(databases, self.places.logs, subject, self._extension.compensations))
+        more = await details(databases, self._looking, self.places, subject) if details else {}
         return story | more | {"steps": [*story["steps"], *map(asdict, more.get("steps", ()))]}
 
     async def drill(self, name: str) -> None:
@@ -169,6 +171,15 @@ class Room:
         if self._recovering:
             raise StackError("the fault of an interrupted drill is being repaired: try again in a few seconds")
 
+    async def _prefetch(self) -> None:
+        """Wait until the edge reaches the services, because the available drills depend on what runs."""
+        while not self.drills.offered:
+            with suppress(aiohttp.ClientError, TimeoutError):
+                async with self._looking.get(f"{self.places.edge_metrics}/routes", raise_for_status=True):
+                    break
+            await asyncio.sleep(ROUTES_POLL_SECONDS)
+        await self.drills.prefetch()
+
     def _recover_soon(self) -> None:
         async def recover() -> None:
             try:
@@ -176,7 +187,7 @@ class Room:
             finally:
                 self._recovering = False
 
-        if self._places.journal and self._places.journal.exists():
+        if self.places.journal and self.places.journal.exists():
             self._recovering = True
             self._soon("Reading the fault's record", recover())
 

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from typing import Any
 
+from quicksand.base.addresses import DASHBOARDS
 from quicksand.base.project import PROJECT
 from quicksand.base.services import DECLARED, ROOM
 from quicksand.base.simulators import SIMULATORS
@@ -21,6 +22,7 @@ def describe() -> dict[str, Any]:
         "subject": PROJECT.subject,
         "subjects": PROJECT.subjects,
         "component": ROOM,
+        "dashboards": DASHBOARDS,
         "services": {
             name: {
                 "external": service.external,

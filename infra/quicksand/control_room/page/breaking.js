@@ -67,7 +67,7 @@ function recovery({ seconds: after }, { measured }) {
 function happened(run, drill) {
   const said = {
     "fault in": () => [drill.title],
-    symptom: ({ seconds: after }) => [after === null ? "No symptom: " : "Symptom: ", grafana(drill.panel[1], drill.panel[2], drill.panel[0]) || drill.panel[0]],
+    symptom: ({ seconds: after }) => [after === null ? "No symptom: " : "Symptom: ", grafana(drill.panel[1], drill.panel[2], drill.panel[0])],
     "fault out": () => drill.lasts && ["Repaired"],
     recovered: (each) => [recovery(each, drill)],
   };

@@ -4,7 +4,6 @@ import { capital, project, system } from "./system.js";
 
 const SERVERS = { // by the names of their ports
   "rabbitmq-management": "RabbitMQ",
-  grafana: "Grafana",
   prometheus: "Prometheus",
   loadtest: "Locust",
 };
@@ -20,8 +19,13 @@ const server = (name, path, words) => runs(name) && link(`http://${location.host
 export const anchor = (heading) => heading.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
 export const file = (path, words) => link(`/room/read/${path}`, words);
 export const runbook = (alert) => file(`docs/runbooks/${alert.split(" ")[0]}.md`, alert.split(" ")[0]);
-export const grafana = (board, panel, words) => server("grafana", `/d/${board}${panel ? `?viewPanel=${panel}` : ""}`, words);
 export const links = (...all) => make("p", { class: "links" }, ...all.filter(Boolean));
+
+// In Grafana while it runs, else in the control room's own dashboards.
+export function grafana(board, panel, words) {
+  const path = `/d/${board}${panel ? `?viewPanel=${panel}` : ""}`;
+  return server("grafana", path, words) || link(system.dashboards + path, words);
+}
 
 export async function learnLinks() {
   ports ??= await ask("GET", "/front/addresses").catch(() => null);
@@ -30,7 +34,8 @@ export async function learnLinks() {
 export function showLinks(state) {
   running = state.running;
   const simulators = Object.keys(system.simulators).sort().map((name) => [name, project.parts?.[name]?.link ?? capital(name)]);
-  show($("links"), [ports, running, simulators], () => [...Object.entries(project.links ?? {}).map(([words, href]) => link(href, words)), link("/docs", "API"),
+  show($("links"), [ports, running, simulators], () => [...Object.entries(project.links ?? {}).map(([words, href]) => link(href, words)),
+    grafana("overview", null, "Dashboards"), link("/docs", "API"),
     ...[...simulators, ...Object.entries(SERVERS)].map(([name, words]) => server(name, "/", words)),
     file("docs/how-to/control-room.md", "About this page")]);
 }

@@ -81,5 +81,5 @@ export function showPart(state, offers) {
   const { services, nodes } = state.seen;
   const found = nodes.find(({ name }) => name === chosen);
   const role = found && (found.leads ? "leader" : "standby");
-  show(body, [chosen, role, services[chosen]?.length ?? 1, onlyOne, offers?.drills.length], (value) => render(value, offers));
+  show(body, [chosen, role, services[chosen]?.length ?? 1, onlyOne, offers?.drills.length, offers?.final], (value) => render(value, offers));
 }

@@ -77,8 +77,8 @@ async function keepLearning() {
   if (!learnt && stream.readyState === EventSource.OPEN) {
     await learnLinks();
     const found = await ask("GET", "/room/offers").catch(() => null);
-    learnt = found?.drills.length > 0;
-    if (learnt || !offers) offers = found;
+    learnt = found?.final;
+    if (found?.drills.length > 0 || !offers) offers = found;
   }
   setTimeout(keepLearning, offers ? AGAIN_MS : AGAIN_MS / 10);
 }

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from quicksand.base import text
+from quicksand.base.addresses import dashboards_path
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.frontends import FRONTENDS, Frontend
@@ -37,6 +38,7 @@ def regions(
     shielded = [service.name for service in services if service.shield]
     routed = [service for service in services if service.paths]
     rules = "".join(own_rules(CHECKOUT / "services" / name / "edge.cfg") for name in names)
+    dashboards = dashboards_path(services, frontends)
     return {
         "infra/edge/haproxy.cfg": {
             "frontends": _indented(*map(route, frontends)),
@@ -44,7 +46,8 @@ def regions(
             "internal": _indented(*_routes(routed)),
             "room": _indented(
                 f"http-request set-var(txn.service) str({ROOM})"
-                f" if {{ path / }} {{ nbsrv({ROOM}) gt 0 }} || {{ path_beg /room/ }}"
+                f" if {{ path / }} {{ nbsrv({ROOM}) gt 0 }}"
+                f" || {{ path {dashboards} }} || {{ path_beg /room/ {dashboards}/ }}"
             ),
             "rules": rules and _indented(FINAL_SLASHES) + rules,
             "cached": _indented(*_cached([path for service in services for path in service.cache])),

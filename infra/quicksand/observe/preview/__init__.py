@@ -1,7 +1,7 @@
 """A preview of the dashboards for places without Grafana: the same JSON, the same queries, one picture each.
 
-It is no Grafana: nothing moves, and it draws only the panel types that are used here. It fails on a panel that it
-cannot draw, or that has no data although it should always have some.
+`quicksand dashboards` writes the pictures to files, and the control room serves the same panels through `live`. Only
+the panel types of `boards.kit` can be drawn.
 """
 
 import json

@@ -4,7 +4,7 @@ import math
 import re
 import textwrap
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from html import escape
 from itertools import cycle, groupby
 from typing import Any, NamedTuple
@@ -18,7 +18,9 @@ from quicksand.stack import StackError
 Lines = list[tuple[str, Series]]  # with their names
 TOP, RIGHT, BOTTOM, LEFT = 36, 14, 26, 62  # pixels around a plot
 CHARACTER, LINE = 6.6, 16  # pixels of small print
-MOST_ROWS, LEGEND_ROWS = 10, 4  # of a table, and of a legend
+TICK = 64  # pixels between the labels of the time axis, at least
+TABLE_ROW = 22  # pixels
+LEGEND_ROWS = 4
 IDENTITIES = ("c5", "c4", "c8", "c6", "c3", "c9")  # the style sheet's colours that are not those of a meaning
 
 
@@ -39,6 +41,7 @@ class Frame:
     height: float
     window: Window
     faults: Lines
+    links: Mapping[str, str] = field(default_factory=dict)  # URLs, by the names of series
 
     @property
     def defaults(self) -> dict[str, Any]:
@@ -51,9 +54,16 @@ class Frame:
         width, height = self.width - left - RIGHT, self.height - TOP - BOTTOM - below
         return Plot(left, TOP, width, height, self.window.start, self.window.end, high, low)
 
+    def linked(self, name: str, *parts: str) -> str:
+        """These parts of a series, inside its link if it has one."""
+        svg = "".join(parts)
+        return f'<a href="{escape(self.links[name])}">{svg}</a>' if name in self.links else svg
+
     def colour(self, number: float) -> str:
-        """By the thresholds: that of the last step which it has reached."""
+        """By the thresholds: that of the last step which it has reached. Without any, no value is good or bad."""
         steps = self.defaults["thresholds"]["steps"]
+        if len(steps) == 1:
+            return "plain"
         return str([step["color"] for step in steps if step["value"] is None or number >= step["value"]][-1])
 
     def colours(self, lines: Lines) -> list[str]:
@@ -76,7 +86,20 @@ def draw(frame: Frame, lines: Lines) -> Iterator[str]:
     kinds = {"timeseries": _lines, "stat": _stat, "state-timeline": _states, "heatmap": _heat, "table": _table}
     if frame.panel["type"] not in kinds:
         raise StackError(f"panel '{frame.panel['title']}' is a {frame.panel['type']}, which the preview cannot draw")
+    if not lines:
+        needs = frame.defaults.get("noValue")
+        return notice(frame, needs or "no data", "tick" if needs else "key red")
     return kinds[frame.panel["type"]](frame, lines)
+
+
+def notice(frame: Frame, message: str, kind: str) -> Iterator[str]:
+    """A message in place of the panel's series."""
+    columns, most = max(8, int((frame.width - RIGHT) / CHARACTER)), max(1, int((frame.height - TOP) / LINE))
+    rows = textwrap.wrap(message, columns, max_lines=most)
+    for number, row in enumerate(rows):
+        yield text(
+            frame.width / 2, (frame.height + TOP) / 2 + LINE * (number - len(rows) / 2 + 0.5), row, kind, "middle"
+        )
 
 
 def runs(series: Series) -> list[Run]:
@@ -119,7 +142,10 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
         if low <= step["value"] <= high:
             yield plot.line([(plot.start, step["value"]), (plot.end, step["value"])], f"limit {step['color']}")
     for row, names in enumerate(reversed(legend)):
-        keys = (f'<tspan class="key {colour}" dx="8">&#9632;</tspan> {escape(name)}' for name, colour in names)
+        keys = (
+            f'<tspan class="key {colour}" dx="8">&#9632;</tspan> {frame.linked(name, escape(name))}'
+            for name, colour in names
+        )
         yield f'<text x="6" y="{frame.height - 10 - LINE * row}">{"".join(keys)}</text>'
 
 
@@ -132,7 +158,10 @@ def _steps(low: float, high: float, unit: str) -> dict[float, str]:
 
 def _background(frame: Frame, plot: Plot, kind: str = "band") -> Iterator[str]:
     """The time, and what was broken on purpose."""
-    yield from plot.clock(words.moments(frame.window.start, frame.window.end))
+    moments = words.moments(frame.window.start, frame.window.end, most=max(2, min(7, int(plot.width / TICK))))
+    yield from plot.clock(
+        {at: name for at, name in moments.items() if plot.left + RIGHT < plot.x(at) < frame.width - TICK / 2}
+    )
     for name, series in frame.faults:
         for run in runs(series):
             yield plot.band(run.start, run.end + frame.window.step, name, kind)
@@ -161,10 +190,11 @@ def _stat(frame: Frame, lines: Lines) -> Iterator[str]:
         last = series.values[-1]
         kind, shown = frame.colour(last) if math.isfinite(last) else "gray", words.value(last, frame.defaults["unit"])
         if len(lines) == 1:
-            yield text(frame.width / 2, frame.height * 0.66, shown, f"large {kind}", "middle")
+            figure = text(frame.width / 2, frame.height / 2 + 22, shown, f"large {kind}", "middle")
+            yield f'<g font-size="{min(32, 1.6 * (frame.width - 2 * RIGHT) / len(shown)):.0f}">{figure}</g>'
         else:
             y = TOP + (frame.height - TOP) * (number + 0.5) / len(lines)
-            yield text(0.56 * frame.width, y, name, anchor="end")
+            yield frame.linked(name, text(0.56 * frame.width, y, name, anchor="end"))
             yield text(0.6 * frame.width, y, shown, f"figure {kind}")
 
 
@@ -173,20 +203,25 @@ def _states(frame: Frame, lines: Lines) -> Iterator[str]:
     plot = _rows(frame, [name for name, _ in reversed(lines)])
     yield from _background(frame, plot)
     for row, (name, series) in enumerate(reversed(lines)):
-        yield _name(plot, row, name)
+        parts = [_name(plot, row, name)]
         for run in runs(series):
             value = f"{run.value:g}"
             state = options.get(value, {"text": value, "color": "gray"})  # as Grafana shows a value without a name
             if state["color"] != "transparent":
-                yield from _bar(plot, row, run, frame.window.step, state["color"], words=state["text"])
+                parts += _bar(plot, row, run, frame.window.step, f"state {state['color']}", words=state["text"])
+        yield frame.linked(name, *parts)
 
 
 def _heat(frame: Frame, lines: Lines) -> Iterator[str]:
-    rows = _buckets(lines) if any("le" in series.labels for _, series in lines) else sorted(lines, reverse=True)
+    rows = (
+        _buckets(lines)
+        if any("le" in series.labels for _, series in lines)
+        else sorted(lines, key=lambda line: line[0], reverse=True)
+    )
     plot = _rows(frame, [name for name, _ in rows])
     cells = [(row, run) for row, (_, series) in enumerate(rows) for run in runs(series) if run.value > 0]
     highest = max((run.value for _, run in cells), default=1)
-    yield text(frame.width - RIGHT, TOP - 12, f"darkest: {highest:.3g}", anchor="end")
+    yield text(frame.width - RIGHT, TOP - 12, f"highest: {highest:.3g}", anchor="end")
     for row, (name, _) in enumerate(rows):
         yield _name(plot, row, name)
     for row, run in cells:
@@ -212,9 +247,10 @@ def _bar(
     if words:
         thick = min(0.8 * thick, 36)
     place = f'x="{left:.1f}" y="{plot.y(row) - thick / 2:.1f}" width="{right - left:.1f}" height="{thick:.1f}"'
-    yield f'<rect class="{kind}" {place} fill="currentColor" opacity="{opacity:.2g}"/>'
+    tooltip = words and f"<title>{escape(words)}</title>"
+    yield f'<rect class="{kind}" {place} fill="currentColor" opacity="{opacity:.2g}">{tooltip}</rect>'
     if right - left > CHARACTER * (len(words) + 2) > 2 * CHARACTER:
-        yield text((left + right) / 2, plot.y(row) + 4, words, "inside", "middle")
+        yield text((left + right) / 2, plot.y(row) + 4, words, f"inside {kind}", "middle")
 
 
 def _buckets(lines: Lines) -> Lines:
@@ -240,11 +276,14 @@ def _table(frame: Frame, lines: Lines) -> Iterator[str]:
     ]
     names.sort(key=lambda name: columns["indexByName"].get(name, math.inf))
     rows = [[columns["renameByName"].get(name, name) for name in names]]
-    for series in sorted((series for _, series in lines), key=lambda series: -series.values[0])[:MOST_ROWS]:
+    most = max(1, int((frame.height - TOP) / TABLE_ROW) - 1)
+    if len(lines) > most:
+        yield text(frame.width - RIGHT, TOP - 14, f"{most} of {len(lines)}", "tick", "end")
+    for series in sorted((series for _, series in lines), key=lambda series: -series.values[0])[:most]:
         cells = series.labels | {"Value": words.value(series.values[0], frame.defaults["unit"])}
         rows.append([cells.get(name, "") for name in names])
     x = float(RIGHT)
     for column in zip(*rows, strict=True):
         for row, cell in enumerate(column):
-            yield text(x, TOP + 14 + 22 * row, cell, "" if row else "tick")
+            yield text(x, TOP + 14 + TABLE_ROW * row, cell, "" if row else "tick")
         x += CHARACTER * (max(map(len, column)) + 3)

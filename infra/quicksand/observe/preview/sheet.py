@@ -13,8 +13,9 @@ from quicksand.base.scripts import script
 from quicksand.clients.prometheus import Prometheus, Window
 from quicksand.observe.boards import grafana
 from quicksand.observe.plot import STYLE
-from quicksand.observe.preview import panels, png, words
+from quicksand.observe.preview import panels, png
 from quicksand.observe.preview.panels import Frame, Lines, runs, text
+from quicksand.observe.preview.queries import Queries
 from quicksand.stack import StackError
 
 WIDTH, COLUMN, ROW = 1520, 1520 / 24, 37  # pixels
@@ -31,16 +32,12 @@ class Sheet:
     """
 
     def __init__(self, board: dict[str, Any], prometheus: Prometheus, window: Window) -> None:
-        self._prometheus = prometheus
-        self._window = window
-        self._faults = [
-            (words.legend(annotation["textFormat"], series.labels), series)
-            for annotation in board["annotations"]["list"]
-            for series in prometheus.over(annotation["target"]["expr"], window)
-        ]
+        self._queries = Queries(prometheus, window)
+        self._faults = self._queries.faults(board)
         self.empty: list[str] = []
         minutes = (window.end - window.start) / 60
-        note = f"a preview drawn without Grafana; the last {minutes:.0f} minutes, UTC; red: {_named(self._faults)}"
+        faults = ", ".join(periods(self._faults)) or "active faults (none)"
+        note = f"a preview drawn without Grafana; the last {minutes:.0f} minutes, UTC; red: {faults}"
         notes = textwrap.wrap(note, LINE_CHARACTERS)
         head = HEAD + LINE * (len(notes) - 1)
         rows = max(panel["gridPos"]["y"] + panel["gridPos"]["h"] for panel in grafana.panels(board))
@@ -57,26 +54,11 @@ class Sheet:
     def _panel(self, panel: dict[str, Any], head: float) -> str:
         place = panel["gridPos"]
         width, height = place["w"] * COLUMN - 2 * GAP, place["h"] * ROW - 2 * GAP
-        frame = Frame(panel, width, height, self._window, self._faults)
-        if lines := self._lines(panel):
-            parts = panels.draw(frame, lines)
-        else:
+        frame = Frame(panel, width, height, self._queries.window, self._faults)
+        lines = [(name, series) for name, series, _ in self._queries.series(panel, instant=panel["type"] == "table")]
+        if not lines:
             self.empty.append(panel["title"])
-            needs = panel["fieldConfig"]["defaults"].get("noValue")
-            parts = iter([text(width / 2, height / 2, needs or "no data", "tick" if needs else "figure red", "middle")])
-        return card(frame, parts, place["x"] * COLUMN + GAP, head + place["y"] * ROW + GAP)
-
-    def _lines(self, panel: dict[str, Any]) -> Lines:
-        return [
-            (words.legend(target.get("legendFormat", ""), series.labels), series)
-            for target in panel["targets"]
-            for series in (
-                self._prometheus.at(target["expr"], self._window.end)
-                if panel["type"] == "table"
-                else self._prometheus.over(target["expr"], self._window)
-            )
-            if not series.empty
-        ]
+        return card(frame, panels.draw(frame, lines), place["x"] * COLUMN + GAP, head + place["y"] * ROW + GAP)
 
 
 def _heading(row: dict[str, Any], head: float) -> str:
@@ -89,8 +71,8 @@ def card(frame: Frame, parts: Iterable[str], x: float, y: float) -> str:
     small = min(14, 1.5 * (frame.width - 20) / len(title))
     return (
         f'<g transform="translate({x:.1f} {y:g})">'
-        f'<rect class="card" width="{frame.width:.1f}" height="{frame.height:g}"/>'
-        f'<text class="title" x="10" y="20" style="font-size: {small:.1f}px">{escape(title)}</text>'
+        f'<rect class="card" rx="6" width="{frame.width:.1f}" height="{frame.height:g}"/>'
+        f'<text class="title" x="12" y="22" font-size="{small:.1f}">{escape(title)}</text>'
         f"<title>{escape(frame.panel['description'])}</title>{''.join(parts)}</g>"
     )
 
@@ -114,12 +96,11 @@ def save(svg: str, file: Path, *, small: bool = True) -> None:
         file.write_bytes(drawn.stdout)
 
 
-def _named(faults: Lines) -> str:
-    """What was broken, and from when to when."""
+def periods(faults: Lines) -> list[str]:
+    """The latest faults, each with its start and end in UTC."""
     found = sorted((run.start, run.end, name) for name, series in faults for run in runs(series))
-    shown = [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[:MOST_FAULTS]]
-    more = [f"{len(found) - MOST_FAULTS} more"] if len(found) > MOST_FAULTS else []
-    return ", ".join(shown + more) or "active faults (none)"
+    earlier = [f"{len(found) - MOST_FAULTS} earlier"] if len(found) > MOST_FAULTS else []
+    return earlier + [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[-MOST_FAULTS:]]
 
 
 def _clock(time: float) -> str:

@@ -8,6 +8,7 @@ from quicksand.observe.boards.kit import INSTANCE
 
 PREFIXES = ((1e9, "G"), (1e6, "M"), (1e3, "k"), (1, ""))
 UNITS = {"reqps": " req/s", "m": " min"}
+TICK_SECONDS = (10, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400)
 BINARY = ((2**30, "GiB"), (2**20, "MiB"), (2**10, "KiB"), (1, "B"))
 
 
@@ -59,9 +60,9 @@ def legend(template: str, labels: dict[str, str]) -> str:
     return " ".join(text.split())
 
 
-def moments(start: float, end: float) -> dict[float, str]:
-    """Up to seven round times between these UNIX times, as a clock in UTC shows them. None is before 0."""
-    apart = next((seconds for seconds in (10, 20, 60, 120, 300, 600, 900, 1800) if (end - start) / seconds <= 7), 3600)
+def moments(start: float, end: float, most: int = 7) -> dict[float, str]:
+    """About `most` round times between these UNIX times, as a clock in UTC shows them. None is before 0."""
+    apart = next((seconds for seconds in TICK_SECONDS if (end - start) / seconds <= most), TICK_SECONDS[-1])
     first, clock = max(0, math.ceil(start / apart)), "%H:%M:%S" if apart % 60 else "%H:%M"
     return {
         number * apart: datetime.fromtimestamp(number * apart, UTC).strftime(clock)

@@ -2,12 +2,12 @@
 
 import json
 import os
-import re
 import shutil
 import signal
 from collections.abc import Callable
 from pathlib import Path
 
+from quicksand.base.addresses import DASHBOARDS
 from quicksand.base.checkout import INFRA
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
@@ -21,7 +21,7 @@ from quicksand.stack import probes
 
 NAMES = ("prometheus", "alertmanager", "pushgateway", "redis-exporter")
 RULES = INFRA / "prometheus" / "rules"
-GRAFANA_LINK = re.compile(r"^ +dashboard_url: .*\n", re.MULTILINE)  # Grafana runs in containers only
+GRAFANA = "{{ $externalLabels.grafana_url }}"  # in the alerts' links; Grafana runs in containers only
 SINGLE = {  # one target each, by the port that is asked
     **{name: name for name in ("prometheus", "alertmanager", "pushgateway", "load")},
     **{one.name: one.http.name for one in SIMULATORS.values() if one.metrics},
@@ -93,8 +93,9 @@ def configure(layout: Layout, plan: Plan) -> None:
     """Their configuration, and who is to be asked. Redis' exporter gets its password as a file."""
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
+    dashboards = f"http://{HOST}:{plan.ports['edge']}{DASHBOARDS}"
     for file in RULES.glob("[!.#]*[!~]"):  # not an editor's files
-        layout.configure(f"prometheus/rules/{file.name}", GRAFANA_LINK.sub("", file.read_text()))
+        layout.configure(f"prometheus/rules/{file.name}", file.read_text().replace(GRAFANA, dashboards))
     for name, found in targets(plan).items():
         layout.configure(f"prometheus/targets/{name}.json", json.dumps(found, indent=2) + "\n")
     text = (INFRA / "alertmanager" / "alertmanager.yml").read_text()

@@ -12,9 +12,10 @@ from quicksand.stack import probes
 from quicksand.topology.files import DEFINITIONS
 
 CODE = (
-    *(PACKAGE / name for name in ("control_room", "drill", "load", "verify")),
+    *(PACKAGE / name for name in ("control_room", "drill", "load", "observe", "verify")),
     *(CHECKOUT / "loadtest" / name for name in ("drills", PROJECT.package)),
     CHECKOUT / FILE,
+    CHECKOUT / "grafana" / "dashboards",
     DEFINITIONS,  # the map's lanes
 )
 ASKED = (*addresses.URLS, *addresses.SERVERS)

@@ -1,0 +1,104 @@
+"""The live dashboards, for stacks without Grafana. Prometheus is queried only when an open page requests its panels.
+
+The pages have Grafana's paths, `d/UID?viewPanel=ID`, so that a link needs only another prefix.
+"""
+
+import json
+from dataclasses import dataclass, replace
+from functools import cache
+from pathlib import Path
+from typing import Annotated, Any
+from urllib.parse import urlencode
+
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import HTMLResponse, Response
+from jinja2 import Template
+
+from quicksand.base.addresses import DASHBOARDS, ROOM_DASHBOARDS
+from quicksand.base.errors import StackError
+from quicksand.base.services import SERVICES
+from quicksand.clients.prometheus import Prometheus
+from quicksand.control_room.guard import HEADERS
+from quicksand.observe.boards import boards, grafana
+from quicksand.observe.plot import STYLE
+from quicksand.observe.preview import OVERVIEW, live
+from quicksand.observe.preview.queries import Link, Queries
+from quicksand.observe.preview.sheet import OWN_STYLE, periods
+
+RANGES = {5: "5 min", 15: "15 min", 60: "1 h", 360: "6 h", 1440: "24 h"}
+MAX_MINUTES = 7 * 1440  # Prometheus' retention
+QUERY_SECONDS = 4.0
+ALONE = {"gridPos": {"w": grafana.COLUMNS, "h": 18}}
+
+router = APIRouter()
+
+
+@dataclass(frozen=True)
+class View:
+    """What a page's address selects."""
+
+    uid: str = OVERVIEW
+    minutes: Annotated[int, Query(ge=1, le=MAX_MINUTES)] = 5
+    service: str = ""
+    panel: Annotated[int, Query(alias="viewPanel")] = 0
+
+    def url(self, **changes: Any) -> str:
+        view = replace(self, **changes)
+        query = {"minutes": view.minutes, "service": view.service, "viewPanel": view.panel}
+        return f"{DASHBOARDS}/d/{view.uid}?{urlencode({name: value for name, value in query.items() if value})}"
+
+    def follow(self, link: Link) -> str:
+        return self.url(uid=link.board, service=link.service if link.service in SERVICES else "", panel=0)
+
+    def board(self) -> grafana.Json:
+        """The dashboard, or its one selected panel. Raises `StackError` if the address names what does not exist."""
+        if (board := _documents().get(self.uid)) is None:
+            raise StackError(f"there is no dashboard '{self.uid}': choose from {', '.join(_documents())}")
+        if self.service and self.service not in SERVICES:
+            raise StackError(f"there is no service '{self.service}': choose from {', '.join(SERVICES)}")
+        if not self.panel:
+            return board
+        if not (found := [panel | ALONE for panel in grafana.panels(board) if panel["id"] == self.panel]):
+            raise StackError(f"the dashboard '{self.uid}' has no panel {self.panel}: leave out viewPanel")
+        return board | {"panels": found}
+
+
+@cache
+def _documents() -> dict[str, grafana.Json]:
+    """By uid, the overview first. The container image has the declarations, but not the generated files."""
+    first = sorted(boards(), key=lambda board: board.uid != OVERVIEW)
+    return {board.uid: json.loads(grafana.render(board)) for board in first}
+
+
+def show_dashboard(view: Annotated[View, Depends()]) -> Response:
+    """The page without its panels. It has no metrics, so a link from another site may open it."""
+    page = Template(Path(__file__).with_name("dashboards.html").read_text(encoding="utf-8"), autoescape=True)
+    shared = {"boards": _documents(), "ranges": {view.minutes: f"{view.minutes} min"} | RANGES, "services": SERVICES}
+    try:
+        return HTMLResponse(page.render(shared, view=view, board=view.board()), headers=HEADERS)
+    except StackError as error:
+        return HTMLResponse(page.render(shared, view=View(uid=""), error=error), 404, headers=HEADERS)
+
+
+for prefix in {DASHBOARDS, ROOM_DASHBOARDS}:
+    for path in ("", "/", "/d/{uid}"):
+        router.api_route(prefix + path, methods=["GET", "HEAD"])(show_dashboard)
+
+
+@router.get("/room/panels.css")
+def show_style() -> Response:
+    return Response(STYLE + OWN_STYLE, media_type="text/css", headers=HEADERS)
+
+
+@router.get("/room/panels/{uid}")
+def draw_panels(
+    request: Request, view: Annotated[View, Depends()], width: Annotated[int, Query(ge=240, le=8000)], row: int = 0
+) -> dict[str, list[str]]:
+    """The panels of the row with this id, or those above all rows, and the faults of the time range."""
+    board = view.board()
+    entries = [entry for entry in board["panels"] if (entry["id"] if entry["type"] == "row" else 0) == row]
+    prometheus = Prometheus(request.app.state.room.places.prometheus, QUERY_SECONDS)
+    queries = Queries(prometheus, live.last(view.minutes), view.service)
+    faults = queries.faults(board)
+    pictures = live.pictures(grafana.panels({"panels": entries}), queries, faults, width, view.follow)
+    return {"panels": list(pictures), "faults": periods(faults)}

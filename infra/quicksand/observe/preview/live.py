@@ -1,0 +1,70 @@
+"""A dashboard's panels as separate pictures with links, for a page of a given width."""
+
+import math
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from html import escape
+from typing import Any
+
+from quicksand.base.errors import StackError
+from quicksand.clients.prometheus import SCRAPE_SECONDS, Window
+from quicksand.observe.boards.grafana import COLUMNS
+from quicksand.observe.preview.panels import Frame, Lines, draw, notice
+from quicksand.observe.preview.queries import Link, Queries, link
+from quicksand.observe.preview.sheet import GAP, card
+
+MAX_POINTS = 360  # per series, so that a day is as quick to draw as half an hour
+ROW = 33  # pixels: the overview fits on a laptop's screen
+MIN_TILE, MIN_CHART = 160, 320  # pixels
+BUDGET_SECONDS = 5.0  # no panel is started later: the edge waits 10 s for a response
+
+
+def last(minutes: float) -> Window:
+    """The window that ends at the latest multiple of the scrape interval, so that lines keep their shape."""
+    step = SCRAPE_SECONDS * math.ceil(60 * minutes / MAX_POINTS / SCRAPE_SECONDS)
+    end = time.time() // SCRAPE_SECONDS * SCRAPE_SECONDS
+    return Window(end - 60 * minutes // step * step, end, step)
+
+
+def pictures(
+    panels: Sequence[dict[str, Any]], queries: Queries, faults: Lines, pixels: int, url: Callable[[Link], str]
+) -> Iterator[str]:
+    """An SVG element for each panel, to be wrapped into lines of `pixels`. A failed query shows its error."""
+    deadline = time.monotonic() + BUDGET_SECONDS
+    for panel in panels:
+        width, height = _width(panel, pixels), panel["gridPos"]["h"] * ROW
+        frame = Frame(panel, width - 2 * GAP, height - 2 * GAP, queries.window, faults)
+        try:
+            drawn = (
+                _linked(frame, queries, url)
+                if time.monotonic() < deadline
+                else _failed(frame, "Prometheus is too slow")
+            )
+        except StackError as error:
+            drawn = _failed(frame, str(error))
+        name = escape(panel["title"])
+        yield f'<svg class="board" role="group" aria-label="{name}" width="{width}" height="{height}">{drawn}</svg>'
+
+
+def _width(panel: dict[str, Any], pixels: int) -> int:
+    """Grafana's share of the line; on a narrow page, tiles and charts divide it evenly."""
+    if pixels >= 3 * MIN_CHART:
+        return int(pixels * panel["gridPos"]["w"] / COLUMNS)
+    return pixels // max(1, min(3, pixels // MIN_TILE)) if panel["type"] == "stat" else pixels
+
+
+def _linked(frame: Frame, queries: Queries, url: Callable[[Link], str]) -> str:
+    """If all series have the same link, the whole panel is that link."""
+    panel = frame.panel
+    found = list(queries.series(panel, instant=panel["targets"][0]["instant"]))
+    lines = [(name, series) for name, series, _ in found]
+    links = {to for _, _, to in found} or {link(panel, target) for target in panel["targets"]}
+    if len(links) == 1 and (only := links.pop()):
+        return f'<a href="{escape(url(only))}">{card(frame, draw(frame, lines), GAP, GAP)}</a>'
+    frame = replace(frame, links={name: url(to) for name, _, to in found if to})
+    return card(frame, draw(frame, lines), GAP, GAP)
+
+
+def _failed(frame: Frame, reason: str) -> str:
+    return card(frame, notice(frame, reason, "key red"), GAP, GAP)
