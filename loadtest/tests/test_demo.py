@@ -60,9 +60,9 @@ def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(stack: St
         "cancelled (expired) in ",
     ):
         assert end in told
-    assert "1 expired on purpose in the demo" in told
     assert "\n!!" not in told
-    assert told.splitlines()[-1] == f"Open {stack.url('edge')}"
+    pages = [line.split()[0].removeprefix(stack.url("edge")) for line in told.splitlines()[-3:]]
+    assert pages == ["/shop", "", "/dashboards"]
     chains = told.partition("quicksand verify")[0]
     assert max(map(len, chains.splitlines())) <= COLUMNS
     assert in_force(stack) == faults

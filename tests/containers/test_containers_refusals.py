@@ -227,6 +227,7 @@ def test_without_an_engine_make_up_starts_the_native_stack_and_says_why(docker: 
     chosen, why = for_up("there-is-none")
     assert chosen == "native"
     assert "no Docker engine responds" in why
+    assert "Cannot connect" not in why
 
 
 @pytest.fixture

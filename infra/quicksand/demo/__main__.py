@@ -10,21 +10,26 @@ import os
 import sys
 import tempfile
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
 import aiohttp
 
+from quicksand import runtimes
+from quicksand.base.addresses import DASHBOARDS
 from quicksand.base.errors import DeclarationError, StackError
+from quicksand.base.frontends import FRONTENDS
 from quicksand.base.ports import HOST
 from quicksand.base.project import PROJECT
-from quicksand.base.services import SERVICES
+from quicksand.base.services import ROOM, SERVICES
 from quicksand.clients import broker, database, history
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.tokens import Tokens
 from quicksand.demo.chain import TIMEOUT_SECONDS, Chains
 from quicksand.demo.stage import Demo, breakable_stack
+from quicksand.demo.status import status_line
 from quicksand.load.probe import Probe
 from quicksand.load.script import failure, script
 from quicksand.load.target import Target
@@ -49,7 +54,8 @@ def main() -> None:
         told = Path(directory) / "told.jsonl"
         play = _script(name, told)
         if name or not os.environ.get("EDGE_URL"):  # with addresses, the stack is somebody else's to start
-            starting.unless_running(name)
+            with status_line() as report:
+                starting.unless_running(name, report)
         sys.exit(asyncio.run(_demonstrate(name, play, told)))
 
 
@@ -87,11 +93,26 @@ async def _demonstrate(name: str | None, play: Play, told: Path) -> int:
                 raise StackError(failure(error, "the demo")) from error
     print("quicksand verify")
     report = await checks.run(addresses, history.stream(told))
-    print("\n".join(report.lines))
+    print("\n".join(line for line in report.lines if not line.startswith("ok ")))
     if addresses.edge.startswith(f"http://{HOST}:"):  # a container knows the edge by a name that no browser does
         down = f"quicksand down --stack {name}" if name else "quicksand down"
-        print(f"\nThe stack keeps running; stop it with: {down}\nOpen {addresses.edge}")
+        print(f"\nThe stack keeps running; stop it with: {down}")
+        pages = _pages(name, addresses.edge)
+        for url, what in pages.items():
+            print(f"  {url:<{max(map(len, pages))}}    {what}")
     return 0 if report.ok else 1
+
+
+def _pages(name: str | None, edge: str) -> dict[str, str]:
+    """What to open next, by URL: the front ends, and the control room and the dashboards where the stack has them."""
+    pages = {edge + one.path: one.description for one in FRONTENDS.values()}
+    with suppress(StackError):  # only its addresses are known
+        stack = runtimes.running(name)
+        if has_room := ROOM in stack.names():
+            pages[edge] = "the control room: inject a fault"
+        if dashboards := stack.addresses.get("GRAFANA_URL", edge + DASHBOARDS if has_room else ""):
+            pages[dashboards] = "the dashboards"
+    return pages or {edge: "the edge"}
 
 
 if __name__ == "__main__":

@@ -2,7 +2,7 @@
 
 import os
 import shlex
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import partial
 
@@ -25,6 +25,7 @@ def up(
     replicas: int | None = None,
     settings: Settings | None = None,
     accept: Collection[str] = (),
+    report: Callable[[str], None] = _say,
 ) -> None:
     """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`.
 
@@ -36,16 +37,16 @@ def up(
     login.check_origins()
     faults.forget(name)
     runtime, why = for_up(name)
-    _say(f"{runtime}: {why}")
+    report(f"{runtime}: {why}")
     if base_port is None and "EDGE_PORT" not in os.environ:
         base_port = remembered.base_port(name)
-    stack = implementation(runtime)(name, base_port=base_port, report=_say)
+    stack = implementation(runtime)(name, base_port=base_port, report=report)
     stack.prepare()
     was_running = _runs(stack)
-    with deployed.checked(stack, accept, _say):
+    with deployed.checked(stack, accept, report):
         try:
             if not stack.up(replicas=replicas, settings=settings):
-                _say(f"'{stack.name}' is up already, nothing to do")
+                report(f"'{stack.name}' is up already, nothing to do")
         except BaseException:
             # A part of it may have started. One that ran before may be another clone's, or on other ports.
             if not was_running and _runs(stack):
@@ -57,7 +58,7 @@ def up(
     _say("\n".join(addresses.lines(stack.places)))
 
 
-def unless_running(name: str | None) -> None:
+def unless_running(name: str | None, report: Callable[[str], None] = _say) -> None:
     """As `up` without options, also after a start that was interrupted. Raises `StackError`.
 
     A stack whose edge and services run keeps its replicas, settings and faults.
@@ -71,7 +72,7 @@ def unless_running(name: str | None) -> None:
         if is_on_cluster(name or remembered.name_or_default()):  # only `up` itself deploys there
             raise StackError(f"{error}; to run on this host instead, set RUNTIME=compose or RUNTIME=native") from None
     try:
-        up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None))
+        up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None), report=report)
     except KeyboardInterrupt:
         raise StackError(interrupted(name)) from None
     _say()

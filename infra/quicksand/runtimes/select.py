@@ -1,6 +1,7 @@
 """Finding the stack that runs under a name, and choosing how to start one."""
 
 import os
+import re
 import sys
 from importlib import import_module
 
@@ -74,9 +75,14 @@ def for_up(name: str) -> tuple[str, str]:
         return holders[0], "".join(["its data is there", *others])
     for runtime in PLACES:
         try:
-            return runtime, "; ".join([*reasons, implementation(runtime)(name).fitness()])
+            why = implementation(runtime)(name).fitness()
         except StackError as error:
             reasons.append(str(error))
+            continue
+        if reasons:  # Docker's own message and the advice would read as a failure
+            cause = re.split(r" \(|: ", reasons[0])[0]
+            why = f"starting without containers, because {cause} (RUNTIME=compose has the details)"
+        return runtime, why
     raise StackError("; ".join(reasons))
 
 
