@@ -45,7 +45,7 @@ def assert_clean(machine: Machine, demo: str) -> None:
     assert "every invariant holds" in demo, demo
     assert WARNING.findall(demo) == [], demo
     *_, address, hint = demo.splitlines()
-    assert f"http://127.0.0.1:{machine.port}" in address, demo
+    assert f"http://127.0.0.1:{machine.port}/dashboards" in address, demo
     assert hint == f"hint: the command `quicksand` is {CLONE}/.venv/bin/quicksand", demo
     exported = machine.types(f"curl -s 127.0.0.1:{Ports(machine.port)['redis-exporter']}/metrics")
     assert "redis_up 1" in exported.splitlines(), "the alert RedisAway would fire"
@@ -68,6 +68,9 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
         assert "202 Accepted" in machine.types(f"{activate}; {order}")
         assert WARNING.findall(machine.types("make verify")) == []
         assert "Overview" in machine.types(".venv/bin/quicksand watch --once")
+        assert "Component health" in machine.types(
+            f"curl -s '127.0.0.1:{machine.port}/room/panels/overview?width=1200'"
+        )
         assert "provider-down" in machine.types(".venv/bin/quicksand drill list")
 
         with timed(capsys, "the control room, and a drill in it"):
@@ -93,11 +96,14 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
 @pytest.mark.long
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("release", RELEASES)
-def test_both_commands_of_the_readme(release: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_commands_of_the_readme(release: str, capsys: pytest.CaptureFixture[str]) -> None:
     with bare_machine(RELEASES[release]) as machine:
-        demo, test, *_ = printed(machine)
+        demo, test, *others = printed(machine)
         assert (demo.split()[:2], test.split()[:2]) == (["make", "demo"], ["make", "test"])
         with timed(capsys, f"{release}: make demo"):
             assert_clean(machine, machine.types(demo))
+        load, drill = (command for command in others if command.startswith(("quicksand load", "quicksand drill")))
+        for command in (load, drill):
+            assert "\npassed: " in machine.types(f". .venv/bin/activate; {command}")
         with timed(capsys, f"{release}: make test"):
             machine.types(test)

@@ -1,4 +1,4 @@
-"""Every command of the README that needs only Docker and curl, as printed, and what each leaves behind."""
+"""Every command for Docker alone, in the README and the Compose guide, as printed, and what each leaves behind."""
 
 import asyncio
 import os
@@ -28,7 +28,12 @@ from quicksand.runtimes.compose import Stack
 pytestmark = pytest.mark.phase("healthy")
 
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
-LINES = "".join(BLOCK.findall((CHECKOUT / "README.md").read_text())).replace("\\\n", "").splitlines()
+GUIDE = (CHECKOUT / "docs" / "how-to" / "docker-compose.md").read_text().partition("## With Docker alone\n")[2]
+LINES = (
+    "".join([*BLOCK.findall((CHECKOUT / "README.md").read_text()), BLOCK.findall(GUIDE)[0]])
+    .replace("\\\n", "")
+    .splitlines()
+)
 WORDS = [line.partition(" #")[0].strip() for line in LINES if line.startswith(("docker ", "curl "))]
 COMMANDS = [command for command in WORDS if not re.search(r"\$\((make|quicksand) ", command)]
 # Each finds one of them.
@@ -103,7 +108,7 @@ def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
     # A load test fails with any alert that begins to fire, also with one that the stack's start has caused.
     assert until(lambda: "pending" not in {alert["state"] for alert in prometheus.alerts()}, PATIENCE_SECONDS)
     report = shell(project, f"{printed(LOAD)} || true")
-    assert re.search(r"^ok +every invariant holds\n(passed|failed)$", report, re.MULTILINE), report
+    assert re.search(r"^(passed|failed): .*; every invariant holds", report, re.MULTILINE), report
     # One slow order among these few misses the latency SLO, and a test must not depend on the host's speed.
     assert set(re.findall(r"^RED +(\S+)", report, re.MULTILINE)) <= {"orders-latency:"}, report
     assert prometheus.at(OFFERED, time.time()), "the dashboard of load tests is empty"
@@ -128,6 +133,8 @@ async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
         window = Window(began, time.time())
         return {f"{board['title']}: {title}" for board in boards() for title in Sheet(board, prometheus, window).empty}
 
+    async with session.get(f"{project.url('edge')}/room/panels/overview?width=1200&minutes=15") as live:
+        assert "circuit open" in await live.text()
     await eventually(empty, ELSEWHERE.issuperset, poll_seconds=2)  # the drill's verdict comes with the next scrape
 
 
