@@ -14,7 +14,7 @@ from pygments.lexers import find_lexer_class_for_filename
 
 ROOT = Path(__file__).resolve().parents[2]
 HOME, MANUAL = ROOT / "README.md", ROOT / "docs"
-INDEX = MANUAL / "README.md"
+INDEX, API = MANUAL / "README.md", MANUAL / "reference" / "api"
 LINK = re.compile(r"^```.*?^```|\]\((?P<path>[^):#\s]+)(?=[)#])", re.MULTILINE | re.DOTALL)  # none in a code block
 ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
 VERBATIM = {".gif", ".html", ".png", ".svg"}  # browsers show these themselves
@@ -32,7 +32,7 @@ def on_config(config: MkDocsConfig) -> None:
             nav.append({heading: (section := [])})
             continue
         page = (MANUAL / link).resolve()
-        if page.parent == MANUAL / "reference" / "api":
+        if page.parent == API:
             section.append({title: [_uri(each) for each in sorted(page.parent.glob("*.md"))]})
             continue
         section.append({title: _uri(page)})
@@ -82,7 +82,7 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
     # A page of the manual that the index omits fails the build.
     inclusion = InclusionLevel.INCLUDED if path.is_relative_to(MANUAL) else InclusionLevel.NOT_IN_NAV
     text = LINK.sub(to_site, path.read_text())
-    if path.name == "CHANGELOG.md" or path.is_relative_to(ROOT / "services"):
+    if path.name == "CHANGELOG.md" or path.parent == API or path.is_relative_to(ROOT / "services"):
         text = DEMOTED + text
     return File.generated(config, _uri(path), content=text, inclusion=inclusion)
 

@@ -9,17 +9,20 @@ effects      calls to the outside world
 http         routes, authentication, idempotency, problem documents
 telemetry    logs, traces, what all metrics share
 runtime      settings, loops, HTTP server, health, crash points
-values       text as people mean it, amounts with their decimals
+values       normalization of user input, currencies
 schema       the chassis' tables, migrations, maintenance
 
 reads        optional: queries from the replica
 cache        optional: cache-aside in Redis
+timers       optional: durable timers
 cron         optional: scheduled jobs
 personal     optional: erasure of personal data
 webhooks     optional: signed webhooks from other systems
 overload     optional: rate limit, load shedding
-resilience   optional: time limits, retries, circuit breakers, bulkheads
+resilience   optional: timeouts, retries, circuit breakers, bulkheads
 
+check        preflight checks of a service's servers
+backfill     past events for a subscriber
 compat       what only programs of earlier releases use
 cli          `python -m chassis`: serve, migrate, parked, outbox
 durations    `5m` in the options of command lines
