@@ -92,3 +92,9 @@ def test_help_repairs_the_environment_only_on_request(checkout):
     program = (sys.executable, "-m", "quicksand")
     assert "quicksand help status --install" in run(checkout, *program, "status", "-h")
     assert "status works" in run(checkout, *program, "help", "status", "--install")
+
+
+def test_a_slow_installation_reports_its_progress(checkout):
+    shutil.rmtree(next(checkout.glob(".venv/lib/*/site-packages/small")))
+    code = "from quicksand.cli import environment as e; e.PROGRESS_SECONDS = 0.01; e.make('tools')"
+    assert " s: downloading 1 packages" in run(checkout, sys.executable, "-c", code)

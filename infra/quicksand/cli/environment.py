@@ -14,10 +14,11 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from hashlib import sha256
 from importlib.util import find_spec
 from pathlib import Path
+from threading import Event, Thread
 from typing import NoReturn
 
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
@@ -36,6 +37,7 @@ exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
 TURN = VENV / "lock"
 PATHS = "quicksand.pth"
+PROGRESS_SECONDS = 20.0
 SHOWN_LINES = 5
 PIN = re.compile(r"^([\w.-]+)==(\S+) *(;?)", re.MULTILINE)  # name, version, and whether a marker follows
 
@@ -161,9 +163,10 @@ def _install(locks: tuple[str, ...]) -> None:
     if not (PYTHON.exists() and any((site / "pip").exists() for site in _sites())):
         _create()
     command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
-    done = subprocess.run(  # noqa: S603  words, not a shell's line
-        [*command, "-r", CHECKOUT / locks[0]], env=_variables(), capture_output=True, errors="replace", check=False
-    )
+    with nullcontext() if silent else _progress(locks[0], started):
+        done = subprocess.run(  # noqa: S603  words, not a shell's line
+            [*command, "-r", CHECKOUT / locks[0]], env=_variables(), capture_output=True, errors="replace", check=False
+        )
     if done.returncode:
         said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
         raise StackError(f"{said}\npip could not install {locks[0]}: correct what it says, or check the network")
@@ -173,6 +176,26 @@ def _install(locks: tuple[str, ...]) -> None:
         _write(_stamp(lock), "\n".join([hashes[lock], *(_contents(found[key]) for key in keys if key in found), ""]))
     if not silent:
         print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
+
+
+@contextmanager
+def _progress(lock: str, started: float) -> Iterator[None]:
+    """Reports at intervals how far pip is. It downloads all packages before it installs the first."""
+    before, ended = _packages().keys(), Event()
+    wanted = {_key(name, version) for name, version, marker in _pins(lock) if not marker} - before
+
+    def report() -> None:
+        while not ended.wait(PROGRESS_SECONDS):
+            count = len(wanted & _packages().keys())
+            state = f"installed {count} of" if count else "downloading"
+            print(f"  {time.monotonic() - started:.0f} s: {state} {len(wanted)} packages", file=sys.stderr, flush=True)
+
+    (reporter := Thread(target=report, daemon=True)).start()
+    try:
+        yield
+    finally:
+        ended.set()
+        reporter.join()
 
 
 def _read(lock: str) -> bytes:
