@@ -33,7 +33,8 @@ def on_config(config: MkDocsConfig) -> None:
             continue
         page = (MANUAL / link).resolve()
         if page.parent == API:
-            section.append({title: [_uri(each) for each in sorted(page.parent.glob("*.md"))]})
+            listed = [_uri(API / name) for _, _, name in ENTRY.findall(page.read_text()) if name]
+            section.append({title: [_uri(page), *listed]})
             continue
         section.append({title: _uri(page)})
         if page.parent == MANUAL / "runbooks":
