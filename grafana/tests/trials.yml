@@ -33,8 +33,12 @@ LoadShed:
   fires: {'http_requests_refused_total{service="order",reason="overload"}': "0+20"}
   silent: {'http_requests_refused_total{service="order",reason="rate"}': "0+20"}
 TargetDown:
+  silent at 150s of the first start: {up: 1, 'up{job="services",instance="order"}': 0}
+  fires if the first start never ends: {up: 1, 'up{job="services",instance="order"}': 0}
+  fires at 45s if it was ready before: {up: 1, 'up{job="services",instance="order"}': "0x3 1 0+0"}
   fires: {'up{job="services",instance="order"}': 0}
   silent: {'up{job="services",instance="order"}': 1, 'up{job="load",instance="load"}': 0}
+  silent at 150s of the first start, while an instance waits: {up: 1, startup_waiting: 1}
   fires while an instance waits to start:
     'up{job="services",instance="order"}': 1
     'startup_waiting{job="services",instance="order",dependency="schema"}': 1
@@ -142,6 +146,9 @@ InstanceGone:
     'workload_ready_instances{workload="postgres"}': 2
     'workload_updating{workload="postgres"}': "1x24 0+0"
 BackendWithoutServer:
+  silent at 150s of the first start: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': 0}
+  fires if the first start never ends: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': 0}
+  fires at 45s if it was ready before: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': "0x3 1 0+0"}
   fires: {'haproxy_backend_active_servers{proxy="order"}': 0}
   silent: {'haproxy_backend_active_servers{proxy="order"}': 1, 'haproxy_backend_active_servers{proxy="order_load"}': 0}
   silent while the edge falls back on the address of all ready pods:
@@ -216,6 +223,9 @@ DeadLetters:
   fires: {'rabbitmq_detailed_queue_messages{vhost="orders",queue="payment.dead"}': 3}
   silent: {'rabbitmq_detailed_queue_messages{vhost="orders",queue="payment.p00"}': 3}
 QueueWithoutConsumer:
+  silent at 150s of the first start: {up: 1, 'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.0"}': 0}
+  fires if the first start never ends: {up: 1, 'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.0"}': 0}
+  fires at 45s if it was ready before: {up: 1, 'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.0"}': "0x3 1 0+0"}
   fires: {'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.p00"}': 0}
   silent:
     'rabbitmq_detailed_queue_consumers{vhost="orders",queue="payment.p00"}': 1
@@ -267,6 +277,9 @@ BulkheadSaturated:
     'bulkhead_in_use{service="payment",dependency="provider"}': 3
     'bulkhead_limit{service="payment",dependency="provider"}': 32
 NoPrimary:
+  silent at 150s of the first start: {up: 1, 'patroni_primary': 0}
+  fires if the first start never ends: {up: 1, 'patroni_primary': 0}
+  fires at 45s if it was ready before: {up: 1, 'patroni_primary': "0x3 1 0+0"}
   fires: {'patroni_primary{name="postgres-1"}': 0, 'patroni_primary{name="postgres-2"}': 0}
   silent: {'patroni_primary{name="postgres-1"}': 1, 'patroni_primary{name="postgres-2"}': 0}
   fires when both nodes are down: {patroni_primary: "1x24 stale"}
@@ -278,6 +291,9 @@ NoPrimary:
     patroni_primary: "1x24 0+0"
     'workload_updating{workload="postgres"}': 1
 NoSynchronousStandby:
+  silent at 150s of the first start: {up: 1, 'patroni_sync_standby': 0}
+  fires if the first start never ends: {up: 1, 'patroni_sync_standby': 0}
+  fires at 45s if it was ready before: {up: 1, 'patroni_sync_standby': "0x3 1 0+0"}
   fires: {'patroni_sync_standby{name="postgres-1"}': 0}
   silent: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_sync_standby{name="postgres-2"}': 1}
   silent while etcd is away: {'patroni_sync_standby{name="postgres-1"}': 0, 'patroni_dcs_last_seen{name="postgres-1"}': 100}
@@ -293,12 +309,18 @@ BackupBehind:
   silent: {backup_age_seconds: "86000+5", backup_log_waiting_seconds: 1}
   fires while the log waits: {backup_age_seconds: 600, backup_log_waiting_seconds: "100+5"}
 ReplicaNotStreaming:
+  silent at 150s of the first start: {up: 1, 'patroni_postgres_streaming': 0}
+  fires if the first start never ends: {up: 1, 'patroni_postgres_streaming': 0}
+  fires at 45s if it was ready before: {up: 1, 'patroni_postgres_streaming': "0x3 1 0+0"}
   fires: {'patroni_postgres_streaming{name="postgres-1"}': 0}
   silent: {'patroni_postgres_streaming{name="postgres-1"}': 0, 'patroni_postgres_streaming{name="postgres-2"}': 1}
 ReplicaLagHigh:
   fires: {'replica_lag_seconds{service="order"}': 8}
   silent: {'replica_lag_seconds{service="order"}': 0}
 ReplicaUnusable:
+  silent at 150s of the first start: {up: 1, 'replica_usable{service="order"}': 0}
+  fires if the first start never ends: {up: 1, 'replica_usable{service="order"}': 0}
+  fires at 45s if it was ready before: {up: 1, 'replica_usable{service="order"}': "0x3 1 0+0"}
   fires: {'replica_usable{service="order"}': 0}
   silent: {'replica_usable{service="order"}': 1}
 RowLocked:
@@ -384,6 +406,9 @@ BrokerDrift:
   silent: {broker_differences: 0, broker_compared_timestamp_seconds: "0+5"}
   silent when nobody compares any more: {broker_differences: 1, broker_compared_timestamp_seconds: 30}
 EtcdAway:
+  silent at 150s of the first start: {up: 1, 'patroni_dcs_last_seen': 0}
+  fires if the first start never ends: {up: 1, 'patroni_dcs_last_seen': 0}
+  fires at 45s if it was ready before: {up: 1, 'patroni_dcs_last_seen': "0x3 20 20+0"}
   fires: {'patroni_dcs_last_seen{name="postgres-1"}': 100, 'patroni_dcs_last_seen{name="postgres-2"}': 101}
   silent: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5", 'patroni_dcs_last_seen{name="postgres-2"}': 101}
   silent while a scrape is late: {'patroni_dcs_last_seen{name="postgres-1"}': "0+5x40"}

@@ -82,7 +82,7 @@ def test_the_operators_rules_fire_for_this_namespace_only(objects: Objects, tmp_
     down = 'up{{job="edge",instance="{0}",namespace="{0}"}}'
     test = {
         "interval": "5s",
-        "input_series": [{"series": down.format(namespace), "values": "0x9"} for namespace in ("ours", "theirs")],
+        "input_series": [{"series": down.format(namespace), "values": "1 0x9"} for namespace in ("ours", "theirs")],
         "promql_expr_test": [
             {
                 "expr": 'count by (alertname, instance, namespace) (ALERTS{alertstate="firing"})',

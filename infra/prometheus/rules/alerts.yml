@@ -4,6 +4,10 @@
 groups:
   - name: alerts
     rules:
+      # Present during the first three minutes after Prometheus had no recent data. Meanwhile a component that has not
+      # been ready yet raises no alert. One that was ready and fails does.
+      - record: stack:starting
+        expr: count(up) unless count(up offset 3m)
       - alert: InvariantViolated
         expr: max by (invariant) (verify_invariant_violations) > 0
         labels: {severity: page}
@@ -28,9 +32,10 @@ groups:
         expr: >-
           (up{job!="load"} == 0
           unless max_over_time(up{job="postgres"}[70s]) == 1
+          unless (max_over_time(up[5m]) == 0 and on () stack:starting)
           unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
           and on (service) time() - autoscale_step_timestamp_seconds < 240)
-          or startup_waiting > 0)
+          or (startup_waiting > 0 unless on () stack:starting))
           unless on (pod) max_over_time(workload_pod_in_transition[30s]) > 0
         for: 15s
         labels: {severity: page}
@@ -75,7 +80,9 @@ groups:
       # On Kubernetes, the backup server leads to the ready pods that the cluster's DNS does not list yet.
       - alert: BackendWithoutServer
         # generated: backends, those of services only
-        expr: haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers > 0
+        expr: >-
+          haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers > 0
+          unless (max_over_time(haproxy_backend_active_servers[5m]) == 0 and on () stack:starting)
         # end of generated
         for: 10s
         labels: {severity: page}
@@ -196,7 +203,9 @@ groups:
           runbook_url: "{{ $externalURL }}/user/runbooks.html#DeadLetters"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: QueueWithoutConsumer
-        expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue!~".+[.](marker|dead)"}) == 0
+        expr: >-
+          max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue!~".+[.](marker|dead)"}) == 0
+          unless (max by (vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers[5m])) == 0 and on () stack:starting)
         for: 15s
         labels: {severity: page}
         annotations:
@@ -309,6 +318,7 @@ groups:
         expr: >-
           (sum(patroni_primary) or 0 * count(max_over_time(patroni_primary[15m]))) == 0
           unless (max(workload_updating{workload="postgres"}) > 0 and max(max_over_time(patroni_primary[30s])) > 0)
+          unless on () (max(max_over_time(patroni_primary[5m])) == 0 and on () stack:starting)
         for: 5s
         labels: {severity: page}
         annotations:
@@ -317,7 +327,9 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       # Counted until the scrape, not until now: a late scrape is no fault of etcd.
       - alert: EtcdAway
-        expr: min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10
+        expr: >-
+          min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10
+          unless on () (max(max_over_time(patroni_dcs_last_seen[5m])) == 0 and on () stack:starting)
         for: 5s
         labels: {severity: page}
         annotations:
@@ -330,6 +342,7 @@ groups:
         expr: >-
           sum(patroni_sync_standby) == 0 unless min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 5
           unless max(max_over_time(workload_updating{workload="postgres"}[30s])) > 0
+          unless on () (max(max_over_time(patroni_sync_standby[5m])) == 0 and on () stack:starting)
         for: 10s
         labels: {severity: page}
         annotations:
@@ -346,7 +359,9 @@ groups:
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BackupBehind"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: ReplicaNotStreaming
-        expr: sum(patroni_postgres_streaming) == 0
+        expr: >-
+          sum(patroni_postgres_streaming) == 0
+          unless on () (max(max_over_time(patroni_postgres_streaming[5m])) == 0 and on () stack:starting)
         for: 10s
         labels: {severity: ticket}
         annotations:
@@ -362,7 +377,9 @@ groups:
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: ReplicaUnusable
-        expr: min by (service) (replica_usable) == 0
+        expr: >-
+          min by (service) (replica_usable) == 0
+          unless (max by (service) (max_over_time(replica_usable[5m])) == 0 and on () stack:starting)
         for: 15s
         labels: {severity: ticket}
         annotations:

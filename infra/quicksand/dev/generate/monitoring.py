@@ -24,8 +24,10 @@ def regions() -> dict[str, dict[str, str]]:
             "simulators": _jobs("file_sd_configs: [{{files: [targets/{0.name}.json]}}]")
         },
         "infra/prometheus/rules/alerts.yml": {
-            "backends": f'        expr: haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0'
-            " unless haproxy_backend_backup_servers > 0\n",
+            "backends": "        expr: >-\n"
+            f'          haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0'
+            " unless haproxy_backend_backup_servers > 0\n"
+            "          unless (max_over_time(haproxy_backend_active_servers[5m]) == 0 and on () stack:starting)\n",
             "subjects": "          summary: "
             f'"{{{{ $labels.service }}}} retries failing events of {{{{ $value }}}} {PROJECT.subjects}"\n',
         },

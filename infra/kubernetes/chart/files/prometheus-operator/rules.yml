@@ -2,6 +2,9 @@
 groups:
 - name: alerts
   rules:
+  - record: stack:starting
+    expr: count(up{namespace="${NAMESPACE}"}) unless count(up{namespace="${NAMESPACE}"} offset 3m)
+    labels: {namespace: '${NAMESPACE}'}
   - alert: InvariantViolated
     expr: max by (invariant) (verify_invariant_violations{namespace="${NAMESPACE}"}) > 0
     labels: {severity: page, namespace: '${NAMESPACE}'}
@@ -15,9 +18,11 @@ groups:
         $externalURL }}/user/runbooks.html#LoadShed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: TargetDown
     expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless max_over_time(up{namespace="${NAMESPACE}",job="postgres"}[70s])
-      == 1 unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"}) >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"}
-      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 240) or startup_waiting{namespace="${NAMESPACE}"}
-      > 0) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s]) > 0
+      == 1 unless (max_over_time(up{namespace="${NAMESPACE}"}[5m]) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
+      unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"}) >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"}
+      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 240) or (startup_waiting{namespace="${NAMESPACE}"}
+      > 0 unless on () stack:starting{namespace="${NAMESPACE}"})) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s])
+      > 0
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $labels.instance }} ({{ $labels.job }}) {{ with $labels.dependency }}cannot start: it waits
@@ -44,7 +49,7 @@ groups:
         $externalURL }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: BackendWithoutServer
     expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers{namespace="${NAMESPACE}"}
-      > 0
+      > 0 unless (max_over_time(haproxy_backend_active_servers{namespace="${NAMESPACE}"}[5m]) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the edge has no ready instance of {{ $labels.proxy }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#BackendWithoutServer',
@@ -140,7 +145,8 @@ groups:
         }}/d/messaging'}
   - alert: QueueWithoutConsumer
     expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{namespace="${NAMESPACE}",queue!~".+[.](marker|dead)"})
-      == 0
+      == 0 unless (max by (vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{namespace="${NAMESPACE}"}[5m]))
+      == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'queue {{ $labels.queue }} in {{ $labels.vhost }} has no consumer', runbook_url: '{{ $externalURL
@@ -228,14 +234,14 @@ groups:
   - alert: NoPrimary
     expr: (sum(patroni_primary{namespace="${NAMESPACE}"}) or 0 * count(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[15m])))
       == 0 unless (max(workload_updating{namespace="${NAMESPACE}",workload="postgres"}) > 0 and max(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[30s]))
-      > 0)
+      > 0) unless on () (max(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 5s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Postgres has no primary: all writes fail', runbook_url: '{{ $externalURL }}/user/runbooks.html#NoPrimary',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: EtcdAway
     expr: min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"}) - patroni_dcs_last_seen{namespace="${NAMESPACE}"})
-      > 10
+      > 10 unless on () (max(max_over_time(patroni_dcs_last_seen{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 5s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'no Postgres node reaches Patroni''s DCS (etcd, or the Kubernetes API): restore it, and restart
@@ -244,7 +250,7 @@ groups:
   - alert: NoSynchronousStandby
     expr: sum(patroni_sync_standby{namespace="${NAMESPACE}"}) == 0 unless min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"})
       - patroni_dcs_last_seen{namespace="${NAMESPACE}"}) > 5 unless max(max_over_time(workload_updating{namespace="${NAMESPACE}",workload="postgres"}[30s]))
-      > 0
+      > 0 unless on () (max(max_over_time(patroni_sync_standby{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Postgres has no synchronous standby: if the primary fails now, there is no automatic failover',
@@ -258,7 +264,8 @@ groups:
     annotations: {summary: 'backups or WAL archiving are {{ $value | humanizeDuration }} behind: newer data may not be recoverable',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#BackupBehind', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaNotStreaming
-    expr: sum(patroni_postgres_streaming{namespace="${NAMESPACE}"}) == 0
+    expr: sum(patroni_postgres_streaming{namespace="${NAMESPACE}"}) == 0 unless on () (max(max_over_time(patroni_postgres_streaming{namespace="${NAMESPACE}"}[5m]))
+      == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'no standby is streaming WAL: reads go to the primary, and the standbys become stale', runbook_url: '{{
@@ -270,7 +277,8 @@ groups:
     annotations: {summary: 'the replication lag is {{ $value | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaUnusable
-    expr: min by (service) (replica_usable{namespace="${NAMESPACE}"}) == 0
+    expr: min by (service) (replica_usable{namespace="${NAMESPACE}"}) == 0 unless (max by (service) (max_over_time(replica_usable{namespace="${NAMESPACE}"}[5m]))
+      == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 15s
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $labels.service }} reads from the primary, because the replica is down, failing or lagging',
