@@ -205,3 +205,13 @@ def test_a_user_confirms_a_fault_in_production_and_a_script_is_warned(monkeypatc
 )
 def test_a_drill_restores_the_configured_memory_limit(drill, file, setting):
     assert f"{setting} {chosen([drill])[0].fault.end[-1]}" in (INFRA / file).read_text().splitlines()
+
+
+@pytest.mark.parametrize(("drill", "printed"), [("redis-full", "maxmemory\n999\n"), ("broker-full", "999\n")])
+async def test_a_drill_restores_a_limit_that_an_operator_has_raised(monkeypatch, drill, printed):
+    monkeypatch.setattr("quicksand.drill.mistakes.marked", lambda *_: nullcontext())
+    sent, fault = [], chosen([drill])[0].fault
+    stack = SimpleNamespace(names=lambda: [fault.server], control=lambda _, *words: sent.append(words) or printed)
+    async with fault.at_work(stack):
+        assert sent[-1] == fault.begin
+    assert sent[-1] == fault.pinned(stack).end == (*fault.end[:-1], "999")

@@ -23,12 +23,14 @@ LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, where Debian and it
 class Commanded(Fault):
     """A server is told something by its own client, and something else when it is over: see `Stack.control`.
 
-    `server` is a component, or the role of a Postgres node when the fault begins.
+    `server` is a component, or the role of a Postgres node when the fault begins. `current` is a command whose
+    output ends with the value that `begin` overwrites. That value replaces the last word of `end`.
     """
 
     server: str
     begin: tuple[str, ...]
     end: tuple[str, ...]
+    current: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return f"{self.server}: {' '.join(self.begin)}"
@@ -43,15 +45,22 @@ class Commanded(Fault):
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         servers = await asyncio.to_thread(named, stack, [self.server])
+        end = await asyncio.to_thread(self._restoring, stack, servers[0])
         with marked(stack, "settings", self.server):
             try:
                 await each(lambda server: stack.control(server, *self.begin), servers)
                 yield
             finally:
-                await each(lambda server: stack.control(server, *self.end), servers)
+                await each(lambda server: stack.control(server, *end), servers)
 
     def pinned(self, stack: Stack) -> Self:
-        return self.model_copy(update={"server": named(stack, [self.server])[0]}) if self.server in ROLES else self
+        first = named(stack, [self.server])[0]
+        server = first if self.server in ROLES else self.server
+        return self.model_copy(update={"server": server, "end": self._restoring(stack, first), "current": ()})
+
+    def _restoring(self, stack: Stack, server: str) -> tuple[str, ...]:
+        words = stack.control(server, *self.current).split() if self.current else []
+        return (*self.end[:-1], words[-1]) if words else self.end
 
     async def repair(self, stack: Stack) -> None:
         servers = await asyncio.to_thread(named, stack, [self.server])

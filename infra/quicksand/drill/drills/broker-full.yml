@@ -5,6 +5,7 @@ fault:
   server: rabbitmq
   begin: [set_vm_memory_high_watermark, "0.00001"]
   end: [set_vm_memory_high_watermark, absolute, 512MiB]
+  current: [eval, "vm_memory_monitor:get_memory_limit()."]
 symptom:
   query: max(rabbitmq_alarms_memory_used_watermark) > 0
   panel: Broker memory

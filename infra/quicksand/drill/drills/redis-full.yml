@@ -5,6 +5,7 @@ fault:
   server: redis
   begin: [CONFIG, SET, maxmemory, "1"]
   end: [CONFIG, SET, maxmemory, 64mb]
+  current: [CONFIG, GET, maxmemory]
 symptom:
   query: sum(rate(redis_evicted_keys_total[1m])) > 0
   panel: Expired and evicted keys

@@ -8,7 +8,8 @@ ENDS = ("booking.confirmed", "booking.rejected", "booking.cancelled", "booking.e
 
 def visit(user: Session) -> None:
     """Look at a slot, book it, and wait for the outcome. One user in ten wants a popular slot; one in five cancels."""
-    slot = f"popular-{user.random.randrange(100)}" if user.random.random() < 0.1 else f"slot-{user.id}"
+    # The prefix keeps the load away from real slots.
+    slot = f"load-popular-{user.random.randrange(100)}" if user.random.random() < 0.1 else f"load-{user.id}"
     user.get("/slots/{name}", name=slot)
     requested = user.command("/bookings", {"slot": slot, "hours": user.random.choice(["0.25", "0.50", "1.00"])})
     if not requested.ok:
