@@ -1,4 +1,4 @@
-"""The settings of a whole stack for OpenID Connect and CORS, from the shell or from .env, on every runtime."""
+"""The settings of a whole stack for OpenID Connect, CORS and HSTS, from the shell or from .env, on every runtime."""
 
 import os
 import re
@@ -8,6 +8,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 
 CORS = "QS_CORS_ORIGINS"
+HSTS = "EDGE_HSTS"
 ISSUER = "QS_TOKEN_ISSUER"
 # What a front end needs for a login, by its name in the settings.json that the edge serves.
 FOR_BROWSERS = {
@@ -16,7 +17,7 @@ FOR_BROWSERS = {
     "client_id": "QS_LOGIN_CLIENT_ID",
     "scope": "QS_LOGIN_SCOPE",
 }
-EDGE = (CORS, *FOR_BROWSERS.values())  # the edge's
+EDGE = (HSTS, CORS, *FOR_BROWSERS.values())  # the edge's
 # Every service's. infra/compose/common.yml names the same.
 TOKENS = (
     ISSUER,
@@ -39,6 +40,18 @@ def given(*names: str) -> dict[str, str]:
     file = CHECKOUT / ".env"
     found = {**(env_file.read(file) if file.exists() else {}), **os.environ}
     return {name: found[name] for name in names if found.get(name)}
+
+
+def is_production() -> bool:
+    """Whether the shell, or else .env, asks for production."""
+    return given("ENVIRONMENT") == {"ENVIRONMENT": "production"}
+
+
+def check_hsts() -> None:
+    """Raise `StackError` for a policy that browsers would ignore."""
+    policy = given(HSTS).get(HSTS)
+    if policy and not re.fullmatch(r"max-age=[0-9]+(; *(includeSubDomains|preload))*", policy, re.IGNORECASE):
+        raise StackError(f"{HSTS}={policy} is invalid: write max-age=SECONDS, optionally with '; includeSubDomains'")
 
 
 def check_origins(origins: str | None = None) -> None:

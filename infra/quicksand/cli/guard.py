@@ -53,5 +53,5 @@ def _production_stack(arguments: Sequence[str]) -> str | None:
     try:
         stack = select.running(name)
     except StackError:  # the command may start it, or reach it by its addresses
-        return name if login.given("ENVIRONMENT").get("ENVIRONMENT") == "production" else None
+        return name if login.is_production() else None
     return name if stack.in_production else None
