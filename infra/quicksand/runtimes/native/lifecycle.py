@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 
+from quicksand.base.checkout import INFRA
 from quicksand.base.ports import refuse_taken, split_instance
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.waiting import until
@@ -16,6 +17,7 @@ from quicksand.runtimes.native import components, launching, processes, rabbitmq
 from quicksand.runtimes.native import plan as plans
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
+from quicksand.runtimes.native.program import fingerprint
 from quicksand.runtimes.native.reaper import send
 from quicksand.runtimes.native.starting import Start
 from quicksand.runtimes.native.steps import run_all
@@ -23,6 +25,13 @@ from quicksand.runtimes.native.supervisor import Changes, Supervisor, render
 from quicksand.stack import READY_SECONDS, Report, StackError
 
 EXIT_SECONDS = 10.0
+# The steps of `up` apply these files to running servers, without a restart.
+APPLIED_BY_STEPS = (
+    INFRA / "postgres" / "pg_hba.conf",
+    *sorted((INFRA / "postgres").glob("*.sql")),
+    INFRA / "rabbitmq" / "definitions.json",
+    INFRA / "redis" / "rights",
+)
 MB = 1_000_000
 FULL_MB = 100  # with less free, somebody may have failed to write: etcd takes 64 at once
 
@@ -67,10 +76,12 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     components.configure(layout, plan, supervised)
     supervisor.config.write_text(render(layout, supervised.values()))
     changes, outdated = Changes(), frozenset[str]()
+    applied, wanted = layout.config / "applied", fingerprint(APPLIED_BY_STEPS)
     if pid and previous:
         processes.resume(pid)
         changes, running = supervisor.read(), supervisor.running()
         complete = plans.is_complete(layout) and running == programs.keys()
+        complete = complete and applied.exists() and applied.read_text() == wanted
         settled = (program.ready() and launching.has_read(layout, program) for program in programs.values())
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
@@ -86,6 +97,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     supervisor.remove(changes.removed)
     for name in supervised.keys() - programs.keys():
         supervisor.tell("stopProcess", name)
+    applied.write_text(wanted)
     plan.write(layout, complete=True)
     report("\n".join([*start.warnings, f"{layout.root.name} is up after {time.monotonic() - started:.1f} s"]))
     return True

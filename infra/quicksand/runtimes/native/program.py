@@ -1,7 +1,7 @@
 """What a component is to the supervisor: a program with a command, an environment and a test for being ready."""
 
 import shutil
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
@@ -49,9 +49,14 @@ class Program:
 
     def fingerprint(self) -> str:
         """Changes when one of `files` does."""
-        digest = sha256()
-        for place in self.files:
-            for file in sorted(place.rglob("*.*")) if place.is_dir() else [place]:
-                if file.is_file() and file.suffix != ".pyc":
-                    digest.update(file.read_bytes())
-        return digest.hexdigest()[:16]
+        return fingerprint(self.files)
+
+
+def fingerprint(places: Iterable[Path]) -> str:
+    """A digest of these files, and of those in these directories."""
+    digest = sha256()
+    for place in places:
+        for file in sorted(place.rglob("*.*")) if place.is_dir() else [place]:
+            if file.is_file() and file.suffix != ".pyc":
+                digest.update(file.read_bytes())
+    return digest.hexdigest()[:16]

@@ -57,7 +57,7 @@ def users(layout: Layout) -> list[str]:
     """A user for each service, who gets at nothing but the keys that begin with the service's name."""
     secrets = {service: passwords.password(layout, redis_user(service)) for service in SERVICES}
     exporter = f"exporter on >{passwords.password(layout, 'redis_exporter')} {LOOKS}"
-    return [*(f"{name} on >{secret} ~{name}:* {MAY}" for name, secret in secrets.items()), exporter]
+    return [*(f"{name} on >{secret} ~{name}:* -@all {MAY}" for name, secret in secrets.items()), exporter]
 
 
 def admit_users(layout: Layout, plan: Plan) -> None:

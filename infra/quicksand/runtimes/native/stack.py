@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import IO
 
 from quicksand import stack
-from quicksand.base import backup_settings
+from quicksand.base import backup_settings, login
 from quicksand.base.checkout import KIT
 from quicksand.base.ports import DEFAULT_BASE, Ports, split_instance
 from quicksand.base.services import SERVICES
@@ -59,6 +59,8 @@ class NativeStack(stack.Stack):
 
     def fitness(self) -> str:
         _refuse_production()
+        if login.is_production():
+            raise StackError("the native runtime is for development, and .env has ENVIRONMENT=production")
         return "the native runtime runs anywhere"
 
     def prepare(self) -> None:
