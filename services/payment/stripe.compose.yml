@@ -15,6 +15,7 @@ services:
     environment:
       STRIPE_LEDGER_KEY_FILE: /run/secrets/stripe_ledger_key
       STRIPE_LEDGER_URL:
+      PROVIDER_REPLACED: "true"  # or `doctor` would warn of the simulator
     secrets: [stripe_ledger_key]
 
 secrets:

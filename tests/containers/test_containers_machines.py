@@ -13,7 +13,7 @@ from containers.conftest import Document, compose_config
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import changing, prepare
+from quicksand.runtimes.compose import mounted, prepare
 from quicksand.runtimes.docker import images, preflight
 from quicksand.runtimes.docker.images import Images
 from quicksand.runtimes.native import StackError
@@ -89,7 +89,7 @@ def test_a_socket_a_dangling_link_and_a_missing_source_need_no_permissions(tmp_p
     (tmp_path / "pages" / ".#index.html").symlink_to("user@host.1")
     os.mknod(tmp_path / "docker.sock", stat.S_IFSOCK | 0o660)
     preflight.refuse_closed(tmp_path / name for name in ("pages", "docker.sock", "missing"))
-    assert changing._changed(tmp_path / "pages") == (tmp_path / "pages" / "index.html").stat().st_mtime
+    assert mounted.last_change([tmp_path]) >= (tmp_path / "pages" / "index.html").stat().st_mtime
 
 
 def test_make_up_looks_at_every_bind_source() -> None:

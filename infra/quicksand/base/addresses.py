@@ -39,11 +39,21 @@ def variables(places: Mapping[str, str]) -> dict[str, str]:
     return urls | {variable: places[name] for name, variable in SERVERS.items() if name in places}
 
 
-def lines(places: Mapping[str, str]) -> Iterator[str]:
-    """For a person: where to look."""
-    found = {f"http://{places[name]}": what for name, (_, what) in URLS.items() if name in places}
-    if "edge" in places:
-        found = {f"http://{places['edge']}{one.path}": one.description for one in FRONTENDS.values()} | found
+def lines(places: Mapping[str, str], *, production: bool = False, https: str = "", room: bool = True) -> Iterator[str]:
+    """For a person: where to look. Every URL has a page.
+
+    `https` is the edge's `host:port` for TLS, if it has one. `room` is whether the control room runs.
+    """
+    found: dict[str, str] = {}
+    for scheme, place in (("https", https), ("http", places.get("edge"))):
+        if place:
+            found |= {f"{scheme}://{place}{one.path}": one.description for one in FRONTENDS.values()}
+            found |= (
+                {place: f"the API, over {scheme.upper()}"} if production else {f"{scheme}://{place}": URLS["edge"][1]}
+            )
+    if room and not production and "edge" in places and "grafana" not in places:
+        found[f"http://{places['edge']}{DASHBOARDS}"] = URLS["grafana"][1]
+    found |= {f"http://{places[name]}": what for name, (_, what) in URLS.items() if name in places and name != "edge"}
     width = max(map(len, found), default=0)
     for url, what in found.items():
         yield f"  {url:<{width}}    {what}"

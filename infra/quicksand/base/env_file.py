@@ -61,6 +61,27 @@ def statements(file: Path) -> Iterator[re.Match[str]]:
         position = statement.end()
 
 
+def write(file: Path, values: Mapping[str, str]) -> None:
+    """Set variables where they stand, because later lines may refer to them. Missing ones go first.
+
+    Raises `StackError` as `statements` does, and if the file cannot be written.
+    """
+    lines = {name: f"{name}={_quoted(value)}" for name, value in values.items()}
+    found = [each for each in statements(file) if each["name"] in lines]
+    content = _content(file)
+    for each in reversed(found):
+        content = content[: each.start()] + lines[each["name"]] + content[each.start() + len(each[0].rstrip()) :]
+    missing = "".join(f"{line}\n" for name, line in lines.items() if all(each["name"] != name for each in found))
+    try:
+        file.write_bytes((missing + content).encode())
+    except OSError as error:
+        raise StackError(f"{file} cannot be written ({error.strerror})") from None
+
+
+def _quoted(value: str) -> str:
+    return value if re.fullmatch(r"[\w./:-]*", value) else '"' + re.sub(r'["$\\]', r"\\\g<0>", value) + '"'
+
+
 def path(value: str) -> Path:
     """A path as Compose resolves it: a leading `~` is the user's home, also in `~other`. Raises `StackError`."""
     return home.expanded("~") / value[1:].lstrip("/\\") if value.startswith("~") else Path(value)

@@ -53,10 +53,15 @@ FIELDS = {
         'a list of different names such as ["api_key"]',
         lambda value: all_match(WORD, value) and len(set(value)) == len(value),
     ),
+    "warning": Rule("a sentence in quotes", lambda value: isinstance(value, str)),
+    "used_with": Rule(
+        'variables with values in quotes, such as {QS_CARRIER = "simulator"}',
+        lambda value: _is_environment({"native": value}),
+    ),
     "environment": Rule("variables with values in quotes, below the line [environment.native]", _is_environment),
 }
 DEFAULTS: dict[str, Any] = {"built": True, "ready": "/readyz", "metrics": False, "serves": HTTP}
-DEFAULTS |= {"secrets": [], "environment": {"native": {}}}
+DEFAULTS |= {"secrets": [], "environment": {"native": {}}, "warning": "", "used_with": {}}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -88,6 +93,8 @@ class Simulator:
     ports: Mapping[str, Port]  # by protocol
     secrets: list[str]  # shared with the services that depend on it: quicksand.base.shared_secrets
     environment: Mapping[str, Mapping[str, str]]  # by runtime, which is only `native`
+    warning: str  # what it means if production uses it
+    used_with: Mapping[str, str]  # a service with another value for one of these variables does not use it
 
     @property
     def http(self) -> Port:

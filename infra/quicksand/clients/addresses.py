@@ -15,6 +15,7 @@ from quicksand import runtimes
 from quicksand.base import addresses, own_servers, passwords, text
 from quicksand.base.errors import StackError
 from quicksand.base.simulators import SIMULATORS
+from quicksand.stack import simulated
 
 if TYPE_CHECKING:
     from quicksand.clients.servers import Servers
@@ -49,6 +50,11 @@ class Addresses:
     monitor_password: str
     pushgateway: str = ""
     own: "Servers | None" = None
+    replaced: frozenset[str] = frozenset()  # simulators that the services no longer use
+
+    @property
+    def simulators_in_use(self) -> set[str]:
+        return {name for name, url in self.simulators.items() if url} - self.replaced
 
     @property
     def advice(self) -> str:
@@ -66,14 +72,18 @@ class Addresses:
         if own_servers.in_use(given):
             return cls._on_own_servers(given)
         values, simulators = _named(given) | _secrets(given), _named(given, SIMULATED)
+        replaced = simulated.declared_replaced(given)
         if not ({*VARIABLES, *SECRETS} <= {*values, "pushgateway"} and {*SIMULATED} <= {*simulators}):
             running = runtimes.running(stack or given.get("STACK"))
             known = _named(running.addresses)
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
-            simulators = dict.fromkeys(SIMULATED, "") | _named(running.addresses, SIMULATED) | simulators
+            its = _named(running.addresses, SIMULATED)
+            simulators = dict.fromkeys(SIMULATED, "") | its | simulators
+            # Another URL in the environment is that of the replacement.
+            replaced |= {name for name in simulated.replaced(running.environments) if simulators[name] == its.get(name)}
             if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
                 raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
-        return cls(**values, simulators=simulators, own=None)
+        return cls(**values, simulators=simulators, own=None, replaced=replaced)
 
     @classmethod
     def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
@@ -87,14 +97,16 @@ class Addresses:
         own = Servers.load(given, **secrets, prometheus=told.get("PROMETHEUS_URL", ""))
         servers = {"amqp": f"{own.broker.host}:{own.broker.port}", "postgres_primary": "", "postgres_replica": ""}
         simulators = dict.fromkeys(SIMULATED, "") | _named(told, SIMULATED)
-        return cls(**dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets, simulators=simulators, own=own)
+        values = dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets
+        return cls(**values, simulators=simulators, own=own, replaced=simulated.declared_replaced(told))
 
 
 def _published(stack: str | None) -> dict[str, str]:
     """What a stack on this machine has published, if one runs. A broker of its own is not the user's."""
     with suppress(StackError):
         running = runtimes.running(stack)
-        return addresses.variables(running.places) | {"MANAGEMENT_URL": "", "SECRETS": str(running.secrets)}
+        replaced = {simulated.variable(name): "true" for name in simulated.replaced(running.environments)}
+        return addresses.variables(running.places) | replaced | {"MANAGEMENT_URL": "", "SECRETS": str(running.secrets)}
     return {}
 
 

@@ -108,6 +108,8 @@ def _parser() -> Parser:
     rotate.add_argument("--manager", action="append", default=[], help=machine)
     secrets = command("secrets", "generate a directory of passwords and keys for production")
     secrets.add_argument("directory", type=Path)
+    lasting = "also write ENVIRONMENT=production and SECRETS into .env, for every shell"
+    secrets.add_argument("--production", action="store_true", help=lasting)
     return root
 
 
@@ -218,13 +220,18 @@ def _rotate(arguments: argparse.Namespace) -> None:
 
 
 def _secrets(arguments: argparse.Namespace) -> None:
-    from quicksand.runtimes.docker.production import make_secrets  # noqa: PLC0415  `status` starts without it
+    from quicksand.runtimes.docker import production  # noqa: PLC0415  `status` starts without it
 
     directory = home.expanded(arguments.directory)
-    print(f"{make_secrets(directory)} secrets made in {directory}, readable only by you; existing files are kept")
+    if arguments.production:
+        production.refuse_switch(arguments.stack or remembered.name_or_default(), directory)
+    made = production.make_secrets(directory)
+    print(f"{made} secrets made in {directory}, readable only by you; existing files are kept")
     for shared in SHARED_SECRETS:
         setting = f"{shared.variable}={shlex.quote(str(directory.resolve() / shared.place))}"
         print(f"{shared.place} is optional, and production uses it only with {setting}")
+    if arguments.production:
+        print(f"{production.select(directory)} now sets ENVIRONMENT=production and SECRETS")
 
 
 COMMANDS: dict[str, Callable[[argparse.Namespace], None]] = {

@@ -8,12 +8,12 @@ from functools import partial
 
 from quicksand.base import addresses, login
 from quicksand.base.ports import parse_base, split_instance
-from quicksand.base.services import SERVICES
+from quicksand.base.services import ROOM, SERVICES
 from quicksand.contracts import deployed
 from quicksand.ops import faults
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
-from quicksand.stack import Settings, Stack, StackError, partitions, remembered
+from quicksand.stack import Settings, Stack, StackError, partitions, remembered, simulated
 
 _say = partial(print, flush=True)
 
@@ -35,6 +35,7 @@ def up(
         _refuse_foreign()
     name = name or remembered.name_or_default()
     login.check_origins()
+    login.check_hsts()
     faults.forget(name)
     runtime, why = for_up(name)
     report(f"{runtime}: {why}")
@@ -55,7 +56,8 @@ def up(
         remembered.started(name, runtime, base_port)
     with suppress(StackError):  # external databases cannot be queried from here
         partitions.level(stack)
-    _say("\n".join(addresses.lines(stack.places)))
+    found = addresses.lines(stack.places, production=stack.in_production, https=stack.https, room=ROOM in stack.names())
+    _say("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
 
 
 def unless_running(name: str | None, report: Callable[[str], None] = _say) -> None:

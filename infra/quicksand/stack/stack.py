@@ -221,6 +221,16 @@ class Stack(Protocol):
         return {}
 
     @property
+    def environments(self) -> Settings:
+        """By service, at least those of its variables that differ from its service.toml, as far as they are known."""
+        return self.settings
+
+    @property
+    def https(self) -> str:
+        """Where the edge serves HTTPS, as `host:port`. Empty if it does not, or if that is unknown."""
+        return ""
+
+    @property
     def published(self) -> Mapping[str, int]:
         """The ports on this machine of all that runs, by their names in quicksand.base.ports."""
 

@@ -64,7 +64,7 @@ async def _results(snapshot: Snapshot) -> AsyncGenerator[Result]:
                 found, losses = lost.set_aside(everything)
                 for each in OF_EACH_SLICE:
                     yield qualified(each(found)) if whole.at_stripe else each(found)
-                yield mails.check_mails(found) if simulators["mailsink"] else unmailed
+                yield mails.check_mails(found) if "mailsink" in snapshot.addresses.simulators_in_use else unmailed
                 yield Result(1, "told", losses, loud=bool(losses))
                 paid.update(stock.paid_for(found))
                 failed.add(found)

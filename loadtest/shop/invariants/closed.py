@@ -12,6 +12,8 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
     unseen = [*report.unseen]
     if not addresses.simulators["mailsink"]:
         unseen.append("the emails were not checked, because MAILSINK_URL is not set")
+    elif "mailsink" in addresses.replaced:
+        unseen.append("the emails were not checked, because they go to a real mail server")
     if not addresses.edge:
         unseen.append("whether the shop accepts orders was not checked, because EDGE_URL is not set")
     closed = await reason(addresses.edge) if addresses.edge else ""

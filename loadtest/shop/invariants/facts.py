@@ -181,7 +181,7 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
             witnesses = Witnesses(client, spool, advance)
             await witnesses.read_providers(simulators["provider"], stripe := await account_of(payment, client))
             listed = bool(simulators["provider"]) and await charges.read(client, simulators["provider"], spool, advance)
-            if simulators["mailsink"]:
+            if "mailsink" in snapshot.addresses.simulators_in_use:
                 await witnesses.read_mail_server(simulators["mailsink"])
             async for page in _pages(primary["notification"], MAILED):
                 spool.own((message_id(id_), order_id) for id_, order_id in page)

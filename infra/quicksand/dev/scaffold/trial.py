@@ -15,7 +15,7 @@ from quicksand.base.checkout import CHASSIS, CHECKOUT, PACKAGE, RUNS
 from quicksand.base.errors import StackError
 from quicksand.contracts import committed, rules
 
-LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".reports", ".site")
+LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".compose", ".reports", ".site")
 
 Changes = Mapping[Path, bytes | None]  # the new content by the path in the checkout; `None` where the file goes
 

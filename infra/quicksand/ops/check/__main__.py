@@ -10,12 +10,13 @@ import subprocess
 import sys
 from collections.abc import Callable
 
-from quicksand.base import own_servers
+from quicksand.base import login, own_servers
 from quicksand.base.checkout import PYTHON
 from quicksand.base.parser import CANNOT, Parser
 from quicksand.base.services import SERVICES
+from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import select
-from quicksand.stack import StackError, remembered
+from quicksand.stack import StackError, remembered, simulated
 
 RUN = ("run", "--rm", "--no-deps", "-T")  # a container of its own: the service's may be unable to start
 DEFINITIONS = "-m quicksand.topology definitions"
@@ -40,10 +41,28 @@ def main() -> int:
         statuses = [*map(_checker(name), services)] if services else []
         if arguments.observer or (own_servers.in_use() and not arguments.services):
             statuses.append(_observer(name))
+        for warning in _simulated(name) if services else ():
+            print(f"# WARNING {warning}")
     except StackError as error:
         print(error, file=sys.stderr)
         return CANNOT
     return CANNOT if CANNOT in statuses else int(any(statuses))
+
+
+def _simulated(name: str) -> list[str]:
+    """Under Compose the files count, as for the other checks: the stack need not run."""
+    runtime, _ = select.for_up(name)
+    if runtime == "kubernetes":
+        return simulated.warnings_of(select.implementation(runtime)(name))
+    if runtime != "compose" or not login.is_production():
+        return []
+    from quicksand.runtimes.compose import ComposeStack  # noqa: PLC0415  only where it is used
+    from quicksand.runtimes.docker import preflight  # noqa: PLC0415  likewise
+
+    stack = ComposeStack(name)
+    services = preflight.configuration(stack.environment(), stack.image_set)["services"]
+    environments = {service: declared.get("environment", {}) for service, declared in services.items()}
+    return simulated.warnings(SIMULATORS.keys() - simulated.replaced(environments))
 
 
 def _checker(name: str) -> Callable[[str], int]:
@@ -84,7 +103,7 @@ def _in_pods(name: str) -> Callable[[str], int]:
 
 def _observer(name: str) -> int:
     """Where `verify` will run: in the container `tools` if Compose is set up for these servers, else here."""
-    if COMPOSE_FILE in os.environ.get("COMPOSE_FILE", ""):
+    if COMPOSE_FILE in login.given("COMPOSE_FILE").get("COMPOSE_FILE", ""):
         run, definitions = _compose(name)
         return run("--entrypoint", "python", "tools", *OBSERVER, definitions)
     command = [str(PYTHON), *OBSERVER, PLAIN_DEFINITIONS]

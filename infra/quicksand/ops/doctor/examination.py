@@ -10,6 +10,7 @@ from typing import Self
 from uuid import UUID
 
 from quicksand import runtimes
+from quicksand.base import login
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
@@ -29,10 +30,10 @@ from quicksand.ops.doctor import (
     signals,
     snapshots,
 )
-from quicksand.ops.doctor.findings import Finding, Severity, broken, warning
+from quicksand.ops.doctor.findings import Finding, Severity, broken, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.symptoms import Symptom
-from quicksand.stack import Stack
+from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
 ANSWER_SECONDS = 5.0
@@ -119,6 +120,7 @@ async def examine(patient: Patient) -> Report:
     explained = {(sign.where, sign.runbook) for sign in signs}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
     unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
+    unseen += [hint("configuration", sentence) for sentence in await asyncio.to_thread(_simulated, patient)]
     # They come before other warnings, so that the end of the screen does not hide them.
     seen: list[Symptom | Finding] = [
         *unseen,
@@ -148,6 +150,13 @@ def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, 
         if with_backups and (prometheus.at(backups.MEASURED, now) or not prometheus.at(backups.EXPECTED, now)):
             found["backups"] = backups.examine(prometheus)
     return found
+
+
+def _simulated(patient: Patient) -> list[str]:
+    with suppress(StackError):  # the components' findings say that the runtime does not respond
+        if patient.stack.in_production if patient.stack else login.is_production():
+            return simulated.warnings(patient.addresses.simulators_in_use)
+    return []
 
 
 def _unseen(patient: Patient) -> Iterator[str]:

@@ -13,10 +13,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
-from pathlib import Path
 
-from quicksand.base.checkout import INFRA
-from quicksand.base.frontends import FRONTENDS
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
@@ -28,6 +25,11 @@ SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAITING = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
 MAY_LOG_IN = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
 EDGE_FILES = [word for name in ("haproxy", "front", "compose") for word in ("-f", f"/etc/edge/{name}.cfg")]
+# With a wrong file these would not start again, and no alert could report that.
+CHECKS = {
+    "alertmanager": ("amtool", "check-config", "/etc/alertmanager/alertmanager.yml"),
+    "prometheus": ("promtool", "check", "config", "--lint=none", "/etc/prometheus/prometheus.yml"),
+}
 WORKERS = ("cat", "/proc/1/task/1/children")
 
 
@@ -62,15 +64,21 @@ class Change:
         self._add_roles()
         self._replace_services()
 
-    def reread(self, since: Mapping[str, Container]) -> None:
-        """Let the edge and Prometheus read their files, where these have changed since those containers started."""
-        now = self.stack.containers
-        stayed = {name: one.started for name, one in since.items() if one.ready and now.get(name, one).id == one.id}
-        of_edge = [INFRA / "edge", *(one.directory for one in FRONTENDS.values())]
-        if "edge" in stayed and max(map(_changed, of_edge)) > stayed["edge"]:
-            reload_edge(now["edge"])
-        if "prometheus" in stayed and _changed(INFRA / "prometheus") > stayed["prometheus"]:
-            self.stack.restart("prometheus")  # a signal would not do: the file that is mounted may have been replaced
+    def reread(self, outdated: Sequence[Container]) -> None:
+        """Restart these containers, whose files have changed. A signal would not do: a file may have been replaced."""
+        for service in sorted({one.service for one in outdated} & CHECKS.keys()):
+            check = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", CHECKS[service][0], service)
+            if docker.show("compose", *self.options, *check, *CHECKS[service][1:], environment=self.environment):
+                raise StackError(f"{service} keeps its configuration: correct the error above, then: quicksand up")
+        primary = self.stack.nodes[0] if any(one.name in self.stack.postgres for one in outdated) else None
+        for one in sorted(outdated, key=lambda one: one.name == primary):
+            self.report(f"{one.name} reads its configuration files again")
+            if one.name == primary:
+                self.stack.failover()
+            self.stack.restart(one.name)
+        if any(one.service in SERVERS for one in outdated):
+            for instance in (name for service in SERVICES for name in self.stack.instances(service)):
+                self.stack.wait_ready(instance)
 
     @contextmanager
     def stand_in(self, one: Container) -> Iterator[None]:
@@ -191,8 +199,3 @@ def _start(new: Container) -> None:
             f"a new instance of {new.service} does not start, and the old one keeps running; correct the error, then:"
             f" quicksand up\n{said}"
         )
-
-
-def _changed(directory: Path) -> float:
-    """When a file in it was written last, as UNIX time."""
-    return max(file.stat().st_mtime for file in directory.rglob("*") if file.exists())  # a link may dangle

@@ -1,6 +1,7 @@
 """A Compose project as a stack."""
 
 import os
+import re
 import time
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import AbstractContextManager, suppress
@@ -9,11 +10,13 @@ from pathlib import Path
 from typing import IO
 
 from quicksand.base import backup_settings
-from quicksand.base.checkout import CHECKOUT
-from quicksand.base.services import SERVICES
+from quicksand.base.ports import HOST
+from quicksand.base.services import ROOM, SERVICES
 from quicksand.runtimes import docker
+from quicksand.runtimes.compose import pitfalls
 from quicksand.runtimes.compose.changing import WAITING, Change, NotUpError, reload_edge
 from quicksand.runtimes.compose.extra import Extra
+from quicksand.runtimes.compose.mounted import Mounted
 from quicksand.runtimes.compose.reconfigure import configured
 from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight
 from quicksand.runtimes.docker.containers import LOCALHOST, Container
@@ -23,6 +26,7 @@ from quicksand.stack.alarms import alarm
 from quicksand.stack.settings import refuse_production
 
 STOP_SECONDS = 60
+AGENT = "hands"
 ROUTED = "EDGE_SERVICES"
 LOCALHOST_SCALE = "LOCALHOST_SCALE"
 LOCALHOST_SECONDS = 40
@@ -49,7 +53,11 @@ class ComposeStack(container_stack.ContainerStack):
         variables = self.environment()
         preflight.refuse(self.name, variables, chosen)
         self._unpause()
-        change, before = Change(self, chosen.options, variables, self._report), self.containers
+        project = preflight.configuration(variables, chosen)
+        production = preflight.environment() == preflight.PRODUCTION
+        change, mounted = Change(self, chosen.options, variables, self._report), Mounted(project)
+        if production:
+            self._remove_fault_injection()
         scale = [word for service in SERVICES if replicas for word in ("--scale", f"{service}={replicas}")]
         try:
             if self.has_data:
@@ -60,11 +68,21 @@ class ComposeStack(container_stack.ContainerStack):
         except NotUpError:
             culprit = self._alarm() or f"'{self.name}' did not come up: {containers.culprit(self.name)}"
             raise StackError(culprit) from None
-        containers.mark_production(self.name, marked=preflight.environment() == preflight.PRODUCTION)
-        change.reread(before)
+        containers.mark_production(self.name, marked=production)
+        change.reread(mounted.outdated(self.containers))
         self.add_localhost()
+        mounted.record(self.containers)
+        for warning in pitfalls.warnings(project, variables):
+            self._report(f"warning: {warning}")
         self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
         return True
+
+    def _remove_fault_injection(self) -> None:
+        """Compose leaves a container running when its profile is no longer active."""
+        found = self.containers
+        for name in (ROOM, AGENT):  # the control room needs the agent to undo its fault
+            if name in found:
+                found[name].remove()
 
     def add_localhost(self) -> None:
         """Let the ports answer on ::1, too, unless LOCALHOST_SCALE is set. An engine that refuses gets a warning."""
@@ -177,6 +195,15 @@ class ComposeStack(container_stack.ContainerStack):
         }
 
     @property
+    def https(self) -> str:
+        edge = self.containers.get("edge")
+        if edge and (bind := edge.environment.get("EDGE_TLS_BIND")):
+            with suppress(StackError):  # the port is not published
+                published = docker.run("port", edge.id, bind.rpartition(":")[2]).split()[0]
+                return re.sub(r"^(0\.0\.0\.0|\[?::\]?):", f"{HOST}:", published)
+        return ""
+
+    @property
     def image_set(self) -> Images:
         """The images that it runs on, else those that can be had. Raises `StackError` where none can."""
         return images.in_use(one.image for one in self.containers.values() if one.runs) or images.choose()
@@ -193,7 +220,7 @@ class ComposeStack(container_stack.ContainerStack):
             found.setdefault(LOCALHOST_SCALE, "1")  # so that it stays
         if (edge := now.get("edge")) and edge.runs and ROUTED in edge.environment:
             found[ROUTED] = edge.environment[ROUTED]  # so that it stays: `up` lets it read the new routes itself
-        if not _is_ours(os.environ.get("COMPOSE_FILE", "")):
+        if not pitfalls.lists(found, "docker-compose.yml"):  # many a shell exports another project's
             found.pop("COMPOSE_FILE", None)
         return found
 
@@ -264,9 +291,3 @@ class ComposeStack(container_stack.ContainerStack):
         for one in self.containers.values():
             if one.state == "paused":
                 one.tell("unpause")
-
-
-def _is_ours(compose_files: str) -> bool:
-    """Whether this project's file is among them. Many a shell exports another project's."""
-    separator = os.environ.get("COMPOSE_PATH_SEPARATOR") or os.pathsep
-    return CHECKOUT / "docker-compose.yml" in {(CHECKOUT / file).resolve() for file in compose_files.split(separator)}

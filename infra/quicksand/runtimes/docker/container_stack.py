@@ -77,6 +77,10 @@ class ContainerStack(stack.Stack):
     def instances(self, service: str) -> list[str]:
         return [name for name, one in self.containers.items() if one.service == service]
 
+    @property
+    def environments(self) -> stack.Settings:
+        return {one.service: one.environment for one in self.containers.values()}
+
     def cpu_seconds(self) -> dict[str, float]:
         running = {name: one for name, one in self.containers.items() if one.state == "running"}
         with ThreadPoolExecutor(max(1, len(running))) as pool:

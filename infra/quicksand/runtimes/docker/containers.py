@@ -59,6 +59,7 @@ class Container:
             pid=state.get("Pid", 0),
             started=datetime.fromisoformat(state["StartedAt"]).timestamp() if state.get("Pid") else 0.0,
             waiting=waiting_in("".join(_last_check(state)) if state["Status"] == "running" else ""),
+            environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
             **own,
         )
 
@@ -250,7 +251,6 @@ def _container(row: Row) -> Container:
         number=int(labels[f"{LABEL}.container-number"]),
         restarts=row.get("RestartCount", 0),
         version=(row.get("Image", ""), labels.get(f"{LABEL}.config-hash", "")),
-        environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
     )
 
 

@@ -73,8 +73,8 @@ def refuse_forgotten_production(project: str) -> None:
     """A new shell has development's passwords, which the databases of a stack in production reject."""
     if "ENVIRONMENT" not in os.environ and environment() != PRODUCTION and containers.in_production(project):
         raise StackError(
-            f"'{project}' is in production, and this shell is not: export ENVIRONMENT=production and its SECRETS,"
-            " or write both into .env"
+            f"'{project}' is in production, and this shell is not: write ENVIRONMENT=production and its SECRETS into"
+            " .env, as quicksand secrets DIRECTORY --production does"
         )
 
 
@@ -87,13 +87,18 @@ def _written(name: str) -> str:
     return env_file.read(images.OFFICIAL).get(name, "")
 
 
+def configuration(variables: Mapping[str, str], chosen: Images) -> containers.Row:
+    """The project as `docker compose config` resolves it, with all profiles."""
+    words = ["compose", *chosen.options, "--profile", "*", "config", "--format", "json"]
+    document: containers.Row = json.loads(docker.run(*words, environment=variables))
+    return document
+
+
 def bind_sources(variables: Mapping[str, str], chosen: Images) -> list[Path]:
     """The host's files and directories that containers see."""
-    words = ["compose", *chosen.options, "--profile", "*", "config", "--format", "json"]
-    document = json.loads(docker.run(*words, environment=variables))
     found = {
         volume["source"]
-        for service in document["services"].values()
+        for service in configuration(variables, chosen)["services"].values()
         for volume in service.get("volumes", [])
         if volume["type"] == "bind"
     }

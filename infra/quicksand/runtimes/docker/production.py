@@ -9,10 +9,11 @@ import secrets
 from collections.abc import Callable
 from pathlib import Path
 
-from quicksand.base import certificates, keys
+from quicksand.base import certificates, env_file, keys
 from quicksand.base.checkout import INFRA
 from quicksand.base.shared_secrets import SHARED_SECRETS
-from quicksand.runtimes.docker.preflight import COOKIE, ETCD, PASSWORDS, SIGNING_KEY, TOKEN_KEYS
+from quicksand.runtimes.docker import containers, images
+from quicksand.runtimes.docker.preflight import COOKIE, ETCD, NODES, PASSWORDS, PRODUCTION, SIGNING_KEY, TOKEN_KEYS
 from quicksand.stack import StackError
 
 ETCD_HOSTS = ("etcd-1", "etcd-2", "etcd-3", "localhost")
@@ -37,6 +38,26 @@ def make_secrets(directory: Path) -> int:
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror}): choose another directory") from None
     return len(missing)
+
+
+def select(directory: Path) -> Path:
+    """Make production with these secrets the default of every shell. Returns the .env file, or raises `StackError`."""
+    env_file.write(images.OFFICIAL, {"ENVIRONMENT": PRODUCTION, "SECRETS": directory.resolve().as_posix()})
+    return images.OFFICIAL
+
+
+def refuse_switch(project: str, directory: Path) -> None:
+    """Raises `StackError` for the committed secrets, and if new passwords would lock a stack out of its databases."""
+    refuse_committed(directory)
+    try:
+        has_data = bool(NODES & containers.volumes(project))
+    except StackError:  # no engine: the secrets are for another host
+        return
+    if has_data and not (directory / "postgres").exists():
+        raise StackError(
+            f"the databases of '{project}' have other passwords: delete them with quicksand down --volumes, or see"
+            " docs/how-to/secrets.md#switching-to-another-secrets-directory"
+        )
 
 
 def refuse_committed(directory: Path) -> None:

@@ -121,6 +121,13 @@ class KubernetesStack(stack.Stack):
         return bool(self.cluster.get("deployments,persistentvolumeclaims", f"--selector={INSTANCE}={self.name}"))
 
     @property
+    def environments(self) -> Settings:
+        return {
+            pod.workload: {each["name"]: each.get("value", "") for each in pod.container.get("env", ())}
+            for pod in self.release().pods  # the newest one of each workload is last
+        }
+
+    @property
     def in_production(self) -> bool:
         return bool(self._values["environment"] == "production")
 

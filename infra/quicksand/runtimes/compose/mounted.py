@@ -1,0 +1,82 @@
+"""The configuration files that containers have mounted. `docker compose up` ignores a change of their content."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from hashlib import file_digest, sha256
+from pathlib import Path
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.runtimes.docker.containers import Container, Row
+
+RECORDS = CHECKOUT / ".compose"
+# The health checks' scripts, and directories that the services read again by themselves.
+NO_RESTART = {"/health", "/probe", "/token-keys", "/certificates"}
+BACKUP_CONF = "backup-conf"  # the other secrets change by rotation, without a restart
+
+
+def sources(project: Row) -> dict[str, list[Path]]:
+    """The host's files and directories that configure each service of a `docker compose config` document."""
+    found = {}
+    for name, service in project["services"].items():
+        binds = [each for each in service.get("volumes", ()) if each["type"] == "bind" and each.get("read_only")]
+        paths = [each["source"] for each in binds if each["target"] not in NO_RESTART]
+        paths += [project["configs"][each["source"]].get("file") for each in service.get("configs", ())]
+        if any(each["source"] == BACKUP_CONF for each in service.get("secrets", ())):
+            paths.append(project["secrets"][BACKUP_CONF].get("file"))
+        found[name] = sorted(Path(path) for path in paths if path)
+    return found
+
+
+class Mounted:
+    """A project's files, as they are when an `up` begins."""
+
+    def __init__(self, project: Row) -> None:
+        self._sources = sources(project)
+        self._digests = {service: _digest(paths) for service, paths in self._sources.items()}
+        self._record = RECORDS / f"{project['name']}.json"
+
+    def outdated(self, containers: Mapping[str, Container]) -> list[Container]:
+        """Those that were started before one of their files was written.
+
+        A checkout or an upgrade rewrites files with the same content, which must not restart the broker. So a recorded
+        digest exempts a container. The edge is never exempt: it may have reloaded since, and a reload costs nothing.
+        """
+        recorded = []
+        with suppress(OSError, ValueError):
+            recorded = json.loads(self._record.read_text())
+        return [
+            one
+            for one in containers.values()
+            if one.state == "running" and last_change(self._sources.get(one.service, ())) > one.started
+            if one.service == "edge" or self._entry(one) not in recorded
+        ]
+
+    def record(self, containers: Mapping[str, Container]) -> None:
+        """Remember that these run with the files."""
+        with suppress(OSError):  # a read-only checkout: the files' times decide alone
+            RECORDS.mkdir(mode=0o700, exist_ok=True)
+            (RECORDS / ".gitignore").write_text("*\n")
+            self._record.write_text(json.dumps([*map(self._entry, containers.values())]))
+
+    def _entry(self, one: Container) -> str:
+        return f"{one.id} {one.started} {self._digests.get(one.service)}"
+
+
+def last_change(paths: Iterable[Path]) -> float:
+    """As UNIX time. `mv` and `cp -p` keep a file's mtime, and a deletion shows only in its directory."""
+    return max((max(status.st_mtime, status.st_ctime) for status in map(Path.stat, _entries(paths))), default=0.0)
+
+
+def _digest(paths: Iterable[Path]) -> str:
+    digest = sha256()
+    for file in filter(Path.is_file, _entries(paths)):
+        with file.open("rb") as content:
+            digest.update(bytes(file) + file_digest(content, sha256).digest())
+    return digest.hexdigest()
+
+
+def _entries(paths: Iterable[Path]) -> Iterator[Path]:
+    """Files and directories, without sockets and dangling links."""
+    for path in paths:
+        yield from (each for each in (path, *sorted(path.rglob("*"))) if each.is_file() or each.is_dir())
