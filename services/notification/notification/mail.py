@@ -78,10 +78,10 @@ class Mailer:
     async def send(self, mail: Mail) -> str | Unanswered[str | None] | None:
         """Hand one mail over. Returns the server's reply if it permanently rejects the recipient or the message."""
         prompt = asyncio.get_running_loop().time() + PROMPT_SHARE * self._timeout_seconds
-        sender, recipient = f"MAIL FROM:<{mail.sender}>".encode("ascii"), f"RCPT TO:<{mail.recipient}>".encode("ascii")
+        recipient = f"RCPT TO:<{mail.recipient}>".encode("ascii")
         await self._take_slot()
         try:
-            client = await self._begin(sender)
+            client = await self._begin(mail.sender)
         except BaseException:
             self._slots.release()
             raise
@@ -104,14 +104,15 @@ class Mailer:
         except TimeoutError:
             raise RetryableError("all connections that QS_SMTP_MAX_CONNECTIONS allows are in use", alive=True) from None
 
-    async def _begin(self, sender: bytes) -> aiosmtplib.SMTP:
-        """A connection on which the server has accepted this command MAIL."""
+    async def _begin(self, sender: str) -> aiosmtplib.SMTP:
+        """A connection on which the server has accepted this envelope sender."""
+        command = f"MAIL FROM:<{sender}>".encode("ascii")
         try:
             reused = self._take_idle()
-            client = reused or await connect(self._server, self._timeout_seconds)
+            client = reused or await connect(self._server, self._timeout_seconds, sender)
         except UNREACHABLE as error:
             raise RetryableError(f"cannot reach the mail server: {error}") from error
-        code, text = await self._ask(client, sender, self._timeout_seconds)
+        code, text = await self._ask(client, command, self._timeout_seconds)
         if code == TAKEN:
             return client
         client.close()  # it may have reached the server's limit of mails for one session
@@ -219,10 +220,13 @@ def _error(cause: Cause, code: int, message: str) -> RetryableError:
     return DeferredError(reason, alive=cause is Cause.EMAIL)
 
 
-async def connect(server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:
-    """A connection that is ready for a mail. Raises one of `UNREACHABLE`."""
+async def connect(server: SmtpSettings, timeout_seconds: float, sender: str) -> aiosmtplib.SMTP:
+    """A connection that is ready for a mail from this address. Raises one of `UNREACHABLE`."""
     name = f"mail server {server.host}:{server.port}"
-    client = aiosmtplib.SMTP(hostname=server.host, port=server.port, timeout=timeout_seconds, start_tls=False)
+    domain = sender.rpartition("@")[2]  # for EHLO: relays reject a container's host name, which is no domain
+    client = aiosmtplib.SMTP(
+        hostname=server.host, port=server.port, local_hostname=domain, timeout=timeout_seconds, start_tls=False
+    )
     try:
         if server.implicit_tls:
             with server.explaining_tls(name):

@@ -80,6 +80,7 @@ def write(
         f"Subject: {shown}",
         f"Date: {formatdate(usegmt=True)}",
         f"Message-ID: <{id_}@{sender.author.address.rpartition('@')[2]}>",
+        "X-PM-KeepID: true",  # else Postmark replaces the Message-ID, by which a duplicate is recognized
         "MIME-Version: 1.0",
         _part("plain", body) if html is None else _alternatives(body, html),
     )

@@ -28,7 +28,7 @@ async def check(settings: Settings) -> list[Finding]:
 async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Finding:
     began = time.monotonic()
     try:
-        with closing(await connect(smtp, max(ANSWER_SECONDS, timeout_seconds))) as client:
+        with closing(await connect(smtp, max(ANSWER_SECONDS, timeout_seconds), sender)) as client:
             seconds = time.monotonic() - began
             rejection = await _try_sender(client, sender)
     except (TlsError, PermissionError) as error:

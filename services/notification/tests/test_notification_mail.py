@@ -17,6 +17,7 @@ from notification import needs
 from notification.effects import MailSender, SendMail
 from notification.events import MailRefused
 from notification.mail import Mailer
+from notification.message import write
 from notification.settings import SmtpSettings
 from notification.templates import Mail
 
@@ -30,6 +31,7 @@ class Scripted:
     def __init__(self, *replies: bytes) -> None:
         self._replies = list(replies)
         self.connections = 0
+        self.greetings: list[bytes] = []
         self.forgotten = 0  # those up to this one get no answer any more
         self.taken = 0  # mails
         self.answering = asyncio.Event()  # once it has a mail, it answers when this is set
@@ -52,6 +54,8 @@ class Scripted:
             if line.startswith(b"MAIL") and mails >= self.limit:
                 writer.write(self.over_limit + b"\r\n")
                 continue
+            if line.startswith(b"EHLO"):
+                self.greetings.append(line)
             if line.startswith(b"RCPT"):
                 self.asked.set()
                 await self.deciding.wait()
@@ -86,6 +90,16 @@ async def to() -> AsyncIterator[Open]:
             return await stack.enter_async_context(Mailer("127.0.0.1", port, timeout_seconds, **limits))
 
         yield opened
+
+
+async def test_the_greeting_names_the_senders_domain(to: Open) -> None:
+    server = Scripted()
+    await (await to(server)).send(replace(MAIL, sender="tickets@shop.example"))
+    assert server.greetings == [b"EHLO shop.example\r\n"]
+
+
+def test_postmark_is_asked_to_keep_the_message_id() -> None:
+    assert b"\r\nX-PM-KeepID: true\r\n" in write(uuid7(), MAIL.recipient, "hello", "hello")
 
 
 async def test_a_temporary_refusal_in_another_encoding_is_tried_later(to: Open) -> None:

@@ -47,7 +47,8 @@ def test_any_subject_and_text_arrive_as_they_are(subject: str, body: str) -> Non
 @given(subject=st.text(st.characters(exclude_categories=["Cs"])))
 @example(subject="hello\r\nBcc: everybody@customers.example")
 def test_no_subject_adds_a_header(subject: str) -> None:
-    names = ["From", "To", "Subject", "Date", "Message-ID", "MIME-Version", "Content-Type", "Content-Transfer-Encoding"]
+    names = ["From", "To", "Subject", "Date", "Message-ID", "X-PM-KeepID", "MIME-Version"]
+    names += ["Content-Type", "Content-Transfer-Encoding"]
     assert message_from_bytes(write(uuid4(), EMAIL, subject, "")).keys() == names
 
 
