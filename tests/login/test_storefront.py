@@ -1,9 +1,12 @@
 """The storefront logs in at the provider where an issuer is set."""
 
+from urllib.parse import parse_qs, urlsplit
+
 import pytest
 
 from front.chromium import chromium
 from front.storefront import Storefront, part
+from login.identity import API
 from outside.shop import fresh
 
 
@@ -44,6 +47,13 @@ async def test_a_customer_logs_in_at_the_checkout_buys_and_logs_out(browser, sku
     await browser.says("Please log in")
     await browser.click("#log-in")
     await browser.page.until("document.querySelector('[name=user]')")  # although the provider knows the user
+
+
+async def test_only_the_first_audience_is_requested(browser):
+    await browser.go("orders")
+    await browser.says("Please log in")
+    await log_in(browser, "#log-in", fresh("user"))
+    assert {each for url in browser.page.asked for each in parse_qs(urlsplit(url).query).get("audience", ())} == {API}
 
 
 async def test_a_repeated_response_leaves_the_customer_logged_in(browser):

@@ -153,6 +153,7 @@ async def test_the_leeway_is_a_setting(provider, start):
         ({}, {"scope": "read admin", "aud": ["account", "quicksand"]}),
         ({"scope_claim": "scp"}, {"scp": "read admin", "scope": "other"}),
         ({"scope_claim": "roles"}, {"roles": ["read", "admin", 7]}),
+        ({"scope_claim": "urn:roles"}, {"urn:roles": {"read": {"1": "a"}, "admin": {"1": "a"}, "revoked": {}}}),
         ({"scope_claim": "realm_access.roles"}, {"realm_access": {"roles": ["read", "admin"]}}),
         ({"scope_claim": "https://app.example/roles"}, {"https://app.example/roles": ["read", "admin"]}),
         (

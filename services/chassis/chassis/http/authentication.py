@@ -152,8 +152,7 @@ class Authenticator:
             raise _unauthorized(
                 f"{HEADER}: the subject has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             )
-        scope = _claim(claims, source.scope_claim)
-        scopes = frozenset(scope.split() if isinstance(scope, str) else _strings(scope))
+        scopes = _scopes(_claim(claims, source.scope_claim))
         return _Checked(Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway), source.keys, kid, key)
 
     def _other_algorithm(self) -> ProblemError:
@@ -168,6 +167,13 @@ def _claim(claims: Mapping[str, Any], name: str) -> object:
     for step in name.split("."):
         found = found.get(step) if isinstance(found, dict) else None
     return found
+
+
+def _scopes(claim: object) -> frozenset[str]:
+    """From a string with blanks, a list, or Zitadel's object from each role to the organizations that grant it."""
+    if isinstance(claim, dict):
+        return frozenset(role for role, grants in claim.items() if isinstance(grants, dict) and grants)
+    return frozenset(claim.split() if isinstance(claim, str) else _strings(claim))
 
 
 def _strings(claim: object) -> list[str]:
