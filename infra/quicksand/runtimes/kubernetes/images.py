@@ -22,6 +22,7 @@ LOCAL = "local"  # as a registry: the cluster runs on this machine's Docker engi
 BUILT = {name: name for name in (*SERVICES, ROOM, "tools")} | {"postgres": "postgres-1"}
 BUILT |= {one.name: one.container for one in SIMULATORS.values() if one.built}
 UNUSED = {"python", "postgres", "debian", "tempo"}  # of .env's images
+ARCHITECTURE = "kubernetes.io/arch"
 TRANSFER_SECONDS = 1800.0
 
 
@@ -33,15 +34,18 @@ def refuse_without_registry(cluster: Cluster, registry: str) -> None:
         )
 
 
-def provide(stack: str, cluster: Cluster, registry: str, report: Report) -> Row:
+def provide(stack: str, cluster: Cluster, registry: str, report: Report, values: Row | None = None) -> Row:
     """Build the images, and push or load them. Returns the chart's values that name them. Raises `StackError`.
 
-    A tag is the image's id, so only pods whose image has changed are replaced.
+    A tag is the image's id, so only pods whose image has changed are replaced. `values` are the user's own.
     """
     chosen = sets.choose()
     _build(stack, chosen, report)
     others = _third_party(chosen)
     pushes = not cluster.is_lab and registry != LOCAL
+    if pushes:
+        built = docker.run("image", "inspect", "--format", "{{.Architecture}}", f"{stack}-tools").strip()
+        check_architecture(cluster, built, values or {}, report)
     prefix = f"{registry}/{stack}-" if pushes else f"{stack}-"
     tags = {name: _id(f"{stack}-{name}") for name in BUILT}
     copies = {f"{prefix}{name}:{tag}": f"{stack}-{name}" for name, tag in tags.items()}
@@ -64,6 +68,28 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report) -> Row:
     if cluster.is_lab or pushes:  # else each build's images would stay in the engine for ever
         docker.both("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
     return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": "grafana" in others}}
+
+
+def check_architecture(cluster: Cluster, built: str, values: Row, report: Report) -> None:
+    """Raises `StackError` if no node can run images of this architecture, and warns if only some can."""
+    selector = (values.get("pod") or {}).get("nodeSelector") or {}
+    if ARCHITECTURE in selector:  # an autoscaler may have no such node yet
+        found = {selector[ARCHITECTURE]}
+    else:
+        try:
+            nodes = cluster.get("nodes")
+        except StackError:  # an account may be limited to its namespace
+            report(f"the nodes cannot be listed: make sure that they can run images for {built}")
+            return
+        labels = [node["metadata"].get("labels", {}) for node in nodes]
+        found = {each.get(ARCHITECTURE, built) for each in labels if selector.items() <= each.items()}
+    if found and built not in found:
+        raise StackError(
+            f"the images are built for {built}, and the nodes of '{cluster.context}' are {', '.join(sorted(found))}:"
+            f" set DOCKER_DEFAULT_PLATFORM=linux/{min(found)}, or build on such a host"
+        )
+    if found - {built}:
+        report(f"some nodes cannot run images for {built}: add {ARCHITECTURE}: {built} to pod.nodeSelector")
 
 
 def _build(stack: str, chosen: sets.Images, report: Report) -> None:

@@ -65,7 +65,7 @@ def install(
     unchecked = ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
     _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
 
-    values |= images.provide(name, cluster, wanted.registry, report)
+    values |= images.provide(name, cluster, wanted.registry, report, own)
     report(f"the cluster has the images after {time.monotonic() - started:.0f} s")
     _create_namespace(cluster)
     if makes_secret:
