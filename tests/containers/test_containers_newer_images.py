@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 from hashlib import sha256
 from pathlib import Path
@@ -61,6 +62,18 @@ def test_the_newest_fix_of_each_series_is_pinned_by_its_digest(skopeo: str, tmp_
     }
     assert "there is `8.6.1`, too" in said
     assert propose() == ""
+
+
+def test_the_generated_files_follow_the_new_pins(skopeo: str, tmp_path: Path) -> None:
+    shutil.copytree(CHECKOUT / ".ci", tmp_path / ".ci")
+    (tmp_path / "infra").mkdir()
+    (tmp_path / ".env").write_text("IMAGE_REDIS=redis:8.2.10\n")
+    (tmp_path / "Makefile").write_text("generate:\n\tcp .env generated\n")
+
+    said = subprocess.check_output([tmp_path / ".ci" / "newer-images"], env={"PATH": skopeo}, text=True)
+
+    assert env_file.read(tmp_path / "generated") == {"IMAGE_REDIS": pinned("redis:8.2.11")}
+    assert len(said.splitlines()) == 1  # it is the text of the pull request
 
 
 def test_an_image_is_the_same_wherever_it_is_pinned() -> None:
