@@ -3,7 +3,7 @@ const { parser } = require("@prometheus-io/lezer-promql");
 
 /** Where the parser stops to understand. In a variable's place Grafana puts a duration, or a text within quotes. */
 exports.unreadable = (expr) => {
-    const query = expr.replaceAll("$__rate_interval", "1m").replace(/\$(service|instance)/g, ".*");
+    const query = expr.replaceAll("$__rate_interval", "1m").replace(/\$(namespace|service|instance)/g, ".*");
     const found = [];
     parser.parse(query).iterate({
         enter({ type, from }) {

@@ -138,7 +138,7 @@ def overlap(one: dict[str, int], other: dict[str, int]) -> bool:
 
 def test_dashboards_share_variables_links_and_annotations() -> None:
     for document in DOCUMENTS.values():
-        used = set(re.findall(r"\$\{?(datasource|service|instance)", json.dumps(document["panels"])))
+        used = set(re.findall(r"\$\{?(datasource|namespace|service|instance)", json.dumps(document["panels"])))
         assert {variable["name"] for variable in document["templating"]["list"]} == used
         assert [link["tags"] for link in document["links"]] == [["quicksand"]]
         assert [annotation["name"] for annotation in document["annotations"]["list"]] == ["Faults"]

@@ -372,6 +372,10 @@ AvailabilityBurning:
   fires:  # a service goes away: the edge answers 503 in its place
     'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10x20 200+0x360"
     'haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}': "0+0x20 0+10x360"
+  fires although most responses are health checks:
+    'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+100000"
+    'haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}': "0+100000"
+    'haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}': "0+0x20 0+10x360"
   silent:  # what customers do wrong, those who leave, and what Prometheus is answered
     'haproxy_frontend_http_responses_total{proxy="edge",code="2xx"}': "0+10"
     'haproxy_frontend_http_responses_total{proxy="edge",code="4xx"}': "0+5"

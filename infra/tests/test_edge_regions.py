@@ -1,12 +1,15 @@
 """HAProxy does what any services declare, and mistakes in their declarations are named."""
 
+import re
 import shutil
 import socket
+import struct
 import subprocess
 from collections import Counter
 from contextlib import ExitStack, closing, contextmanager
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from socketserver import BaseRequestHandler, UDPServer
 from threading import Thread
 
 import pytest
@@ -154,6 +157,70 @@ def test_only_a_trusted_proxy_names_the_address_that_is_limited(tmp_path, proxie
         assert status("192.0.2.1", 20) == 429
         assert status("192.0.2.2, 192.0.2.1") == 429  # the client wrote the first address, and the proxy the last
         assert status("192.0.2.2") == status_of_another
+
+
+def test_the_client_is_found_behind_a_proxy_that_appends_two_addresses(tmp_path):
+    def status(forwarded_for, times=1):
+        return get(port, "/plain", times, **{"X-Forwarded-For": f"{forwarded_for},198.51.100.1"}).status
+
+    with running(tmp_path, rate_limit=3, EDGE_TRUSTED_PROXIES="127.0.0.1", EDGE_PROXY_HOPS="2") as (port, _):
+        assert status("192.0.2.1", 20) == 429
+        assert status("192.0.2.2,192.0.2.1") == 429
+        assert status("192.0.2.2") == 200
+        assert get(port, "/plain").status == 200
+
+
+def test_an_idle_connection_is_closed_after_the_configured_time(tmp_path):
+    with (
+        running(tmp_path, EDGE_KEEP_ALIVE_SECONDS="1") as (port, _),
+        closing(HTTPConnection("127.0.0.1", port, timeout=20)) as connection,
+    ):
+        connection.request("GET", "/plain")
+        connection.getresponse().read()
+        assert connection.sock.recv(1) == b""
+
+
+def test_a_health_check_passes_in_production_under_overload_and_is_counted_apart(tmp_path):
+    with running(tmp_path, rate_limit=3, ENVIRONMENT="production") as (port, _):
+        assert get(port, "/front/token").status == 404
+        assert get(port, "/plain", 20).status == 429
+        assert get(port, "/front/health", 5).status == 200
+        with closing(HTTPConnection("127.0.0.1", port + 1, timeout=30)) as connection:
+            connection.request("GET", "/metrics")
+            metrics = connection.getresponse().read().decode().splitlines()
+    assert 'haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"} 5' in metrics
+
+
+class DualStackDns(BaseRequestHandler):
+    """Every name has the addresses 127.0.0.1 and ::1."""
+
+    def handle(self):
+        query, server = self.request
+        question = query[12 : query.index(0, 12) + 5]
+        kind = int.from_bytes(question[-4:-2])
+        address = socket.inet_pton(socket.AF_INET6, "::1") if kind == 28 else socket.inet_aton("127.0.0.1")
+        header = query[:2] + struct.pack("!5H", 0x8180, 1, 1, 0, 0)
+        record = struct.pack("!3HIH", 0xC00C, kind, 1, 60, len(address)) + address
+        server.sendto(header + question + record, self.client_address)
+
+
+@pytest.mark.parametrize(("discovery", "resolvers"), [("compose.cfg", "docker"), ("kubernetes.cfg", "cluster")])
+def test_on_a_dual_stack_network_the_edge_connects_by_ipv4(tmp_path, discovery, resolvers):
+    port = free_base()
+    with ExitStack() as stack:
+        dns, upstream = UDPServer(("127.0.0.1", 0), DualStackDns), ThreadingHTTPServer(("127.0.0.1", 0), Upstream)
+        upstream.seen = Counter()
+        for server in map(stack.enter_context, (dns, upstream)):
+            Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+            stack.callback(server.shutdown)
+        room = f"room:{upstream.server_port} resolvers {resolvers} init-addr none"
+        command, environment = haproxy(tmp_path, [PLAIN], port, discovery, EDGE_DOMAIN="test", EDGE_ROOM=room)
+        file = tmp_path / "infra" / "edge" / discovery
+        text = re.sub(r"\b808[01]\b", str(upstream.server_port), file.read_text())
+        file.write_text(text.replace("parse-resolv-conf", f"nameserver ours 127.0.0.1:{dns.server_address[1]}"))
+        process = stack.enter_context(subprocess.Popen([*command, "-db"], env=environment, stdout=subprocess.DEVNULL))
+        stack.callback(process.kill)
+        assert until(lambda: probes.http_ok(port, "/plain") and probes.http_ok(port, "/room/page"), 30)
 
 
 def test_a_service_rule_exempts_a_path_from_the_body_limit(tmp_path, monkeypatch):

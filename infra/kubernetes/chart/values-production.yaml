@@ -31,7 +31,7 @@ edge:
   replicas: 3
   preStopSeconds: 30
   trustedProxies: []       # the network of the Ingress controller's pods
-ingress: {enabled: true, className: "", host: "", tlsSecret: ""}
+ingress: {enabled: true, className: "", host: "", tlsSecret: ""}  # or httpRoute: docs/how-to/kubernetes.md#load-balancers
 
 monitoring: {enabled: false}
 grafana: {enabled: false}

@@ -70,8 +70,10 @@ edge:
   balance: leastconn       # or roundrobin, source
   env: {}                  # QS_CORS_ORIGINS, and what the front ends need for a login
   # The networks of an Ingress controller or another proxy in front. For their requests, the limits per client apply to the
-  # last address in X-Forwarded-For. Without them, all clients behind a proxy share one limit.
+  # client's address in X-Forwarded-For. Without them, all clients behind a proxy share one limit.
   trustedProxies: []
+  proxyHops: 1             # how many addresses the proxies append to X-Forwarded-For; Google's load balancer appends 2
+  keepAliveSeconds: 60     # of an idle connection: more than the proxy's. A stopping pod may wait this long for it
   service:
     type: ClusterIP        # NodePort and LoadBalancer keep the client's address, and need controlRoom.enabled=false
     nodePort: null
@@ -86,6 +88,13 @@ ingress:
   className: ""
   host: ""
   tlsSecret: ""
+  annotations: {}
+
+# A route of the Gateway API, beside the Ingress or in its place. TLS ends at the Gateway.
+httpRoute:
+  enabled: false           # needs edge.trustedProxies
+  parentRefs: []           # such as [{name: public, namespace: gateways}]
+  hostnames: []
   annotations: {}
 
 postgres:

@@ -19,6 +19,7 @@ Row = dict[str, Any]
 
 NAME = "app.kubernetes.io/name"
 PRODUCTION = "values-production.yaml"
+ROUTE = "httpRoute.enabled=true,httpRoute.parentRefs[0].name=public,httpRoute.hostnames={shop.example}"
 # By values file: what its user has to fill in.
 FILLED = {
     "values.yaml": (),
@@ -84,6 +85,8 @@ def test_each_values_file_passes_helms_lint(file: str) -> None:
         ("rabbitmq.enabled=false", "rabbitmq.enabled is false: set rabbitmq.host"),
         ("redis.enabled=false", "redis.enabled is false: set redis.host"),
         ("ingress.enabled=true,edge.trustedProxies={10.1.0.0/16}", "ingress.enabled is true: set ingress.host"),
+        ("httpRoute.enabled=true,edge.trustedProxies={10.1.0.0/16}", "set httpRoute.parentRefs"),
+        (ROUTE, "share one rate limit: set edge.trustedProxies"),
         ("ingress.enabled=true,ingress.host=shop.example", "share one rate limit: set edge.trustedProxies"),
         ("monitoring.enabled=false", "grafana.enabled needs the bundled Prometheus"),
         ("edge.service.type=LoadBalancer", "a LoadBalancer would publish it: set controlRoom.enabled=false"),
@@ -343,3 +346,32 @@ def test_behind_the_ingress_the_edge_trusts_the_proxies(rendered: dict[str, Obje
     objects = rendered[PRODUCTION]
     assert objects["Ingress", "edge"]["spec"]["rules"][0]["host"] == "shop.example"
     assert environment(pods(objects)["edge"])["EDGE_TRUSTED_PROXIES"] == "10.1.0.0/16 10.2.0.0/16"
+
+
+def test_a_cloud_load_balancer_finds_the_health_check_and_keeps_its_connections() -> None:
+    values = "ingress.className=alb,edge.proxyHops=2,edge.keepAliveSeconds=620"
+    objects = render(*FILLED[PRODUCTION], values, file=PRODUCTION)
+    pod = pods(objects)["edge"]
+    assert pod["spec"]["containers"][0]["readinessProbe"]["httpGet"] == {"path": "/front/health", "port": "http"}
+    assert objects["Ingress", "edge"]["metadata"]["annotations"] == {
+        "alb.ingress.kubernetes.io/healthcheck-path": "/front/health",
+        "alb.ingress.kubernetes.io/target-type": "ip",
+    }
+    variables = environment(pod)
+    assert (variables["EDGE_PROXY_HOPS"], variables["EDGE_KEEP_ALIVE_SECONDS"]) == ("2", "620")
+    assert 620 < int(variables["EDGE_STOP_SECONDS"]) < pod["spec"]["terminationGracePeriodSeconds"] - 30
+
+
+def test_a_route_of_a_gateway_leads_to_the_edge() -> None:
+    objects = render(*FILLED[PRODUCTION], "ingress.enabled=false", ROUTE, file=PRODUCTION)
+    route = objects["HTTPRoute", "edge"]["spec"]
+    assert (route["parentRefs"], route["hostnames"]) == ([{"name": "public"}], ["shop.example"])
+    [backend] = route["rules"][0]["backendRefs"]
+    assert backend["port"] == objects["Service", backend["name"]]["spec"]["ports"][0]["port"]
+
+
+def test_a_service_and_the_tools_get_its_separate_postgres_server() -> None:
+    objects = render(*FILLED[PRODUCTION], "services.payment.env.QS_DATABASE_HOSTS=own.example:5432", file=PRODUCTION)
+    assert environment(pods(objects)["payment"])["QS_DATABASE_HOSTS"] == "own.example:5432"
+    files = objects["ConfigMap", "tools"]["data"]
+    assert [name for name, text in files.items() if "own.example" in text] == ["payment.env"]

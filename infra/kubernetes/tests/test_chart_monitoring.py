@@ -12,8 +12,8 @@ from outside import rules
 from outside.chart import Objects, render, run
 from outside.promql import names
 from quicksand.base.checkout import CHECKOUT, INFRA
+from quicksand.base.promql import restricted
 from quicksand.runtimes.kubernetes.chart_monitoring import TARGETS
-from quicksand.runtimes.kubernetes.promql import restricted
 
 GRAFANA = "https://grafana.example/team"
 OPERATOR = ("prometheusOperator.podMonitor=true", "prometheusOperator.prometheusRule=true")
@@ -104,6 +104,7 @@ def test_each_rule_of_the_operator_is_restricted_and_has_complete_links(objects:
         assert rule["labels"]["namespace"] == "ours"
         if "alert" in rule:
             assert rule["annotations"]["dashboard_url"].startswith(f"{GRAFANA}/d/")
+            assert rule["annotations"]["dashboard_url"].endswith("?var-namespace=ours")
             assert rule["annotations"]["runbook_url"] == f"https://git.example/runbooks/{rule['alert']}.md"
 
 
@@ -113,6 +114,7 @@ def test_each_rule_of_the_operator_is_restricted_and_has_complete_links(objects:
         "a{N} or b:c{N} offset 5m > bool 1e3",
         'sum by (a, b) (rate(orders{N,x="}",y=~"a|b"}[1m:5s])) / on (a) group_left (c) info{N}',
         'label_replace(by_hand{N}, "a", "$1", "b", "(.+)") unless time() > +Inf',
+        "a{N} offset $__interval / ${__range_s}",
         'count({N,__name__=~"a.*"}) without (a)',
     ],
 )

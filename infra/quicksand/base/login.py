@@ -17,7 +17,8 @@ FOR_BROWSERS = {
     "client_id": "QS_LOGIN_CLIENT_ID",
     "scope": "QS_LOGIN_SCOPE",
 }
-EDGE = (HSTS, CORS, *FOR_BROWSERS.values())  # the edge's
+BEHIND_PROXY = ("EDGE_TRUSTED_PROXIES", "EDGE_PROXY_HOPS", "EDGE_KEEP_ALIVE_SECONDS")
+EDGE = (HSTS, *BEHIND_PROXY, CORS, *FOR_BROWSERS.values())  # the edge's
 # Every service's. infra/compose/common.yml names the same.
 TOKENS = (
     ISSUER,

@@ -2,6 +2,7 @@
 
 import json
 import math
+import os
 import urllib.parse
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -77,7 +78,11 @@ class Prometheus:
 
 
 def substitute(expr: str) -> str:
-    """The expression without Grafana's variables: every service and instance, and the usual rate interval."""
+    """The expression without Grafana's variables: every service and instance, and the usual rate interval.
+
+    `$namespace` matches QUICKSAND_NAMESPACE and series without the label; every series if that is not set.
+    """
+    expr = expr.replace("$namespace", f"{os.environ.get('QUICKSAND_NAMESPACE') or '.*'}|")
     return expr.replace("$__rate_interval", f"{RATE_SECONDS}s").replace("$service", ".*").replace("$instance", ".*")
 
 

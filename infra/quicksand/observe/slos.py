@@ -26,6 +26,8 @@ PERIOD_DAYS = 7  # as long as Prometheus keeps its data
 REQUESTS = "http_server_request_duration_seconds"
 RESPONSES = "haproxy_frontend_http_responses_total"
 EDGE = 'proxy="edge"'
+# The edge counts a load balancer's health checks among its responses. They would dilute the errors.
+HEALTH_CHECKS = '(sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[WINDOW])) or vector(0))'
 Name = Annotated[str, StringConstraints(pattern=r"^[a-z][a-z0-9]*(-[a-z0-9]+)*$")]
 Identifier = Annotated[str, StringConstraints(pattern=r"^[a-zA-Z_][a-zA-Z0-9_]*$")]
 
@@ -118,7 +120,7 @@ AVAILABILITY = Objective(
     words="requests get a non-5xx response at the edge",
     target=0.999,
     bad=f'sum(rate({RESPONSES}{{{EDGE},code="5xx"}}[WINDOW]))',
-    all=f'sum(rate({RESPONSES}{{{EDGE},code!="other"}}[WINDOW]))',
+    all=f'(sum(rate({RESPONSES}{{{EDGE},code!="other"}}[WINDOW])) - {HEALTH_CHECKS})',
 )
 
 

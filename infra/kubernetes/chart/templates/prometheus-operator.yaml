@@ -22,6 +22,9 @@ spec:
 {{- $_ := set $rule "expr" (replace "${NAMESPACE}" $.Release.Namespace $rule.expr) }}
 {{- $_ := set $rule.labels "namespace" $.Release.Namespace }}
 {{- with $rule.annotations }}
+{{- if contains "$externalLabels.grafana_url" .dashboard_url }}
+{{- $_ := set . "dashboard_url" (print .dashboard_url (contains "?" .dashboard_url | ternary "&" "?") "var-namespace=" $.Release.Namespace) }}
+{{- end }}
 {{- $_ := set . "dashboard_url" (replace "{{ $externalLabels.grafana_url }}" (trimSuffix "/" $.Values.grafana.url) .dashboard_url) }}
 {{- if contains "$externalURL" .runbook_url }}
 {{- $_ := unset . "runbook_url" }}

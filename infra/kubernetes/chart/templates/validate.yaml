@@ -29,8 +29,12 @@
 {{- if and $values.ingress.enabled (not $values.ingress.host) }}
 {{- fail "ingress.enabled is true: set ingress.host" }}
 {{- end }}
-{{- if and $values.ingress.enabled (not $values.edge.trustedProxies) }}
-{{- fail "behind an Ingress all clients would share one rate limit: set edge.trustedProxies to the network of the controller's pods" }}
+{{- $route := $values.httpRoute | default dict }}
+{{- if and $route.enabled (not (and $route.parentRefs $route.hostnames)) }}
+{{- fail "httpRoute.enabled is true: set httpRoute.parentRefs to your Gateway, and httpRoute.hostnames" }}
+{{- end }}
+{{- if and (or $values.ingress.enabled $route.enabled) (not $values.edge.trustedProxies) }}
+{{- fail "behind an Ingress or a Gateway all clients would share one rate limit: set edge.trustedProxies to the network of the controller's pods" }}
 {{- end }}
 {{- if and $values.grafana.enabled (not $values.monitoring.enabled) }}
 {{- fail "grafana.enabled needs the bundled Prometheus: set monitoring.enabled=true, or grafana.enabled=false" }}

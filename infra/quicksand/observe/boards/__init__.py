@@ -18,7 +18,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.observe.boards.former import MERGED, successor
 from quicksand.observe.boards.kit import STRICT, Board, Panel
-from quicksand.observe.slos import AVAILABILITY, OBJECTIVES, REQUEST_LATENCY, selector
+from quicksand.observe.slos import AVAILABILITY, HEALTH_CHECKS, OBJECTIVES, REQUEST_LATENCY, selector
 
 BUILT_IN = Path(__file__).parent
 UID = r"[\w-]{1,40}"  # Grafana's limits
@@ -29,6 +29,7 @@ VARIABLES = {
     "$LATENCY": str(REQUEST_LATENCY.seconds if REQUEST_LATENCY else 0.3),
     "$COMMANDS": selector({label: value for label, value in COMMANDS.items() if label != "status"}),
     "$SLOS": " ".join("; ".join(f"{slo.name}: {slo.words}" for slo in OBJECTIVES).split()),
+    "$HEALTH_CHECKS": HEALTH_CHECKS.replace("WINDOW", "$__rate_interval"),
     "$EDGE_ERRORS": AVAILABILITY.bad.replace("WINDOW", "$__rate_interval"),
     "$EDGE_RESPONSES": AVAILABILITY.all.replace("WINDOW", "$__rate_interval"),
 }

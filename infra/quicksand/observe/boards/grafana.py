@@ -7,6 +7,7 @@ from pathlib import Path
 from string import ascii_uppercase
 from typing import Any
 
+from quicksand.base.promql import restricted
 from quicksand.observe.boards import palette
 from quicksand.observe.boards.kit import GROUPING, INSTANCE, Board, Panel
 
@@ -22,6 +23,8 @@ LEGEND_BESIDE_COLUMNS = 12  # a panel this wide has room for a table of values
 MOST_STATES_IN_LEGEND = 5
 NAME_COLUMN_PIXELS = 200  # of a table's first column
 WITH_EXEMPLARS = "http_server_request_duration_seconds_bucket"
+# Where no series has this label, Grafana leaves the variable empty, which matches the series without it.
+NAMESPACE = 'namespace=~"$namespace"'
 TEMPLATE = json.loads(Path(__file__).with_name("template.json").read_text())
 
 
@@ -40,7 +43,7 @@ def panels(document: Json) -> list[Json]:
 def _variables(board: Board) -> list[Json]:
     """Only those that change something on it."""
     queries = " ".join(query for panel in board.panels for query in panel.expressions.values())
-    used = {"datasource", *re.findall(r"\$\{?(\w+)", queries)}
+    used = {"datasource", "namespace", *re.findall(r"\$\{?(\w+)", queries)}
     if "instance" in used:
         used.add("service")  # it limits the instances to choose from
     return [variable for variable in TEMPLATE["variables"] if variable["name"] in used]
@@ -128,9 +131,9 @@ def _override(matcher: str, options: object, name: str, value: object) -> Json:
 
 
 def _link(uid: str, legend: str) -> Json:
-    """It keeps the time range and the data source. A service's series selects that service."""
+    """It keeps the time range, the data source and the namespace. A service's series selects that service."""
     service = "&var-service=${__field.labels.service}" if "{{service}}" in legend else ""
-    url = f"/d/{uid}?${{__url_time_range}}&${{datasource:queryparam}}{service}"
+    url = f"/d/{uid}?${{__url_time_range}}&${{datasource:queryparam}}&${{namespace:queryparam}}{service}"
     return {"title": f"Open the dashboard {uid}", "url": url}
 
 
@@ -177,4 +180,6 @@ def _target(kind: str, legend: str, expr: str) -> Json:
     shape = "table" if kind == "table" else "heatmap" if buckets else "time_series"
     asked = {"format": shape, "instant": instant, "range": not instant}
     exemplars = {"exemplar": True} if WITH_EXEMPLARS in expr and not instant else {}
+    if not re.search(r"\bnamespace\b", expr):  # a project's query may choose namespaces itself
+        expr = restricted(expr, NAMESPACE)
     return {"datasource": SOURCE, "expr": expr, "legendFormat": legend, **asked, **exemplars}

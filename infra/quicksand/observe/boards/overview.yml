@@ -46,7 +46,7 @@ panels:
     unit: reqps
     kind: stat
     queries:
-      requests: sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval]))
+      requests: clamp_min(sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval])) - $HEALTH_CHECKS, 0)
     size: [4, 4]
     link: services
   - title: Oldest pending work
@@ -181,7 +181,7 @@ panels:
   - title: Edge responses
     normal: >-
       2xx, and some client errors (4xx). 5xx is what customers see of a fault. other are clients that left before the
-      response.
+      response. 2xx includes a load balancer's health checks.
     unit: reqps
     queries: sum by (code) (rate(haproxy_frontend_http_responses_total{proxy="edge"}[$__rate_interval]))
     stacked: true

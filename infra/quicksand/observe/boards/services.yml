@@ -8,7 +8,7 @@ panels:
       retries a request on another instance.
     unit: reqps
     queries:
-      all: sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval]))
+      all: clamp_min(sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[$__rate_interval])) - $HEALTH_CHECKS, 0)
       "{{proxy}}": sum by (proxy) (rate(haproxy_backend_http_requests_total{proxy=~"$BACKENDS",proxy=~"$service"}[$__rate_interval]))
       retried: sum(rate(haproxy_backend_retry_warnings_total{proxy=~"$BACKENDS",proxy=~"$service"}[$__rate_interval]))
   - title: Failed requests

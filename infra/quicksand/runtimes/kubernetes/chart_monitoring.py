@@ -8,9 +8,9 @@ from typing import Any
 import yaml
 
 from quicksand.base.plain_yaml import dump
+from quicksand.base.promql import restricted
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
-from quicksand.runtimes.kubernetes.promql import restricted
 
 Row = dict[str, Any]
 

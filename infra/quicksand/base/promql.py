@@ -7,6 +7,7 @@ MATCHERS = rf"\{{(?:{STRING}|[^}}])*\}}"
 TOKEN = re.compile(
     rf"""{STRING}
     | \#.*
+    | \$\w+ | \$\{{[^}}]*\}}                                           # a variable of Grafana's
     | \[[^\]]*\]                                                       # a range
     | (?:by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)    # label names
     | (?:and|or|unless|bool|offset|atan2|group_left|group_right|inf|nan)(?![\w:])
