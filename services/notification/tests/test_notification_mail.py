@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+import re
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack
 from dataclasses import replace
@@ -12,6 +13,7 @@ import pytest
 
 from chassis.effects import RateLimitedError, RetryableError, Unanswered, effect_guard
 from chassis.effects.performer import EffectSettings
+from chassis.telemetry import mask_addresses
 from chassis.testing import attempt_at, uuid7
 from notification import needs
 from notification.effects import MailSender, SendMail
@@ -210,21 +212,22 @@ OF_EMAIL = [
 
 @pytest.mark.parametrize(("step", "reply"), OF_SENDER)
 async def test_a_rejected_sender_or_a_quota_never_fails_an_email(to, step, reply):
-    with pytest.raises(RetryableError, match=reply) as raised:
+    with pytest.raises(RetryableError, match=re.escape(mask_addresses(reply))) as raised:
         await perform(await to(replying(step, reply)), age_seconds=6 * 86_400, tries=300)
     assert (raised.value.alive, raised.value.pause_seconds) == (False, 1800)
 
 
 @pytest.mark.parametrize(("step", "reply"), AMBIGUOUS)
 async def test_an_ambiguous_rejection_is_retried_for_days(to, step, reply):
-    with pytest.raises(RetryableError, match=reply):
+    with pytest.raises(RetryableError, match=re.escape(mask_addresses(reply))):
         await perform(await to(replying(step, reply)))
-    assert reply in (await perform(await to(replying(step, reply)), age_seconds=6 * 86_400, tries=300)).reason
+    refused = await perform(await to(replying(step, reply)), age_seconds=6 * 86_400, tries=300)
+    assert mask_addresses(reply) in refused.reason
 
 
 @pytest.mark.parametrize(("step", "reply"), OF_EMAIL)
 async def test_a_rejection_of_the_recipient_or_the_message_is_final(to, step, reply):
-    assert await perform(await to(replying(step, reply))) == MailRefused(reply)
+    assert await perform(await to(replying(step, reply))) == MailRefused(mask_addresses(reply))
 
 
 @pytest.mark.parametrize(("step", "reply"), [case for case in OF_SENDER + OF_EMAIL if case[0] != "message"])
