@@ -33,7 +33,8 @@ export class Login {
   /** Leaves for the provider. The customer comes back to the current view. */
   async begin() {
     if (!isSecureContext) throw new Error("Logging in needs HTTPS.");
-    const { client_id, scope, audience } = this.#settings;
+    const { client_id, scope } = this.#settings;
+    const audience = this.#settings.audience.split(",")[0].trim();
     const url = new URL((await this.#discover()).authorization_endpoint);
     const attempt = { state: random(), nonce: random(), verifier: random(), hash: location.hash };
     const parameters = {
@@ -45,7 +46,7 @@ export class Login {
       nonce: attempt.nonce,
       code_challenge: base64url(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(attempt.verifier))),
       code_challenge_method: "S256",
-      ...(audience && { audience }), // for Auth0; other providers ignore it
+      ...(audience && { audience }), // for Auth0, which takes only one; other providers ignore it
       ...(sessionStorage.getItem(LOGGED_OUT) && { prompt: "login" }), // the provider still knows the last customer
     };
     for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, value);

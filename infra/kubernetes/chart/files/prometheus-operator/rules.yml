@@ -491,19 +491,23 @@ groups:
 - name: slo-availability
   rules:
   - record: slo:sli_error:ratio_rate1m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1m]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1m]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1m]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[1m])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1m, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate5m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[5m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[5m]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[5m]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[5m]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[5m])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 5m, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate30m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[30m]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[30m]))
-      > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[30m]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[30m]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[30m])) or
+      vector(0))) > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 30m, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate1h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1h]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1h]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1h]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[1h])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1h, namespace: '${NAMESPACE}'}
   - record: slo:objective:ratio
@@ -523,19 +527,23 @@ groups:
   interval: 30s
   rules:
   - record: slo:sli_error:ratio_rate2h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[2h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[2h]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[2h]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[2h]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[2h])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 2h, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate6h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[6h]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[6h]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[6h]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[6h]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[6h])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 6h, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate1d
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1d]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1d]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[1d]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[1d]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[1d])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 1d, namespace: '${NAMESPACE}'}
   - record: slo:sli_error:ratio_rate3d
-    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[3d]))) / (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[3d]))
+    expr: (sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code="5xx"}[3d]))) / ((sum(rate(haproxy_frontend_http_responses_total{namespace="${NAMESPACE}",proxy="edge",code!="other"}[3d]))
+      - (sum(rate(haproxy_backend_http_responses_total{namespace="${NAMESPACE}",proxy="edge.health",code="2xx"}[3d])) or vector(0)))
       > 0) or vector(0)
     labels: {sloth_service: shop, sloth_slo: availability, sloth_id: shop-availability, sloth_window: 3d, namespace: '${NAMESPACE}'}
   - record: slo:period_burn_rate:ratio

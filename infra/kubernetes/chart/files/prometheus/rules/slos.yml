@@ -3,28 +3,28 @@ groups:
 - name: slo-availability
   rules:
   - record: slo:sli_error:ratio_rate1m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1m]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1m])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1m]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1m])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[1m])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 1m
   - record: slo:sli_error:ratio_rate5m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[5m]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[5m])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[5m]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[5m])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[5m])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 5m
   - record: slo:sli_error:ratio_rate30m
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[30m]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[30m])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[30m]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[30m])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[30m])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 30m
   - record: slo:sli_error:ratio_rate1h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1h]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1h])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1h]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1h])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[1h])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
@@ -58,28 +58,28 @@ groups:
   interval: 30s
   rules:
   - record: slo:sli_error:ratio_rate2h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[2h]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[2h])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[2h]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[2h])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[2h])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 2h
   - record: slo:sli_error:ratio_rate6h
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[6h]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[6h])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[6h]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[6h])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[6h])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 6h
   - record: slo:sli_error:ratio_rate1d
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1d]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1d])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1d]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[1d])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[1d])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
       sloth_id: shop-availability
       sloth_window: 1d
   - record: slo:sli_error:ratio_rate3d
-    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[3d]))) / (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[3d])) > 0) or vector(0)
+    expr: (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[3d]))) / ((sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code!="other"}[3d])) - (sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[3d])) or vector(0))) > 0) or vector(0)
     labels:
       sloth_service: shop
       sloth_slo: availability
