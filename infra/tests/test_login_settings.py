@@ -30,6 +30,11 @@ def configured(env, monkeypatch):
     monkeypatch.setenv("QS_CORS_ORIGINS", APP)
 
 
+def test_the_native_runtime_accepts_each_setting_of_the_edge():
+    settings = {"edge": dict.fromkeys(login.EDGE, "1") | {login.CORS: APP}}
+    assert Plan(9000, settings=settings).settings == settings
+
+
 def test_compose_passes_on_every_setting_for_tokens():
     assert {*login.TOKENS, "QS_TOKEN_KEYS_FILE"} == {f"QS_TOKEN_{name.upper()}" for name in TokenSettings.model_fields}
     services = compose_files.merged()["services"]

@@ -87,7 +87,8 @@ def is_complete(layout: Layout) -> bool:
 
 
 def _check(service: str, name: str, value: str) -> None:
-    if not name.startswith(("QS_", "COVERAGE_")) and name != "ENVIRONMENT":  # coverage.py is configured only this way
+    # coverage.py is configured only through the environment.
+    if not name.startswith(("QS_", "COVERAGE_")) and name not in ("ENVIRONMENT", *login.EDGE):
         raise StackError(f"{service}.{name} is no setting: their names begin with QS_")
     if service == "edge" and name not in login.EDGE:
         raise StackError(f"edge.{name} is no setting: the edge's are {', '.join(login.EDGE)}")
