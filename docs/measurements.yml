@@ -408,6 +408,11 @@ Tools:
 
         The ranges are those between runs on a busy host. A model wrote the twelve bugs without seeing the search. The first run
         found eleven; the twelfth needed a slower refund in the shop's actions. Their regression tests have 2 to 6 steps.
+    - command: null
+      hardware: not recorded
+      commit: "153463a"
+      results: |
+        Shrinking one bug took 16 replays to reach 3 steps. Hypothesis took 88 runs, with its search, to reach 6.
   Backfill:
     - command: pytest -s -m long services/chassis/tests/test_chassis_backfill.py
       hardware: two cores, model not recorded
