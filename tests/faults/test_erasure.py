@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from faults.reset import DATABASES
-from faults.system import SKUS, System
+from faults.system import MANY, SKUS, System
 from outside.search import places_with
 from outside.shop import email_of, fresh
 from outside.waiting import eventually
@@ -34,7 +34,9 @@ async def test_the_address_is_nowhere_after_an_erasure_with_kills(system: System
     assert any(place.startswith("redis") for place in await search("order"))
     assert "order.log" in await search("started")
 
-    async with system.ordering(30):
+    load = system.load()
+    async with asyncio.TaskGroup() as group:
+        group.create_task(load.run(MANY, system.per_second))
         await shop.cancelled(customer, orders[0])
         key = {"Idempotency-Key": fresh("key")}
         accepted = await shop.ask("POST", "/erasures", customer="admin", body={"user": customer}, headers=key)
@@ -51,6 +53,8 @@ async def test_the_address_is_nowhere_after_an_erasure_with_kills(system: System
         )
         assert await search(address) == set()
         await shop.cancelled(customer, orders[1])
+        load.stop(least=30)
+    assert len(load.accepted) >= 30
     await system.ready(*victims)
     await system.verified()
 

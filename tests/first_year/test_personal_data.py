@@ -1,6 +1,7 @@
 """A project of `init` follows the page on personal data, and erases a user under load."""
 
 import os
+import signal
 
 from first_year.hotel import Hotel
 from outside import examples
@@ -41,7 +42,7 @@ def erase_with_a_kill(hotel):
     hotel.request("bob", "POST", "/bookings", {"slot": "bob", "phone": "0163 555 02"})
     path = f"/erasures/{hotel.request('admin', 'POST', '/erasures', {'user': 'ann'})[1]['id']}"
     assert until(lambda: hotel.count("bookings", "bookings WHERE phone = '[erased]'"), 120)
-    hotel.stack.kill("slot")
+    os.kill(hotel.stack.supervisor.processes()["slot"]["pid"], signal.SIGKILL)
     assert hotel.request("admin", "GET", path)[1]["status"] == "pending"
     assert until(lambda: hotel.request("admin", "GET", path)[1]["status"] == "complete", 120, poll_seconds=1)
 

@@ -26,6 +26,8 @@ with bound(order_id=uuid.UUID(int=1), event_id="e"):
         log.info("in a task")
     asyncio.run(other())
 log.info("outside")
+log.error("to ann@a.example", error=KeyError("ann@b.example"), more=[{"to": "x\\nann@c.example"}], node="rabbit@one")
+logging.getLogger("a.library").error("550 <%s>", "ann@d.example", exc_info=ValueError('"ann x"@e.example'))
 try:
     raise LookupError("two\\nlines")
 except LookupError as error:
@@ -110,6 +112,14 @@ def test_an_exception_is_one_line(lines: dict[str, dict[str, Any]]) -> None:
 
 def test_what_is_below_the_level_or_chatter_of_libraries_is_not_written(lines: dict[str, dict[str, Any]]) -> None:
     assert not {"too quiet", "too loud"} & set(lines)
+
+
+def test_addresses_are_masked_in_every_field(output, lines):
+    line = lines["to ***@a.example"]
+    assert line["error"] == "***@b.example'"
+    assert (line["more"], line["node"]) == ([{"to": "x\n***@c.example"}], "rabbit@one")
+    assert lines["550 <***@d.example>"]["exception"] == "ValueError: ***@e.example"
+    assert "ann@" not in output
 
 
 def test_a_secret_is_never_printed(output: str) -> None:
