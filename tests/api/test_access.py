@@ -25,6 +25,7 @@ from quicksand.runtimes.native import tokens as stack_tokens
 
 ROUTERS = (
     order.api.router,
+    order.api.erasures,
     order.timeline.router,
     order.products.router,
     order.staff.router,
@@ -69,6 +70,9 @@ CASES = [
     Case("POST", "/orders/staff/search", owner=403, other=403, admin=200),
     Case("GET", "/orders/staff/{order_id}", owner=403, other=403, admin=200),
     Case("POST", "/orders/staff/{order_id}/cancel", owner=403, other=403, admin=200),
+    Case("POST", "/erasures", owner=403, other=403, admin=422),  # without a body
+    Case("GET", "/erasures", owner=403, other=403, admin=200),
+    Case("GET", "/erasures/{erasure_id}", owner=403, other=403, admin=404),
     Case("GET", "/products", owner=200, other=200, admin=200, anonymous=True),
     Case("GET", "/products/{sku}", owner=200, other=200, admin=200, anonymous=True),
     Case("GET", "/products/{sku}/stock", owner=200, other=200, admin=200, anonymous=True),
@@ -103,7 +107,7 @@ async def world(shop: Shop) -> World:
 
 
 async def ask(shop: Shop, case: Case, world: World, authorization: str | None) -> Answer:
-    path = case.route.format(order_id=world.order_id, sku=world.sku, day=NO_DAY)
+    path = case.route.format(order_id=world.order_id, erasure_id=world.order_id, sku=world.sku, day=NO_DAY)
     body: object = None
     headers = {"Authorization": authorization} if authorization is not None else {}
     if case.method == "PUT":

@@ -24,7 +24,7 @@ def test_a_marked_field_is_erased_as_the_manual_says(tmp_path):
     hotel.add("slot/slot/models.py", "    status: Mapped[HoldStatus]", "    phone: Mapped[str | None]")
     hotel.edit("slot/slot/handlers.py", "slot=slot.name,", "slot=slot.name, phone=event.phone,")
     hotel.edit("slot/slot/handlers.py", "[Hold.id]", "[]")
-    assert "slot: holds.phone is personal, but its rows cannot be found" in hotel.run("generate", status=1)
+    assert "list a column of holds in the erasure's `subjects`" in hotel.run("generate", status=1)
     hotel.edit("slot/slot/handlers.py", "subjects=[]", "subjects=[Hold.id]")
     for service in ("booking", "slot"):
         hotel.run("new-migration", service, "phone")

@@ -19,7 +19,7 @@ def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> N
     edits = {
         f"{SERVICE}/events.py": (
             _before("class OrderConfirmed(", f"{event}\n\n"),
-            _before("OrderConfirmed, OrderCancelled)", "OrderPlaced, "),
+            ('"orders": (', '"orders": (OrderPlaced, '),
         ),
         f"{SERVICE}/models.py": (
             imported,

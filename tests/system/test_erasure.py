@@ -2,7 +2,7 @@
 
 import pytest
 
-from chassis.personal import ERASED, coordinator, copies
+from chassis.personal import ERASED, copies, subjects
 from quicksand.explore import Deliver, Run
 from quicksand.system import ResponseError
 from shop.actions import EMAIL, cancel, decide_at_bank, erase, place, prepare
@@ -60,6 +60,13 @@ async def test_the_address_is_erased_everywhere_and_all_else_stays(system, order
     assert (await system.send(placing))["id"] == order
 
 
+async def test_the_copies_of_a_deleted_order_are_erased(system, order):
+    await system.settle()
+    await system.fetch("order", "DELETE FROM orders")
+    await completed(system, (await system.user("admin").post("/erasures", {"user": "ann"}))["id"])
+    assert await places(system) == set()
+
+
 async def test_it_waits_for_an_open_saga_and_says_so(system):
     await prepare(system)
     order = await place(system, "tok_3ds")
@@ -86,7 +93,8 @@ async def one_round(system):
 async def test_a_cancellation_that_its_rounds_overtake_leaves_no_copy(system, order, rounds_before):
     await system.settle()
     erasure = await erase(system, order)
-    for _ in range(rounds_before):
+    # Two rounds find the order and its email. The next ones examine, erase and confirm.
+    for _ in range(2 + rounds_before):
         await one_round(system)
     await cancel(system, order)
     for _ in range(7):
@@ -111,7 +119,7 @@ async def test_a_service_that_is_down_is_named_and_waited_for(system, order):
 
 
 async def test_many_orders_are_erased_in_batches_and_a_later_one_stays(system, order, monkeypatch):
-    monkeypatch.setattr(coordinator, "BATCH", 2)
+    monkeypatch.setattr(subjects, "BATCH", 2)
     monkeypatch.setattr(copies, "MAX_RESPONSES", 1)
     for _ in range(4):
         await place(system, "tok_declined")

@@ -68,7 +68,9 @@ def check_mails(facts: Facts) -> Result:
     absent = [
         f"{kind} of order {order.id}"
         for id_, (order, kind) in expected.items()
-        if id_ not in notifications and not facts.excused(order.id) and not facts.is_erasing(order.id)
+        if id_ not in notifications
+        and not facts.excused(order.id)
+        and (kind == "order_confirmed" or not facts.is_erasing(order.id))
     ]
     result.blame("an expected email was never requested", absent)
     result.blame(

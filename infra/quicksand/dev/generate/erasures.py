@@ -31,7 +31,8 @@ def check(contracts: Sequence[Contract], taking_part: Mapping[str, Member]) -> I
     coordinators = {name: each for name, each in taking_part.items() if isinstance(each, ErasureCoordinator)}
     covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
     for contract in contracts:
-        if contract.service not in covered and (read := read_fields(contract, fields)):
+        read = read_fields(contract, fields) | read_fields(contract, fields, nested=True)
+        if read and contract.service not in covered:
             yield (
                 f"warning: {contract.service} reads personal data ({', '.join(sorted(read))}), and erasures do not"
                 f" reach it: let it take part, as {PAGE} shows"

@@ -41,7 +41,7 @@ def first_steps(name: str) -> str:
 def shown_at(name: str) -> str:
     """A path of the service that shows what it knows of the subject `$id`, as far as its routes tell."""
     root = next(iter(SERVICES[name].paths), "/")
-    for path, operations in _routes(name)["paths"].items():
+    for path, operations in sorted(_routes(name)["paths"].items(), key=lambda each: each[0].count("/")):
         parameters = operations.get("get", {}).get("parameters", [])
         required = [each for each in parameters if each.get("required")]
         if path.startswith(root) and [each["schema"].get("format") for each in required] == ["uuid"]:

@@ -150,7 +150,7 @@ class Backfill:
         contract, options = self._consumer.contract, self._options
         if options.since:
             loss = f"what the events before {format_time(options.since)} have written is lost for good"
-            if contract.publishes:
+            if any(not each.type.endswith(".erasure_reported.v1") for each in contract.publishes):  # its rows stay
                 lower = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
                 if not paused or paused.held.holder == BACKFILL:  # else its versions are already deleted
                     raise BackfillError(f"{lower}: repair its rows with snapshot events (docs/how-to/backfill.md)")

@@ -85,7 +85,7 @@ def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
         return model.model_validate(data, by_name=True)
     except ValidationError as error:
         mended = from_json(data if isinstance(data, str) else to_json(data))
-        own = {key for each in _models(model) for key in written_keys(each)}
+        own = {key for each in nested_models(model) for key in written_keys(each)}
         for each in error.errors():
             parent, key = _locate(mended, each["loc"])
             if each["type"] == "extra_forbidden" and key == each["loc"][-1] and key in own:  # a computed field
@@ -171,7 +171,7 @@ def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
         if stored:
             raise ValueError(unreadable) from None
         # An event's fields may be excluded, renamed or serialized for its consumers' classes.
-        if not (first["type"] == "missing" or any(map(_has_serializers, _models(model)))):
+        if not (first["type"] == "missing" or any(map(_has_serializers, nested_models(model)))):
             yield unreadable
     except Exception as error:
         if stored:  # an event's validators need to accept only what its producer passes
@@ -223,7 +223,7 @@ def _is_choice(annotation: Any) -> bool:
     return sum(each is not NoneType for each in members) > 1
 
 
-def _models(model: type[BaseModel]) -> list[type[BaseModel]]:
+def nested_models(model: type[BaseModel]) -> list[type[BaseModel]]:
     """This class, and those that are nested in it."""
     found = [model]
     for each in found:
@@ -318,9 +318,9 @@ class StoredPayload(BaseModel):
 
     @classmethod
     def __pydantic_on_complete__(cls) -> None:
-        if any(_has_validators(model) or _has_serializers(model) for model in _models(cls)):
+        if any(_has_validators(model) or _has_serializers(model) for model in nested_models(cls)):
             return  # they may supply or rename a field, which only `dump` can tell
-        for model in _models(cls):
+        for model in nested_models(cls):
             written = written_keys(model)
             for name, field in model.model_fields.items():
                 if {*read_keys(name, field)}.isdisjoint(written) and (field.is_required() or not field.exclude):

@@ -1,4 +1,7 @@
-"""Personal data: mark it once, and erase a user's in all services with one request."""
+"""Personal data: mark it once, and erase a user's in all services with one request.
+
+docs/how-to/personal-data.md has the steps, and says what remains.
+"""
 
 from chassis.personal.api import erasure_router
 from chassis.personal.coordinator import ErasureCoordinator

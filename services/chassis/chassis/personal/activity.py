@@ -6,7 +6,6 @@ other, then nothing was left that could continue a saga.
 """
 
 from collections.abc import Iterator, Mapping
-from uuid import UUID
 
 from sqlalchemy import text
 
@@ -20,8 +19,8 @@ SERVICE = text("""
     WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
 """)
 ACTIVITY = text("""
-    SELECT 'sent' AS kind, id, type AS name FROM outbox WHERE subject = ANY(CAST(:subjects AS uuid[])) AND id >= :since
-    UNION ALL SELECT 'received', id, source FROM inbox WHERE subject = ANY(CAST(:subjects AS uuid[])) AND id >= :since
+    SELECT 'sent' AS kind, id, type AS name FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) AND id >= :since
+    UNION ALL SELECT 'received', id, source FROM inbox WHERE subject = ANY(CAST(:ids AS uuid[])) AND id >= :since
     UNION ALL SELECT 'unpublished', subject, type FROM (
         SELECT * FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) OFFSET 0) AS own WHERE published_at IS NULL
     UNION ALL SELECT 'parked', subject, type FROM parked WHERE subject = ANY(CAST(:ids AS uuid[]))
@@ -34,11 +33,10 @@ WITH_TIMERS = text(f"""{ACTIVITY.text}
 """)  # noqa: S608  a constant
 
 
-async def read(transaction: Transaction, request: ErasureRequested, ids: list[UUID]) -> Report:
-    """`ids` are the request's subjects, and the ids of this service's aggregates that belong to them."""
+async def read(transaction: Transaction, request: ErasureRequested) -> Report:
     [[created_at, has_timers]] = await transaction.access.fetch(SERVICE, {})
     report = Report(joined=first_id(created_at))
-    parameters = {"subjects": request.subjects, "ids": ids, "since": request.since}
+    parameters = {"ids": request.subjects, "since": request.since}
     for kind, id_, name in await transaction.access.fetch(WITH_TIMERS if has_timers else ACTIVITY, parameters):
         if kind == "sent":
             report.sent[id_] = name

@@ -5,7 +5,7 @@ have ended, the next one erases. The batch is done after a round in which they h
 So an event that carries personal data past an erasing round only costs another one.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from functools import partial
 from itertools import islice
@@ -14,25 +14,25 @@ from uuid import UUID
 
 from pydantic import BaseModel
 from sqlalchemy import ColumnElement, func, select, text
+from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Database, Transaction
 from chassis.data.ids import first_id, uuid7
 from chassis.messaging import Consumer, emit
 from chassis.messaging.parked.parking import described
 from chassis.personal import activity
+from chassis.personal import subjects as sagas
 from chassis.personal.events import ErasureReported, ErasureRequested, Report
-from chassis.personal.inventory import Columns, Inventory, aggregate_of, column_of
+from chassis.personal.inventory import Columns, Inventory
 from chassis.personal.participant import take_part
-from chassis.personal.rows import has_id
 from chassis.personal.table import StoredErasure
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger
 
-BATCH = 25  # subjects; a participant erases them within the timeout of one handler
 POLL_SECONDS = 1.0
 PAUSE_SHARE = 0.2  # of the time that a batch has taken so far
-MIN_PAUSE, MAX_PAUSE = timedelta(seconds=1), timedelta(hours=1)
+MIN_PAUSE, MAX_PAUSE = timedelta(seconds=0.5), timedelta(hours=1)
 WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox has all events of this time
 MAX_REASONS = 10
 
@@ -43,9 +43,11 @@ NEXT = text("SELECT id, due_at <= now() AS due FROM chassis_erasures WHERE due_a
 class Batch(BaseModel):
     """What the next round requests."""
 
-    subjects: list[UUID]
     before: datetime  # when the batch began
     fields: dict[str, Any]
+    subjects: list[UUID] = []  # the first batch has none: its reports name the next
+    after: UUID = UUID(int=0)
+    last: bool = False
     erase: bool = False
 
 
@@ -67,15 +69,12 @@ class ErasureCoordinator(Looping):
         users: Columns,
         subjects: Columns = (),
         also: Sequence[str] = (),
-        keep: Columns = (),
+        keep: Sequence[QueryableAttribute[Any] | str] = (),
         unfinished: Sequence[ColumnElement[bool]] = (),
     ) -> None:
         contract = consumer.contract
         self._service = contract.service
-        self._sagas = [(model.id, column_of(each)) for each in users if (model := aggregate_of(each))]
-        others = [each for each in users if not aggregate_of(each)]
-        subjects = [*(id_ for id_, _ in self._sagas), *subjects]
-        self.inventory = Inventory(consumer, subjects, others, also, keep, unfinished)
+        self.inventory = Inventory(consumer, subjects, users, also, keep, unfinished)
         self.participants: list[str] = []
         for vhost, events in contract.consumes.items():
             for event in (each for each in events if issubclass(each, ErasureReported)):
@@ -96,25 +95,13 @@ class ErasureCoordinator(Looping):
         erasure = StoredErasure(id=uuid7(), partition=0, user_id=user, requested_by=requested_by, waiting_for=[])
         erasure.requested_at = erasure.due_at = transaction.now
         erasure.reports = dict.fromkeys([self._service, *self.participants])
-        highest = [
-            await transaction.scalar(select(id_).where(has_id(owner, user)).order_by(id_.desc()).limit(1))
-            for id_, owner in self._sagas
-        ]
-        erasure.last_subject = max(filter(None, highest), default=None)
-        batch = await self._batch(transaction, erasure, UUID(int=0), self.inventory.fields({}))
-        erasure.batch = batch.model_dump(mode="json")
+        erasure.last_subject = await sagas.highest(transaction, self.inventory, user)
+        erasure.batch = self._first_batch(transaction.now)
         get_logger().info("an erasure is requested", subject=erasure.id, user=user)
         return transaction.create(erasure).id
 
-    async def _batch(
-        self, transaction: Transaction, erasure: StoredErasure, after: UUID, fields: dict[str, Any]
-    ) -> Batch:
-        """The last one has no subjects."""
-        ids: set[UUID] = set()
-        for id_, owner in self._sagas if erasure.last_subject else ():
-            query = select(id_).where(has_id(owner, erasure.user_id), id_ > after, id_ <= erasure.last_subject)
-            ids.update(await transaction.scalars(query.order_by(id_).limit(BATCH)))
-        return Batch(subjects=sorted(ids)[:BATCH], before=transaction.now, fields=fields)
+    def _first_batch(self, now: datetime) -> dict[str, Any]:
+        return Batch(before=now, fields=self.inventory.fields({})).model_dump(mode="json")
 
     async def _run_due(self, database: Database) -> None:
         for id_ in [row.id for row in await database.poll(NEXT, ages=bool) if row.due]:
@@ -134,12 +121,14 @@ class ErasureCoordinator(Looping):
 
     async def _begin_round(self, transaction: Transaction, erasure: StoredErasure) -> None:
         erasure.round += 1
+        if {*self.participants} - erasure.reports.keys():  # a new one has missed the earlier batches
+            erasure.batch = self._first_batch(transaction.now)
         erasure.reports = dict.fromkeys([self._service, *self.participants])
         erasure.due_at = transaction.now + MAX_PAUSE  # if a report never comes, as from a service that was removed
         since = first_id(transaction.now - WINDOW)
         request = ErasureRequested.of(erasure, user=erasure.user_id, since=since, **erasure.batch)
         erasure.batch = {**erasure.batch, "erase": False}
-        report = await take_part(transaction, self.inventory, request)
+        report = await take_part(transaction, self.inventory, request, erasure.last_subject or UUID(int=0))
         if self.participants:
             emit(transaction, erasure, request)
         await self._note(transaction, erasure, self._service, report)
@@ -158,19 +147,23 @@ class ErasureCoordinator(Looping):
         if reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
             _wait(erasure, transaction.now, reasons)
             return
-        erasure.due_at = transaction.now
-        batch = Batch.model_validate(erasure.batch)
-        fields = {name: value for each in reports.values() for name, value in each.fields.items()} | batch.fields
-        if fields != batch.fields:  # a participant has marks of its own, which the others must learn first
-            batch.fields = fields
-        elif any(each.found for each in reports.values()):
-            batch.erase = True
-        elif batch.subjects:
-            erasure.waiting_for = []
-            batch = await self._batch(transaction, erasure, batch.subjects[-1], fields)
+        if batch := _next(Batch.model_validate(erasure.batch), reports.values(), transaction.now):
+            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, batch.model_dump(mode="json")
         else:
             erasure.due_at, erasure.completed_at, erasure.waiting_for = None, transaction.now, []
-        erasure.batch = batch.model_dump(mode="json")
+
+
+def _next(batch: Batch, reports: Collection[Report], now: datetime) -> Batch | None:
+    """What follows a round in which the batch's sagas had ended. `None` if the erasure is complete."""
+    fields = {name: value for each in reports for name, value in each.fields.items()} | batch.fields
+    related = {id_ for each in reports for id_ in each.related}
+    if related or fields != batch.fields:  # the other services must learn of these first
+        return batch.model_copy(update={"fields": fields, "subjects": sorted({*batch.subjects, *related})})
+    if any(each.found for each in reports):
+        return batch.model_copy(update={"erase": True})
+    if upcoming := sorted({id_ for each in reports for id_ in each.upcoming})[: sagas.BATCH]:
+        return Batch(before=now, fields=fields, subjects=upcoming, after=upcoming[-1])
+    return None if batch.last else Batch(before=now, fields=fields, after=batch.after, last=True)
 
 
 async def _due(transaction: Transaction, id_: UUID) -> StoredErasure | None:

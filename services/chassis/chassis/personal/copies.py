@@ -74,7 +74,7 @@ async def redact_effects(transaction: Transaction, subjects: list[UUID], *, writ
 async def redact_responses(
     transaction: Transaction, subjects: list[UUID], request: ErasureRequested, fields: Fields, *, write: bool
 ) -> int:
-    own = {"user": request.user, "before": request.before, "batch": 0 if request.subjects else MAX_RESPONSES}
+    own = {"user": request.user, "before": request.before, "batch": MAX_RESPONSES if request.last else 0}
     rows = await transaction.access.fetch(RESPONSES, {"ids": subjects, **own})
     if rows and write:
         keys = {name: [getattr(row, name) for row in rows] for name in ("caller", "route", "key")}

@@ -15,7 +15,9 @@ class ErasureRequested(Event, type="erasure.requested.v1"):
 
     round: int
     user: str
-    subjects: list[UUID] = Field(description="a batch of the user's sagas; empty for the data that belongs to none")
+    subjects: list[UUID] = Field(description="a batch of the user's sagas")
+    after: UUID = Field(description="the next batch begins after this subject")
+    last: bool = Field(description="whether this batch is the user's data that belongs to no saga")
     fields: dict[str, Any] = Field(description="the replacement of each personal field, by its name")
     erase: bool = Field(description="whether to erase, unless the service has unfinished work")
     before: datetime = Field(description="responses that were stored later are left alone")
@@ -29,6 +31,8 @@ class Report(BaseModel):
     unfinished: list[str] = Field(default=[], description="what the erasure must wait for")
     sent: dict[UUID, str] = Field(default={}, description="the type of each emitted event")
     received: dict[UUID, str] = Field(default={}, description="the source of each handled event")
+    related: list[UUID] = Field(default=[], description="its aggregates that belong to the batch, and are not in it")
+    upcoming: list[UUID] = Field(default=[], description="the first of the user's subjects for the next batch")
     consumes: list[str] = []
     joined: UUID = Field(default=UUID(int=0), description="events with a lower id are older than the service")
     fields: dict[str, Any] = Field(default={}, description="the personal fields that it knows")

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import Column, ColumnElement, Table
-from sqlalchemy.orm import QueryableAttribute
+from sqlalchemy import JSON, Column, ColumnElement, Table
+from sqlalchemy.orm import Mapper, QueryableAttribute
 
 from chassis.data import Aggregate
 from chassis.messaging import Consumer, Contract
-from chassis.messaging.payloads import read_keys
+from chassis.messaging.payloads import nested_models, read_keys
 from chassis.personal.events import ErasureReported, ErasureRequested
 from chassis.personal.marks import ERASED, MARK, replacement_of
 
@@ -26,7 +26,7 @@ class Inventory:
     subjects: Columns
     users: Columns
     also: Sequence[str]
-    keep: Columns
+    keep: Sequence[QueryableAttribute[Any] | str]
     unfinished: Sequence[ColumnElement[bool]]
 
     def fields(self, of_others: Fields) -> dict[str, Any]:
@@ -35,42 +35,51 @@ class Inventory:
         return read_fields(self.consumer.contract, of_others) | dict.fromkeys(self.also, ERASED) | marked
 
     def replacements(self, of_others: Fields) -> dict[Column[Any], object]:
-        """The columns to erase. Raises `ValueError` for one that may be personal and would be missed."""
-        fields, kept = self.fields(of_others), {*map(column_of, self.keep)}
+        """The columns to erase. Raises `ValueError` for a column or an aggregate that might be missed."""
+        fields, kept = self.fields(of_others), {column_of(each) for each in self.keep if not isinstance(each, str)}
+        nested = read_fields(self.consumer.contract, of_others, nested=True)
         links = {*map(column_of, (*self.subjects, *self.users))}
+        listed = {link.table for link in links}
+        aggregates = {each.base_mapper.local_table for each in self._mappers() if issubclass(each.class_, Aggregate)}
         found = {}
-        for column in self._all():
-            if column in kept or column.name not in {*fields, *of_others}:
-                continue
-            name = f"{column.table.name}.{column.name}"
-            if column.name not in fields:
-                raise ValueError(f"{name} has the name of a personal field: mark it, too, or list it in `keep`")
-            if column in links:
-                raise ValueError(f"{name} is personal, but its rows are found by it: use an id that identifies nobody")
-            if not any(link.table is column.table for link in links):
-                raise ValueError(
-                    f"{name} is personal, but its rows cannot be found: list a column of {column.table.name} in"
-                    f" `subjects` or `users`, or {name} in `keep`"
-                )
-            found[column] = replacement_of(column, fields[column.name])
+        for column in (each for each in self._all() if each not in kept):
+            name, is_listed = f"{column.table.name}.{column.name}", column.table in listed
+            advice = f"list a column of {column.table.name} in the erasure's `subjects` or `users`, or {name} in `keep`"
+            if column.name in fields:
+                if column in links:
+                    raise ValueError(f"{name} is personal, but rows are found by it: use an id that identifies nobody")
+                if not is_listed:
+                    raise ValueError(f"{name} is personal, but its rows cannot be found: {advice}")
+                found[column] = replacement_of(column, fields[column.name])
+            elif column.name in of_others or (nested and isinstance(column.type, JSON)):
+                raise ValueError(f"{name} may be a copy of personal data: mark it, or list it in the erasure's `keep`")
+            elif column.name == "id" and column.table in aggregates and not is_listed:
+                raise ValueError(f"the events and effects of {column.table.name} may have personal data: {advice}")
         return found
+
+    def _mappers(self) -> Iterable[Mapper[Any]]:
+        return self.consumer.aggregate.__mapper__.registry.mappers
 
     def _all(self) -> Iterable[Column[Any]]:
         """Without the tables of the chassis, which every service's metadata has."""
-        registry = self.consumer.aggregate.__mapper__.registry
-        foreign = {each.local_table for each in registry.mappers if each.class_.__module__.startswith("chassis.")}
-        tables: list[Table] = [each for each in registry.metadata.tables.values() if each not in foreign]
-        return (column for table in tables for column in table.columns)
+        tables = self.consumer.aggregate.__mapper__.registry.metadata.tables.values()
+        own = (each for each in tables if not (each.name.startswith("chassis_") or _is_of_timers(each)))
+        return (column for table in own for column in table.columns)
 
 
-def read_fields(contract: Contract, fields: Fields) -> dict[str, Any]:
-    """Those of these fields that a service reads from events, under its own names."""
+def _is_of_timers(table: Table) -> bool:
+    return table.name == "timers" and "next_attempt_at" in table.columns
+
+
+def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> dict[str, Any]:
+    """Those of these fields that a service reads from events, or else from models inside them, by its own names."""
     return {
         name: fields[key]
         for events in contract.consumes.values()
         for event in events
         if not issubclass(event, ErasureRequested | ErasureReported)
-        for name, field in event.model_fields.items()
+        for model in (nested_models(event)[1:] if nested else [event])
+        for name, field in model.model_fields.items()
         for key in read_keys(name, field)
         if key in fields
     }

@@ -29,6 +29,8 @@ def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
     if value is ...:
         text = inherited if isinstance(inherited, str) else ERASED
         value = text if _holds(column, text) and not _is_unique(column) else None
+    if value is not None and _is_unique(column):
+        raise ValueError(f"{name} is unique, so erased rows cannot share a replacement: make it nullable, without one")
     if value is None and not column.nullable:
         advice = "" if _is_unique(column) else ", or mark it with personal(replacement)"
         raise ValueError(f"{name} is personal, and has no value for an erased row: make it nullable{advice}")

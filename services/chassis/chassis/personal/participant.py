@@ -1,26 +1,34 @@
 """A service's step in each round of an erasure: one transaction that examines, perhaps erases, and reports."""
 
 from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
 
 from sqlalchemy import ColumnElement
+from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Transaction
 from chassis.messaging import Consumer, emit
 from chassis.personal import activity, copies, rows
 from chassis.personal.events import ErasureRequested, Report, erasure_report
-from chassis.personal.inventory import Columns, Inventory
+from chassis.personal.inventory import Columns, Inventory, read_fields
 from chassis.personal.redaction import Redaction
+from chassis.personal.subjects import upcoming
 from chassis.personal.table import StoredErasure
+
+ANY_ID = UUID(int=2**128 - 1)
 
 
 class ErasureParticipant:
     """Lets a service take part in erasures. Assign one to a variable in `handlers.py`: it adds its own handler.
 
-    Each table with personal data needs a column, best an indexed one, in one of two lists: `subjects` hold the subject
-    of one of the coordinator's sagas, and `users` hold the user's id.
+    Each aggregate, and each other table with personal data, needs a column in one of two lists: `subjects` hold the id
+    of a user's aggregate in any service, and `users` hold the user's id. Index these columns. Prefer `subjects`: a row
+    with a random id that is created during an erasure may escape `users`.
 
-    `also` has further names under which the service publishes or stores personal text. The columns in `keep` only share
-    a personal field's name. The erasure waits while a row meets a condition in `unfinished`.
+    `also` has further names under which the service publishes or stores personal text. `keep` has what is not personal:
+    columns, paths in events such as `"doctor.name"`, and the `id` of an aggregate that belongs to no user. The erasure
+    waits while a row meets a condition in `unfinished`, such as `Booking.status == "pending"`.
 
     Raises `ValueError` unless the contract consumes `ErasureRequested` and publishes the service's `erasure_report`.
     """
@@ -32,7 +40,7 @@ class ErasureParticipant:
         subjects: Columns = (),
         users: Columns = (),
         also: Sequence[str] = (),
-        keep: Columns = (),
+        keep: Sequence[QueryableAttribute[Any] | str] = (),
         unfinished: Sequence[ColumnElement[bool]] = (),
     ) -> None:
         self.inventory = Inventory(consumer, subjects, users, also, keep, unfinished)
@@ -51,20 +59,31 @@ class ErasureParticipant:
         emit(transaction, erasure, self._reported(subject=erasure.id, round=request.round, report=report))
 
 
-async def take_part(transaction: Transaction, inventory: Inventory, request: ErasureRequested) -> Report:
+async def take_part(
+    transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID = ANY_ID
+) -> Report:
     """Examine the batch. Erase it if that is requested, and this service has no unfinished work on it."""
+    try:
+        inventory.replacements(request.fields)
+    except ValueError as mistake:
+        return Report(unfinished=[str(mistake)])
+    ids = request.subjects
     earlier = await rows.read(transaction, inventory, request)
-    ids = sorted({*request.subjects, *(id_ for table in earlier for id_ in table.ids)})
-    report = await activity.read(transaction, request, ids)
+    report = await activity.read(transaction, request)
     tables = await rows.read(transaction, inventory, request)  # again, for the events that were handled in between
+    report.related = sorted({id_ for table in tables for id_ in table.ids} - {*ids})
+    report.upcoming = await upcoming(transaction, inventory, request, until)
     report.unfinished += sorted({each for table in (*earlier, *tables) for each in table.unfinished})
     report.consumes = sorted(inventory.consumer.contract.homes)
-    report.fields = fields = inventory.fields(request.fields)
+    report.fields = inventory.fields(request.fields)
 
+    fields = read_fields(inventory.consumer.contract, request.fields, nested=True) | report.fields
+    paths = {each for each in inventory.keep if isinstance(each, str)}
     events = await copies.read_events(transaction, ids)
     values = [value for table in tables for value in table.values]
-    redaction = Redaction(fields, [*values, *(row.data.get(name) for row in events for name in fields)], request.user)
-    write = request.erase and not report.unfinished and all({*table.ids} <= {*ids} for table in tables)
+    values += [event.data.get(name) for event in events for name in fields.keys() - paths]
+    redaction = Redaction(fields, values, request.user, paths)
+    write = request.erase and not (report.unfinished or report.related)
     for table in tables:
         report.found += await table.redact(transaction, redaction, write=write)
     report.found += await copies.redact_events(transaction, events, redaction, write=write)

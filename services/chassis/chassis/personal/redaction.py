@@ -1,7 +1,7 @@
 """Replaces personal values inside JSON and text."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any
 
 from chassis.personal.inventory import Fields
@@ -10,26 +10,31 @@ from chassis.telemetry.masking import ADDRESS
 
 
 class Redaction:
-    """`values` are those that the user's personal fields are known to have.
+    """`values` are those that the user's personal fields are known to have. `keep` has paths in events.
 
     Only an address is recognized under any name and inside a text. Another value, such as the name "EUR", may equal
     something that must stay. So does the user's id, even if it is an address.
     """
 
-    def __init__(self, fields: Fields, values: Iterable[Any], user: str) -> None:
-        self._fields, self._user = fields, user
+    def __init__(self, fields: Fields, values: Iterable[Any], user: str, keep: Collection[str]) -> None:
+        self._fields, self._user, self._keep = fields, user, keep
         self._values = [each for each in values if each is not None and each not in fields.values()]
         addresses = {each for each in self._values if isinstance(each, str) and ADDRESS.fullmatch(each)}
         choices = "|".join(map(re.escape, sorted(addresses))) or "(?!)"
         self._quoted = re.compile(rf"(?<![\w.+-])(?:{choices})(?![\w-]|\.\w)", re.IGNORECASE)
 
-    def event(self, data: dict[str, Any]) -> dict[str, Any]:
-        """The data of an event. Its own fields are personal by their names alone."""
-        own = {name: value for name, value in self._fields.items() if data.get(name) is not None}
-        return {**self.value(data), **own}
+    def event(self, value: Any, path: str = "") -> Any:
+        """The data of an event. A field at any depth is personal by its name, because its value may be an old one."""
+        if value is None or path in self._keep:
+            return value
+        if (name := path.rpartition(".")[2]) in self._fields:
+            return self._fields[name]
+        if isinstance(value, dict):
+            return {name: self.event(each, f"{path}.{name}" if path else name) for name, each in value.items()}
+        return [self.event(each, path) for each in value] if isinstance(value, list) else self.value(value)
 
     def value(self, value: Any) -> Any:
-        """A nested field is personal if its name and its value are."""
+        """An unmarked column, which is kept for good. A field inside is personal only if its name and its value are."""
         if isinstance(value, dict):
             return {
                 name: self._fields[name] if name in self._fields and each in self._values else self.value(each)

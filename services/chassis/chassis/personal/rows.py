@@ -11,7 +11,7 @@ from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or
 
 from chassis.data import Transaction
 from chassis.personal.events import ErasureRequested
-from chassis.personal.inventory import Inventory, aggregate_of, column_of
+from chassis.personal.inventory import Columns, Inventory, aggregate_of, column_of
 from chassis.personal.redaction import Redaction
 
 MAX_ROWS = 200  # of a table that is searched by user, in one round
@@ -67,23 +67,28 @@ class Rows:
 
 
 async def read(transaction: Transaction, inventory: Inventory, request: ErasureRequested) -> list[Rows]:
-    """The rows of the request's subjects, or else of its user. They are locked if they are to be erased."""
+    """The rows of the request's batch. They are locked if they are to be erased."""
     replacements, found = inventory.replacements(request.fields), []
-    for attribute in inventory.subjects if request.subjects else inventory.users:
-        link = column_of(attribute)
-        table = link.table
+    links = (*inventory.subjects, *inventory.users)
+    for table, is_aggregate in {column_of(each).table: bool(aggregate_of(each)) for each in links}.items():
         own = {column: value for column, value in replacements.items() if column.table is table}
         unfinished = or_(false(), *(each for each in inventory.unfinished if table in select(each).get_final_froms()))
         query = select(table, unfinished.label(UNFINISHED)).order_by(*table.primary_key)
-        if request.subjects:
-            query = query.where(has_id(link, *request.subjects))
+        if request.last and not is_aggregate:
+            owned = (has_id(each, request.user) for each in _of_table(inventory.users, table))
+            left = (_is_left(column, value) for column, value in own.items())
+            query = query.where(or_(false(), *owned), or_(false(), *left)).limit(MAX_ROWS)
         else:
-            left = or_(false(), *(_is_left(column, value) for column, value in own.items()))
-            query = query.where(has_id(link, request.user), left).limit(MAX_ROWS)
+            columns = dict.fromkeys([*_of_table(inventory.subjects, table), *([table.c.id] if is_aggregate else [])])
+            query = query.where(or_(false(), *(has_id(each, *request.subjects) for each in columns)))
         result = await transaction.execute(query.with_for_update(key_share=True) if request.erase else query)
         rows = result.mappings().all()
-        found.append(Rows(table, own, rows, [row["id"] for row in rows] if aggregate_of(attribute) else []))
+        found.append(Rows(table, own, rows, [row["id"] for row in rows] if is_aggregate else []))
     return found
+
+
+def _of_table(attributes: Columns, table: Table) -> list[Column[Any]]:
+    return [column for column in map(column_of, attributes) if column.table is table]
 
 
 def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:

@@ -4,15 +4,15 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-# The repetitions are bounded as in RFC 5321, so that the time is linear in the text's length.
-ADDRESS = re.compile(
-    r'(?:"[^"\n]{1,64}+"|[\w.!#$%&\'*+/=?^`{|}~-]{1,64}+)@((?:[\w-]{1,63}+\.){1,16}[^\W\d][\w-]{0,62})'
-)
+LOCAL = r"[\w.!#$%&'*+=?^`{|}~-]"
+DOMAIN = r"(?:[\w-]{1,63}+\.){1,16}[^\W\d][\w-]{0,62}"
+# A match begins only where a word does, so that the time is linear in the text's length. URLs have `%40`.
+ADDRESS = re.compile(rf'(?:"[^"\n]{{1,64}}+"|(?<!{LOCAL}){LOCAL}+)(?:@|%40)({DOMAIN})')
 
 
 def mask_addresses(text: str) -> str:
     """The text with `***@example.org` for each address such as `ann@example.org`. Log lines are masked already."""
-    return ADDRESS.sub(r"***@\1", text) if "@" in text else text
+    return ADDRESS.sub(r"***@\1", text) if "@" in text or "%40" in text else text
 
 
 def masked(value: Any) -> Any:
@@ -23,4 +23,4 @@ def masked(value: Any) -> Any:
         return {masked(name): masked(each) for name, each in value.items()}
     if isinstance(value, list | tuple):
         return [masked(each) for each in value]
-    return mask_addresses(text) if "@" in (text := str(value)) else value
+    return value if (text := mask_addresses(str(value))) == str(value) else text

@@ -1,0 +1,42 @@
+"""Finds a user's sagas: the aggregates that a column in `users` gives them."""
+
+from uuid import UUID
+
+from sqlalchemy import Select, select, text
+
+from chassis.data import Transaction
+from chassis.personal.events import ErasureRequested
+from chassis.personal.inventory import Inventory, aggregate_of, column_of
+from chassis.personal.rows import has_id
+
+BATCH = 25  # subjects; a participant erases them within the timeout of one handler
+
+# For rows that were deleted since: a command's id is usually that of the aggregate that it has created.
+CREATED = text("""
+    SELECT command_id FROM idempotency WHERE caller = :user AND command_id > :after AND command_id < :erasure
+       AND EXISTS (SELECT FROM outbox WHERE subject = command_id AND data ->> CAST(:owner AS text) = caller OFFSET 0)
+    ORDER BY command_id LIMIT :batch
+""")
+
+
+async def highest(transaction: Transaction, inventory: Inventory, user: str) -> UUID | None:
+    queries = (query.order_by(query.selected_columns.id.desc()).limit(1) for _, query in _queries(inventory, user))
+    return max([id_ for query in queries for id_ in await transaction.scalars(query)], default=None)
+
+
+async def upcoming(
+    transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID
+) -> list[UUID]:
+    """The first subjects after the request's batch, sorted."""
+    ids: set[UUID] = set()
+    for owner, query in _queries(inventory, request.user):
+        id_ = query.selected_columns.id
+        ids.update(await transaction.scalars(query.where(id_ > request.after, id_ <= until).order_by(id_).limit(BATCH)))
+        known = {"user": request.user, "after": request.after, "erasure": request.subject, "owner": owner}
+        ids.update(row.command_id for row in await transaction.access.fetch(CREATED, {**known, "batch": BATCH}))
+    return sorted(ids)[:BATCH]
+
+
+def _queries(inventory: Inventory, user: str) -> list[tuple[str, Select[UUID]]]:
+    owners = (column_of(each) for each in inventory.users if aggregate_of(each))
+    return [(owner.name, select(owner.table.c.id).where(has_id(owner, user))) for owner in owners]
