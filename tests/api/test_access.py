@@ -116,6 +116,8 @@ async def ask(shop: Shop, case: Case, world: World, authorization: str | None) -
         items = [{"sku": world.sku, "quantity": 1}]
         body = {"items": items, "payment_token": "tok_ok", "email": email_of(world.owner)}
         headers["Idempotency-Key"] = fresh("key")
+    elif case.route == "/erasures":
+        headers["Idempotency-Key"] = fresh("key")
     elif case.route == "/orders/staff/search":
         body = {"email": email_of(world.owner)}
     elif case.route in ("/payments", "/notifications"):

@@ -70,7 +70,7 @@ async def test_two_of_three_users(system):
     await replay(system)  # a history goes on until the erasures have ended
     assert not (await system.user("admin").get("/erasures?status=pending"))["erasures"]
     text = await stored(system)
-    wanted = {"Mx ann": 0, "Mx bob": 0, "Mx cem": 4, "@home": 1, "1977-03-04": 1, "1900-01-01": 2, "Attic": 3}
+    wanted = {"Mx ann": 0, "Mx bob": 0, "Mx cem": 4, "@home": 1, "1977-03-04": 1, ",1900-01-01": 2, "Attic": 3}
     assert {word: text.count(word) for word in wanted} == wanted
 """
 
