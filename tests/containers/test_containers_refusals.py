@@ -359,6 +359,15 @@ def test_a_directory_that_only_has_a_stacks_name_is_left_alone():
     assert [each.name for each in stack.layout.root.iterdir()] == [".git"]
 
 
+@pytest.mark.usefixtures("remembering")
+def test_an_interrupted_deletion_can_be_repeated():
+    stack = NativeStack("work")
+    stack.layout.logs.mkdir(parents=True)
+    (stack.layout.root / "supervisord.pid").touch()
+    stack.down(volumes=True)
+    assert not stack.layout.root.exists()
+
+
 @pytest.mark.parametrize(("volumes", "rejected"), [("postgres-1-data in-production", True), ("in-production", False)])
 def test_a_new_shell_neither_starts_nor_deletes_productions_data(docker, monkeypatch, volumes, rejected):
     monkeypatch.delenv("ENVIRONMENT", raising=False)

@@ -13,7 +13,8 @@ SOCKET_PATH_BYTES = 107  # the kernel's limit for the name of a unix socket
 # What supervisord's configuration cannot quote; and what other servers would expand, or take for the end of a name.
 UNQUOTABLE = re.compile(r"[\"\\\x00-\x1f]|\s[;#]")
 EXPANDED = re.compile(r"[',*?\[\]{}$]")
-OWN = {"backups", "data", "etc", "logs", "run", "secrets", "stack.json", "supervisor.sock"}  # in a stack's directory
+# All that a stack's directory can have, also after a deletion that was interrupted.
+OWN = {"backups", "data", "etc", "logs", "run", "secrets", "stack.json", "supervisor.sock", "supervisord.pid"}
 
 
 class Layout:
