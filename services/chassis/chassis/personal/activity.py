@@ -15,7 +15,7 @@ from chassis.personal.events import ErasureRequested, Report
 
 # A service may have another table that is called `timers`.
 SERVICE = text("""
-    SELECT (SELECT min(applied_at) FROM applied_migrations), count(*) = 2 FROM pg_attribute
+    SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, count(*) = 2 AS has_timers FROM pg_attribute
     WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
 """)
 ACTIVITY = text("""
@@ -34,16 +34,16 @@ WITH_TIMERS = text(f"""{ACTIVITY.text}
 
 
 async def read(transaction: Transaction, request: ErasureRequested) -> Report:
-    [[created_at, has_timers]] = await transaction.access.fetch(SERVICE, {})
-    report = Report(joined=first_id(created_at))
+    [service] = await transaction.access.fetch(SERVICE, {})
+    report = Report(joined=first_id(service.created_at))
     parameters = {"ids": request.subjects, "since": request.since}
-    for kind, id_, name in await transaction.access.fetch(WITH_TIMERS if has_timers else ACTIVITY, parameters):
-        if kind == "sent":
-            report.sent[id_] = name
-        elif kind == "received":
-            report.received[id_] = name
+    for row in await transaction.access.fetch(WITH_TIMERS if service.has_timers else ACTIVITY, parameters):
+        if row.kind == "sent":
+            report.sent[row.id] = row.name
+        elif row.kind == "received":
+            report.received[row.id] = row.name
         else:
-            report.unfinished.append(f"{name} of {id_} is {kind}")
+            report.unfinished.append(f"{row.name} of {row.id} is {row.kind}")
     return report
 
 
