@@ -19,4 +19,3 @@ switch:
   query: sum(sagas_in_flight)
   seconds: 45
   shows: orders that wait when the payment service comes back
-  measured: [70, 186]

@@ -20,4 +20,3 @@ switch:
   query: sum(increase(sagas_completed_total{outcome="confirmed"}[30s]))
   seconds: 30
   shows: orders confirmed while the provider is slow
-  measured: [37, 135]

@@ -6,4 +6,3 @@ switch:
   query: sum(increase(orders_accepted_total[30s]))
   seconds: 30
   shows: orders accepted while Redis hangs
-  measured: [112, 0]

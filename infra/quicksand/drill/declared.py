@@ -84,8 +84,7 @@ class Minimum(Declared):
 class Switch(Declared):
     """The pattern is off where the service has this setting.
 
-    `query` gives a number when the fault has lasted for `seconds`, and `shows` says of what. `measured`: what it was in
-    a run, with the pattern and without it, for the page.
+    `query` gives a number when the fault has lasted for `seconds`, and `shows` says of what.
     """
 
     service: str
@@ -94,7 +93,7 @@ class Switch(Declared):
     seconds: float = 60.0
     query: str
     shows: str
-    measured: tuple[float, float] | None = None
+    measured: tuple[float, float] | None = None  # unused, but drill files of earlier releases may have it
 
     @property
     def off(self) -> Misconfigured:
