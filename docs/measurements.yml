@@ -88,14 +88,6 @@ Performance:
         | chassis, `Changes` only | up to 100 events each, with set-wise statements | 799 | 4.71 (4.04 to 4.77) |
         | chassis, SQLAlchemy session | about 50 ms each; every event has its own `get` and flush | 179 | 1.05 (1.01 to 1.12) |
         | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 171 | 1 |
-  Product reads:
-    - command: quicksand bench reads
-      hardware: two cores, model not recorded
-      commit: "a9b0f34"
-      results: |
-        | from | the edge's cache | Redis | the replica | the primary |
-        |---|---:|---:|---:|---:|
-        | reads/s | 53,700 | 4,650 | 1,060 | 1,170 |
   Reporting queries:
     - command: EXPLAIN (ANALYZE, BUFFERS)
       hardware: one core, model not recorded
@@ -184,16 +176,6 @@ Resources:
       results: |
         With all images present, the start takes 34 to 70 s. The first start builds images for 3 minutes, and the first use of
         `tools` for 2 more.
-    - command: quicksand swarm up
-      hardware: two cores, model not recorded
-      commit: "b54e4de"
-      results: |
-        The Swarm lab starts in 70 to 80 s once the images are built.
-    - command: docker compose watch
-      hardware: two cores, model not recorded
-      commit: "b39ee12"
-      results: |
-        A service serves again 4 s after one of its files is saved.
   Idle CPU and disk writes:
     - command: quicksand bench idle
       hardware: two cores of a 2.0 GHz Intel Xeon
@@ -292,34 +274,6 @@ Failures:
       commit: "16d1289"
       results: |
         The recovery takes 17.4 s. It takes 3.7 s in `machine-cut`, and 58.2 s in `machine-drained`.
-  Time to detection:
-    - command: make test-oncall
-      hardware: two cores, model not recorded
-      commit: "4b13c8a"
-      results: |
-        Incidents that no drill covers. SettingsDiffer waits two minutes, because a rolling update looks the same.
-
-        | incident | alert | seconds until it fires |
-        | --- | --- | ---: |
-        | a privilege is revoked | [SystemicFault](../runbooks/SystemicFault.md) | 40 |
-        | the database is read-only | [SystemicFault](../runbooks/SystemicFault.md) | 43 |
-        | a password has expired | [SystemicFault](../runbooks/SystemicFault.md) | 39 |
-        | an operator policy limits a queue | [BrokerDrift](../runbooks/BrokerDrift.md) | 37 |
-        | a vhost has a connection limit | [BrokerDrift](../runbooks/BrokerDrift.md) | 36 |
-        | a database role has a connection limit | [ConnectionLimitLow](../runbooks/ConnectionLimitLow.md) | 20 |
-        | etcd is stopped | [EtcdAway](../runbooks/EtcdAway.md) | 18 |
-        | the broker's free disk is below its limit | [BrokerAlarm](../runbooks/BrokerAlarm.md) | 3 |
-        | an abandoned transaction holds a lock | [BackendWithoutServer](../runbooks/BackendWithoutServer.md) | 21 |
-        | Redis is stopped | [RedisAway](../runbooks/RedisAway.md) | 20 |
-        | an index is dropped | [IndexMissing](../runbooks/IndexMissing.md) | 26 |
-        | one instance has a different setting | [SettingsDiffer](../runbooks/SettingsDiffer.md) | 124 |
-  Random faults:
-    - command: quicksand chaos --faults crash --seed 21
-      hardware: two cores, model not recorded
-      commit: "73b57bd"
-      results: |
-        `verify` passed for the seeds 21 to 25, with 14 to 26 faults each, at 30 or 40 orders/s. A run's median recovery was 1.7
-        to 3.2 s. Its slowest was 15.6 to 25.7 s, after a killed broker or a frozen or lost primary.
   Without the pattern:
     - command: quicksand drill without payment-gone
       hardware: two cores, model not recorded
@@ -408,28 +362,12 @@ Tools:
 
         The ranges are those between runs on a busy host. A model wrote the twelve bugs without seeing the search. The first run
         found eleven; the twelfth needed a slower refund in the shop's actions. Their regression tests have 2 to 6 steps.
-    - command: null
-      hardware: not recorded
-      commit: "153463a"
-      results: |
-        Shrinking one bug took 16 replays to reach 3 steps. Hypothesis took 88 runs, with its search, to reach 6.
   Backfill:
     - command: pytest -s -m long services/chassis/tests/test_chassis_backfill.py
       hardware: two cores, model not recorded
       commit: "be82d96"
       results: |
         With a trivial handler, 10,000 events take 4.3 s of CPU time, and 100,000 take 49 s. Both need 139 MiB.
-  Control room:
-    - command: make test-room-soak
-      hardware: two cores, model not recorded
-      commit: "2e8ba9a"
-      results: |
-        | | CPU | memory |
-        |---|---|---|
-        | without a viewer | 0.2 % of a core | 67 MB |
-        | with a viewer | 2 % of a core: 2.4 % of the stack's CPU at 20 orders/s, and 2.2 % at 50 | no growth in an hour |
-
-        A browser without a GPU needs a third of a core for the animation.
   Simulators:
     - command: python services/provider/tests/charge_rate.py
       hardware: two cores, model not recorded
