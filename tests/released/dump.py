@@ -15,9 +15,10 @@ from quicksand.base.checkout import INFRA
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.topology.files import is_marker
 from released.asynchronous import leave_payments
-from released.orders import DATABASES, SETTINGS, Customer, finish_orders, leave_orders
+from released.orders import DATABASES, SETTINGS, Customer, finish_orders, leave_orders, until
 
 STORES = {"provider": "ledger", "mailsink": "mailbox"}
+ALL_ERASED = "SELECT count(*) = count(completed_at) FROM chassis_erasures"
 DROP_EMPTY_DAYS = """
     DO $$ DECLARE day regclass; used boolean; BEGIN
         FOR day IN SELECT oid FROM pg_class WHERE relispartition AND relkind = 'r' AND relname ~ '_[0-9]{8}$' LOOP
@@ -77,11 +78,16 @@ def main() -> None:
     stack.up(replicas=1, patroni=False, settings=SETTINGS)
     customer = Customer(stack)
     finish_orders(stack, customer)
+    customer.ask("PUT", "/products/old", "admin", {"name": "Old", "price_cents": 100, "stocked": 1})
+    customer.ask("POST", "/products/old/withdraw", "admin")
+    customer.ask("POST", "/erasures", "admin", {"user": "refunded"}, key="complete")
+    until(stack, "order", ALL_ERASED)
     leave_payments(stack, customer)
     leave_orders(stack, customer)
     messages = asyncio.run(waiting_messages(stack))
     stack.stop("rabbitmq")
     customer.place("unpublished")
+    customer.ask("POST", "/erasures", "admin", {"user": "paid"}, key="pending")
     write(chosen.directory, stack, customer, messages)
     stack.down(volumes=True)
 

@@ -24,8 +24,8 @@ from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import alone
 from quicksand.runtimes.native import Stack, StackError, free_base, services
 from released import asynchronous
-from released.dump import STORES
-from released.orders import DATABASES, ENDS
+from released.dump import ALL_ERASED, STORES
+from released.orders import DATABASES, ENDS, until
 from released.restore import restore, send
 
 pytestmark = pytest.mark.slow
@@ -104,6 +104,9 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
     if "authenticating" in requests:
         asynchronous.confirm_at_the_bank(own_stack, "authenticating")
         expected = ENDS | asynchronous.ENDS
+    until(own_stack, "order", ALL_ERASED)
+    erased = own_stack.sql("SELECT customer FROM payments WHERE email = '[erased]' ORDER BY 1", "payments").split()
+    assert erased == (["paid", "refunded"] if int(directory.name) >= 7 else [])
     command(own_stack, "quicksand.verify", "--wait", str(WAIT_SECONDS), "--stack", own_stack.name)
     ends = own_stack.sql("SELECT customer, status, reason FROM orders", "orders").split()
     assert set(ends) == expected
