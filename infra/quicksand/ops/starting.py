@@ -38,6 +38,11 @@ def up(
     login.check_hsts()
     faults.forget(name)
     runtime, why = for_up(name)
+    if runtime == "native" and login.is_production():
+        raise StackError(
+            "the native runtime is for development, and ENVIRONMENT=production: give --runtime compose, or take it out"
+            " of the shell and .env"
+        )
     report(f"{runtime}: {why}")
     if base_port is None and "EDGE_PORT" not in os.environ:
         base_port = remembered.base_port(name)

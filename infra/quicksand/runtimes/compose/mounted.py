@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from hashlib import file_digest, sha256
+from itertools import islice
 from pathlib import Path
 
 from quicksand.base.checkout import CHECKOUT
@@ -12,6 +13,8 @@ from quicksand.runtimes.docker.containers import Container, Row
 RECORDS = CHECKOUT / ".compose"
 # The health checks' scripts, and directories that the services read again by themselves.
 NO_RESTART = {"/health", "/probe", "/token-keys", "/certificates"}
+HOST_DATA = ("/dev", "/proc", "/sys", "/var/log")
+MAX_FILES = 1000  # in a directory of configuration outside the checkout
 BACKUP_CONF = "backup-conf"  # the other secrets change by rotation, without a restart
 
 
@@ -24,8 +27,15 @@ def sources(project: Row) -> dict[str, list[Path]]:
         paths += [project["configs"][each["source"]].get("file") for each in service.get("configs", ())]
         if any(each["source"] == BACKUP_CONF for each in service.get("secrets", ())):
             paths.append(project["secrets"][BACKUP_CONF].get("file"))
-        found[name] = sorted(Path(path) for path in paths if path)
+        found[name] = sorted(Path(path) for path in paths if path and _is_configuration(Path(path)))
     return found
+
+
+def _is_configuration(path: Path) -> bool:
+    """An override may mount other data read-only, such as the host's logs or all of its files."""
+    if path.is_relative_to(CHECKOUT):
+        return True
+    return not any(map(path.is_relative_to, HOST_DATA)) and not any(islice(path.rglob("*"), MAX_FILES, None))
 
 
 class Mounted:
@@ -71,7 +81,7 @@ def last_change(paths: Iterable[Path]) -> float:
 def _digest(paths: Iterable[Path]) -> str:
     digest = sha256()
     for file in filter(Path.is_file, _entries(paths)):
-        with file.open("rb") as content:
+        with suppress(PermissionError), file.open("rb") as content:  # a key may be only for its container
             digest.update(bytes(file) + file_digest(content, sha256).digest())
     return digest.hexdigest()
 
