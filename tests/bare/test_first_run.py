@@ -24,7 +24,7 @@ OF_VENV = {"pip", "setuptools"}
 def printed(machine: Machine) -> list[str]:
     """The commands of the clone's README."""
     blocks = BLOCK.findall(machine.types("cat README.md"))
-    return [line for block in blocks for line in block.replace("\\\n", "").splitlines()]
+    return [line.partition(" #")[0].strip() for block in blocks for line in block.replace("\\\n", "").splitlines()]
 
 
 def distributions(pins: str) -> set[str]:
@@ -63,8 +63,9 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
 
         with timed(capsys, demo):
             assert_clean(machine, machine.types(demo))
-        versions = machine.types(".venv/bin/quicksand admin primary -d orders -Atc 'SELECT version FROM products'")
-        assert versions.split() == ["2"] * 3, "the demo restocks the sample products, which `up` has added"
+        query = "SELECT version FROM products WHERE sku NOT LIKE 'qs-test-%'"
+        versions = machine.types(f'.venv/bin/quicksand admin primary -d orders -Atc "{query}"')
+        assert versions.split() == ["1"] * 3, "the demo leaves the sample products alone, which `up` has added"
         assert "202 Accepted" in machine.types(f"{activate}; {order}")
         assert WARNING.findall(machine.types("make verify")) == []
         assert "Overview" in machine.types(".venv/bin/quicksand watch --once")

@@ -40,5 +40,5 @@ def _orderable(sku: str) -> dict[str, Any]:
     schemas = document["components"]["schemas"]
     schemas["Line"]["properties"]["sku"] = {"const": sku}
     schemas["PlaceOrder"]["properties"]["items"]["maxItems"] = 1  # one line for each product
-    del schemas["PlaceOrder"]["examples"]
+    del schemas["PlaceOrder"]["examples"], schemas["PlaceOrder"]["properties"]["expected"]
     return document

@@ -62,6 +62,9 @@ CONTRACT = Contract(
     service="notification",
     vhost="notifications",
     publishes=(NotificationSent, NotificationFailed, erasure_report("notification")),
-    consumes={"orders": (OrderConfirmed, OrderCancelled, ErasureRequested), "payments": (PaymentRefunded,)},
+    consumes={
+        "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
+        "payments": (PaymentRefunded,),
+    },
     owners={"orders": "order", "payments": "payment"},
 )
