@@ -42,7 +42,7 @@ def test_the_demo_deploys_nothing_to_a_cluster_that_does_not_respond(monkeypatch
 
     remembered.started(NAME, "kubernetes", None)
     monkeypatch.setattr(KubernetesStack, "release", fail)
-    monkeypatch.setattr(starting, "up", lambda *_, **__: pytest.fail("it deploys"))
+    monkeypatch.setattr(starting, "_start", lambda *_, **__: pytest.fail("it deploys"))
     with pytest.raises(StackError, match="does not respond; to run on this host instead, set RUNTIME=compose"):
         starting.unless_running(NAME)
 

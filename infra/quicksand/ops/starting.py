@@ -2,7 +2,7 @@
 
 import os
 import shlex
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from contextlib import suppress
 from functools import partial
 
@@ -13,7 +13,7 @@ from quicksand.contracts import deployed
 from quicksand.ops import faults
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
-from quicksand.stack import Settings, Stack, StackError, partitions, remembered, simulated
+from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, simulated
 
 _say = partial(print, flush=True)
 
@@ -25,12 +25,25 @@ def up(
     replicas: int | None = None,
     settings: Settings | None = None,
     accept: Collection[str] = (),
-    report: Callable[[str], None] = _say,
 ) -> None:
     """Choose a runtime, install what it needs, start the stack, and print its addresses. Raises `StackError`.
 
     `accept` names the events, effects and timers whose breaking changes are deployed anyway.
     """
+    stack = _start(name, _say, base_port=base_port, replicas=replicas, settings=settings, accept=accept)
+    found = addresses.lines(stack.places, production=stack.in_production, https=stack.https, room=ROOM in stack.names())
+    _say("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
+
+
+def _start(
+    name: str | None,
+    report: Report,
+    *,
+    base_port: int | None,
+    replicas: int | None = None,
+    settings: Settings | None = None,
+    accept: Collection[str] = (),
+) -> Stack:
     if not (name or remembered.is_claimed()):
         _refuse_foreign()
     name = name or remembered.name_or_default()
@@ -61,12 +74,11 @@ def up(
         remembered.started(name, runtime, base_port)
     with suppress(StackError):  # external databases cannot be queried from here
         partitions.level(stack)
-    found = addresses.lines(stack.places, production=stack.in_production, https=stack.https, room=ROOM in stack.names())
-    _say("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
+    return stack
 
 
-def unless_running(name: str | None, report: Callable[[str], None] = _say) -> None:
-    """As `up` without options, also after a start that was interrupted. Raises `StackError`.
+def unless_running(name: str | None, report: Report = _say) -> None:
+    """As `up` without options and addresses, also after a start that was interrupted. Raises `StackError`.
 
     A stack whose edge and services run keeps its replicas, settings and faults.
     """
@@ -79,10 +91,10 @@ def unless_running(name: str | None, report: Callable[[str], None] = _say) -> No
         if is_on_cluster(name or remembered.name_or_default()):  # only `up` itself deploys there
             raise StackError(f"{error}; to run on this host instead, set RUNTIME=compose or RUNTIME=native") from None
     try:
-        up(name, base_port=parse_base(os.environ.get("BASE_PORT") or None), report=report)
+        _start(name, report, base_port=parse_base(os.environ.get("BASE_PORT") or None))
     except KeyboardInterrupt:
         raise StackError(interrupted(name)) from None
-    _say()
+    report("")
 
 
 def interrupted(name: str | None) -> str:
