@@ -148,7 +148,8 @@ InstanceGone:
 BackendWithoutServer:
   silent at 150s of the first start: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': 0}
   fires if the first start never ends: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': 0}
-  fires at 45s if it was ready before: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': "0x3 1 0+0"}
+  fires at 45s if it was ready before: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': "0x2 1 1 0+0"}
+  silent at 150s if it only seemed ready: {up: 1, 'haproxy_backend_active_servers{proxy="order"}': "0x3 1 0+0"}
   fires: {'haproxy_backend_active_servers{proxy="order"}': 0}
   silent: {'haproxy_backend_active_servers{proxy="order"}': 1, 'haproxy_backend_active_servers{proxy="order_load"}': 0}
   silent while the edge falls back on the address of all ready pods:

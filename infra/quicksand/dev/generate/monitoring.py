@@ -27,7 +27,9 @@ def regions() -> dict[str, dict[str, str]]:
             "backends": "        expr: >-\n"
             f'          haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0'
             " unless haproxy_backend_backup_servers > 0\n"
-            "          unless (max_over_time(haproxy_backend_active_servers[5m]) == 0 and on () stack:starting)\n",
+            # Ready in one scrape at most: HAProxy counts a new instance until its first check fails.
+            "          unless (sum_over_time(haproxy_backend_active_servers[5m])\n"
+            "          == max_over_time(haproxy_backend_active_servers[5m]) and on () stack:starting)\n",
             "subjects": "          summary: "
             f'"{{{{ $labels.service }}}} retries failing events of {{{{ $value }}}} {PROJECT.subjects}"\n',
         },

@@ -49,7 +49,8 @@ groups:
         $externalURL }}/user/runbooks.html#SettingsDiffer', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: BackendWithoutServer
     expr: haproxy_backend_active_servers{namespace="${NAMESPACE}",proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers{namespace="${NAMESPACE}"}
-      > 0 unless (max_over_time(haproxy_backend_active_servers{namespace="${NAMESPACE}"}[5m]) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
+      > 0 unless (sum_over_time(haproxy_backend_active_servers{namespace="${NAMESPACE}"}[5m]) == max_over_time(haproxy_backend_active_servers{namespace="${NAMESPACE}"}[5m])
+      and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the edge has no ready instance of {{ $labels.proxy }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#BackendWithoutServer',

@@ -82,7 +82,8 @@ groups:
         # generated: backends, those of services only
         expr: >-
           haproxy_backend_active_servers{proxy=~"order|payment|notification"} == 0 unless haproxy_backend_backup_servers > 0
-          unless (max_over_time(haproxy_backend_active_servers[5m]) == 0 and on () stack:starting)
+          unless (sum_over_time(haproxy_backend_active_servers[5m])
+          == max_over_time(haproxy_backend_active_servers[5m]) and on () stack:starting)
         # end of generated
         for: 10s
         labels: {severity: page}
