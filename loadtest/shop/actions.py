@@ -10,6 +10,7 @@ from quicksand.system import System
 from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
 
 EMAIL = "ann@shop.example"
+LEAVING = "leaving@shop.example"  # only these orders lead to an erasure, whose rounds make a history much longer
 REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}  # the slow one outlasts a poll
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
 SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}
@@ -36,12 +37,12 @@ async def prepare(system: System) -> None:
     card=["tok_ok", "tok_ok", "tok_3ds", "tok_3ds", "tok_declined"],
     quantity=[1, 1, 2],
     refund=["at once", *REFUNDS],
-    email=[EMAIL, EMAIL, EMAIL, UNKNOWN_RECIPIENT],
+    email=[EMAIL, EMAIL, EMAIL, UNKNOWN_RECIPIENT, LEAVING],
 )
 async def place(system: System, card: str, quantity: int = 1, refund: str = "at once", email: str = EMAIL) -> str:
     body = {"payment_token": card, "items": [{"sku": "ticket", "quantity": quantity}], "email": email}
     order: str = (await system.user("ann").post("/orders", body))["id"]
-    assert not await system.fetch("order", "SELECT sku FROM products WHERE withdrawn"), "a withdrawn product was sold"
+    assert not _was_requested(system, "/products/ticket/withdraw"), "a withdrawn product was sold"
     if refund in REFUNDS:
         system.fake(FakeProvider).slow_refunds[order] = REFUNDS[refund]
     return order
@@ -60,7 +61,16 @@ async def cancel(system: System, order: str, by: str = "customer") -> None:
     assert after == (before if before["status"] == "cancelled" else before | changed)
 
 
-@action(after=place)
+def _was_requested(system: System, path: str) -> bool:
+    return any(request.path == path for request, _ in system.sent)
+
+
+def _is_leaving(system: System, order: str) -> bool:
+    addresses = (event.data.get("email") for event in system.events if str(event.subject) == order)
+    return LEAVING in addresses and not _was_requested(system, "/erasures")
+
+
+@action(after=place, when=_is_leaving)
 async def erase(system: System, order: str) -> str:
     """Staff erase the order's customer, with all orders so far."""
     [[customer]] = await system.fetch("order", "SELECT customer FROM orders WHERE id::text = $1", order)

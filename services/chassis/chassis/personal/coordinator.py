@@ -37,7 +37,9 @@ WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox has
 MAX_REASONS = 10
 
 # Few at a time, so that a backlog of erasures does not crowd the participants' other events out.
-NEXT = text("SELECT id, due_at <= now() AS due FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at LIMIT 10")
+NEXT = text("""
+    SELECT id, due_at <= now() AS due FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at, id LIMIT 10
+""")
 
 
 class Batch(BaseModel):

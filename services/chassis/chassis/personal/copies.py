@@ -19,7 +19,7 @@ MAX_RESPONSES = 200  # of the user, in one round
 
 EVENTS = text("SELECT id, data FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[]))")
 REWRITE_EVENTS = text("""
-    UPDATE outbox SET data = data || (CAST(CAST(:changes AS text) AS jsonb) -> CAST(id AS text))
+    UPDATE outbox SET data = data || CAST((CAST(:changes AS text[]))[array_position(CAST(:ids AS uuid[]), id)] AS jsonb)
     WHERE id = ANY(CAST(:ids AS uuid[]))
 """)
 # A call's parameters may have personal data in any form, and nothing needs them afterwards.
@@ -58,9 +58,9 @@ async def redact_events(
     changes = {}
     for event in events:
         if new := {name: value for name, value in redaction.event(event.data).items() if value != event.data[name]}:
-            changes[str(event.id)] = new
+            changes[event.id] = json.dumps(new)
     if changes and write:
-        await transaction.access.fetch(REWRITE_EVENTS, {"ids": [*map(UUID, changes)], "changes": json.dumps(changes)})
+        await transaction.access.fetch(REWRITE_EVENTS, {"ids": [*changes], "changes": [*changes.values()]})
     return len(changes)
 
 
