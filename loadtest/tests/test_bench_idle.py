@@ -23,4 +23,4 @@ def test_an_impossible_duration_is_refused(seconds, monkeypatch, capsys):
     monkeypatch.setattr("sys.argv", ["idle", f"--seconds={seconds}"])
     with pytest.raises(SystemExit):
         idle.main()
-    assert "--seconds must be between" in capsys.readouterr().err
+    assert ("is not a duration" if seconds == "nan" else "--seconds must be between") in capsys.readouterr().err

@@ -114,7 +114,7 @@ def judged(**seen: object) -> tuple[str, list[str]]:
     """The verdict on a run beside which this was seen, and what failed."""
     checks = Result(**seen).checks(drills()["provider-down"])
     calm = {"generator": {"dropped": 0}, "requests": 1, OFFERED: 1, "alerts": [], "faults": [], "lost_reads": 0}
-    calm |= {ACCEPTED: 1, "outcomes": {"confirmed": 1}}
+    calm |= {ACCEPTED: 1, "outcomes": {"confirmed": 1}, "system": {"cpu": {}, "seconds": 1, "cores": 2}}
     rest = {"errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in checks]}
     verdict = judge(gates(), calm | rest, {"invariants": []})
     return verdict.outcome, [f"{check.name}: {check.found}" for check in verdict.checks if not check.ok]
