@@ -39,6 +39,7 @@ jobs:
           - test-gateways
           - test-project-all
           - test-compose-all
+          - test-production
           - test-compose-oldest
           - test-installed-all
           - test-swarm-all

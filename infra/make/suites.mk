@@ -145,6 +145,10 @@ test-project-all: dev  # test-project, also with drills, under Compose, with Doc
 test-compose-all: axe  # test-compose, and an incident, faults, scaling, changes of code, new secrets and a restore under load
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/containers
 
+.PHONY: test-production
+test-production: dev  # the production checklist as printed, under Compose, each command in a new shell
+	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/production -s
+
 .PHONY: test-compose-oldest
 test-compose-oldest: dev  # the Compose tests that depend on a server's version, on the oldest supported servers, those of Debian 13
 	@infra/offline/engine start && IMAGE_SET=debian13 $(PY) -m pytest -m server_version tests/containers

@@ -1,0 +1,87 @@
+"""An operator's host: a copy of the checkout, an empty home directory, and a new shell for each command."""
+
+import os
+import pty
+import re
+import subprocess
+import time
+from pathlib import Path
+
+import yaml
+
+from quicksand.base import env_file
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.ports import free_base
+from quicksand.runtimes.docker import building, images, ports
+
+NAME = os.environ.get("COMPOSE_STACK", "quicksand-production")
+# The pages' example hosts, and the containers that stand in for them.
+HOSTS = {**dict.fromkeys(("smtp.example.com", "pager.example", "login.example"), "outside"), "s3.example": "bucket"}
+
+
+def printed(link, language):
+    """The first code block of this language at a link among the how-to guides."""
+    page, _, anchor = link.partition("#")
+    text = (CHECKOUT / "docs" / "how-to" / page).read_text()
+    if anchor:
+        text = re.split(rf"(?mi)^#+ {anchor.replace('-', '[ .]+')}$", text)[1]
+    block = next(block for kind, block in re.findall(r"(?ms)^```(\w*)\n(.*?)^```", text) if kind == language)
+    for example, container in HOSTS.items():
+        block = block.replace(example, container)
+    return block
+
+
+class Host:
+    def __init__(self, checkout: Path, home: Path):
+        self.checkout, self.home, self.secrets = checkout, home, home / "quicksand-secrets"
+        self.ports = ports.block(free_base())
+        chosen = images.choose().variables
+        env_file.write(
+            checkout / ".env", self.ports | {name: chosen[name] for name in chosen if name.startswith("IMAGE_")}
+        )
+        if "grafana" not in chosen["COMPOSE_PROFILES"]:
+            (checkout / ".env").write_text((checkout / ".env").read_text().replace("},grafana", "}"))
+        self.save(home / "bin" / "quicksand", f'#!/bin/sh\nexec {checkout}/.venv/bin/python -m quicksand "$@"\n', 0o755)
+        self.variables = {"DOCKER_CONFIG": str(Path.home() / ".docker"), **os.environ, **building.variables()}
+        self.variables |= {"HOME": str(home), "PATH": f"{home}/bin:{os.environ['PATH']}"}
+        self.variables |= {"STACK": NAME, "COMPOSE_PROJECT_NAME": NAME}
+        for name in ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "CONFIRM", "PYTHONPATH"):
+            self.variables.pop(name, None)
+
+    def shell(self, command, *, status=0, stdin=subprocess.DEVNULL):
+        """What it prints on both streams."""
+        began = time.monotonic()
+        streams = {"stdin": stdin, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+        done = subprocess.run(["bash", "-ec", command], cwd=self.checkout, env=self.variables, check=False, **streams)
+        print(f"{time.monotonic() - began:4.0f} s  {command}", flush=True)
+        assert status in {None, done.returncode}, f"{command}\n{done.stdout[-6000:]}"
+        return done.stdout
+
+    def steps(self, block):
+        """Run each line in a new shell. Returns the output by line."""
+        return {line: self.shell(line) for line in block.splitlines()}
+
+    def at_terminal(self, command, typed, *, status):
+        keyboard, terminal = pty.openpty()
+        with os.fdopen(keyboard, "wb", buffering=0) as keys, os.fdopen(terminal) as stdin:
+            keys.write(f"{typed}\n".encode())
+            return self.shell(command, status=status, stdin=stdin)
+
+    def save(self, file, text, mode=0o644):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+        file.chmod(mode)
+
+    def append(self, name, text):
+        """Replaces the file, as many editors do. A mount of the file alone then keeps the old one."""
+        file = self.checkout / name
+        self.save(new := file.with_name("edited"), f"{file.read_text()}\n{text}\n")
+        new.replace(file)
+
+    def override(self, document):
+        """Add to docker-compose.override.yml."""
+        file = self.checkout / "docker-compose.override.yml"
+        services = yaml.safe_load(file.read_text())["services"] if file.exists() else {}
+        for name, fields in document["services"].items():
+            services[name] = services.get(name, {}) | fields
+        file.write_text(yaml.safe_dump({"services": services}))
