@@ -74,3 +74,12 @@ def test_an_unreadable_working_directory_is_one_sentence(tmp_path, closed, code)
     )
     directory.chmod(0o700)
     assert done.stderr == "the working directory cannot be read (Permission denied): change to another one\n"
+
+
+def test_external_servers_are_found_in_a_new_shell(tmp_path, monkeypatch):
+    (tmp_path / ".env").write_text(f"OWN_SERVERS={tmp_path}\n")
+    (tmp_path / "servers.env").write_text("QS_BROKER_HOST=broker.example\n")
+    monkeypatch.setattr("quicksand.base.login.CHECKOUT", tmp_path)
+    assert own_servers.in_use()
+    assert own_servers.variables()["QS_BROKER_HOST"] == "broker.example"
+    assert not own_servers.in_use({})

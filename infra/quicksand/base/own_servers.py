@@ -3,24 +3,29 @@
 import os
 from collections.abc import Mapping
 
-from quicksand.base import env_file
+from quicksand.base import env_file, login
 from quicksand.base.errors import StackError
 
 DIRECTORY = "OWN_SERVERS"
 CERTIFICATES = "/certificates/"  # where containers see the directory's folder of that name
 
 
+def _directory(given: Mapping[str, str]) -> str | None:
+    """This process' own environment includes .env, as it does for Compose."""
+    return (login.given(DIRECTORY) if given is os.environ else given).get(DIRECTORY)
+
+
 def in_use(given: Mapping[str, str] = os.environ) -> bool:
     """The directory is named, or the environment describes a stack whose databases only the services' setting names."""
     described = given.get("EDGE_URL") and given.get("QS_DATABASE_HOSTS") and not given.get("POSTGRES_PRIMARY")
-    return bool(given.get(DIRECTORY) or described)
+    return bool(_directory(given) or described)
 
 
 def variables(service: str | None = None, given: Mapping[str, str] = os.environ) -> dict[str, str]:
     """The environment, overruled by servers.env, overruled by the service's own file. Raises `StackError`."""
-    if not given.get(DIRECTORY):
+    if not (named := _directory(given)):
         return dict(given)
-    directory = env_file.path(given[DIRECTORY])
+    directory = env_file.path(named)
     files = [directory / "servers.env"]
     if service and (own := directory / f"{service}.env").exists():
         files.append(own)
