@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import JSON, Column, ColumnElement, Table
-from sqlalchemy.orm import Mapper, QueryableAttribute
+from sqlalchemy import JSON, Column, ColumnElement
+from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Aggregate
+from chassis.data.orm.registries import known_mappers
 from chassis.messaging import Consumer, Contract
 from chassis.messaging.payloads import nested_models, read_keys
 from chassis.personal.events import ErasureReported, ErasureRequested
@@ -40,7 +41,8 @@ class Inventory:
         nested = read_fields(self.consumer.contract, of_others, nested=True)
         links = {*map(column_of, (*self.subjects, *self.users))}
         listed = {link.table for link in links}
-        aggregates = {each.base_mapper.local_table for each in self._mappers() if issubclass(each.class_, Aggregate)}
+        mappers = known_mappers(self.consumer.aggregate)
+        aggregates = {each.base_mapper.local_table for each in mappers if issubclass(each.class_, Aggregate)}
         found = {}
         for column in (each for each in self._all() if each not in kept):
             name, is_listed = f"{column.table.name}.{column.name}", column.table in listed
@@ -57,18 +59,14 @@ class Inventory:
                 raise ValueError(f"the events and effects of {column.table.name} may have personal data: {advice}")
         return found
 
-    def _mappers(self) -> Iterable[Mapper[Any]]:
-        return self.consumer.aggregate.__mapper__.registry.mappers
-
     def _all(self) -> Iterable[Column[Any]]:
-        """Without the tables of the chassis, which every service's metadata has."""
-        tables = self.consumer.aggregate.__mapper__.registry.metadata.tables.values()
-        own = (each for each in tables if not (each.name.startswith("chassis_") or _is_of_timers(each)))
-        return (column for table in own for column in table.columns)
-
-
-def _is_of_timers(table: Table) -> bool:
-    return table.name == "timers" and "next_attempt_at" in table.columns
+        """A library's models are in every service's metadata. They count only if they are listed or marked."""
+        model = self.consumer.aggregate
+        package, mappers = model.__module__.partition(".")[0], known_mappers(model)
+        foreign = {each.local_table for each in mappers if each.class_.__module__.partition(".")[0] != package}
+        foreign -= {column_of(each).table for each in (*self.subjects, *self.users)}
+        columns = (column for table in model.__mapper__.registry.metadata.tables.values() for column in table.columns)
+        return (each for each in columns if each.table not in foreign or MARK in each.info)
 
 
 def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from sqlalchemy import DateTime
-from sqlalchemy.orm import registry
+from sqlalchemy.orm import Mapper, registry
 
 from chassis.data.driver import internals
 
@@ -55,6 +55,11 @@ def share(model: Any) -> None:
         _common.append(model)
         for each in _by_service.values():
             internals.make_known(each, model)
+
+
+def known_mappers(model: Any) -> set[Mapper[Any]]:
+    """Those of all models that this one's service can refer to."""
+    return {*model.__mapper__.registry.mappers, *(each.__mapper__ for each in _common)}
 
 
 def _file_of(model: type) -> str:
