@@ -15,7 +15,7 @@ from quicksand.dev.compatibility.schemas import accepts_less, says_less
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.
 CHANGES = (
-    ("services/chassis/chassis/http/__init__.py", "    anonymous,", "    anonymous as public,", ()),
+    ("services/chassis/chassis/http/__init__.py", "import anonymous,", "import anonymous as public,", ()),
     (
         "services/chassis/chassis/http/__init__.py",
         '"anonymous",',
@@ -50,8 +50,8 @@ CHANGES = (
     ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
     (
         "infra/quicksand/cli/commands.toml",
-        '"quicksand.ops.doctor", container = true',
-        '"quicksand.ops.doctor", needs = ["Linux"]',
+        '"quicksand.ops.doctor", impact = "none", container = true',
+        '"quicksand.ops.doctor", impact = "none", needs = ["Linux"]',
         ("quicksand doctor: needs Linux", "docker compose run tools doctor: is gone"),
     ),
     (  # `load verdict`, in the same module, still has an option of this name
