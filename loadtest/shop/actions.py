@@ -145,9 +145,11 @@ async def check_emails(system: System) -> Iterable[str]:
 
 
 async def check_erasures(system: System) -> Iterable[str]:
-    """An erasure is not complete, or has left an address."""
+    """An erasure is not complete, has left an address, or has not waited for a pending order."""
     erasures = await system.fetch("order", "SELECT id, last_subject, completed_at FROM chassis_erasures")
     wrong = [f"erasure {id_} is pending" for id_, _, completed_at in erasures if not completed_at]
+    outcomes = (event for event in system.events if event.source == "order" and event.sequence == 2)
+    wrong += [f"{event.subject} was erased while pending" for event in outcomes if event.data.get("email") == ERASED]
     for service, subject in SUBJECTS.items() if erasures else ():
         rows = await system.fetch(service, ADDRESSES.format(service, subject), max(row[1] for row in erasures))
         wrong += [f"{service} has the address of {id_}" for [id_] in rows]
