@@ -220,10 +220,10 @@ def _error(cause: Cause, code: int, message: str) -> RetryableError:
     return DeferredError(reason, alive=cause is Cause.EMAIL)
 
 
-async def connect(server: SmtpSettings, timeout_seconds: float, sender: str) -> aiosmtplib.SMTP:
+async def connect(server: SmtpSettings, timeout_seconds: float, sender: str = "") -> aiosmtplib.SMTP:
     """A connection that is ready for a mail from this address. Raises one of `UNREACHABLE`."""
     name = f"mail server {server.host}:{server.port}"
-    domain = sender.rpartition("@")[2]  # for EHLO: relays reject a container's host name, which is no domain
+    domain = sender.rpartition("@")[2] or None  # for EHLO: relays reject a container's host name, which is no domain
     client = aiosmtplib.SMTP(
         hostname=server.host, port=server.port, local_hostname=domain, timeout=timeout_seconds, start_tls=False
     )
