@@ -29,7 +29,7 @@ from shop.faults.simulated import FAULTS_AT
 from shop.history.client_record import Record
 from shop.invariants import outside
 from shop.invariants.mails import check_mails
-from shop.invariants.rows import Notification, Order
+from shop.invariants.rows import Facts, Notification, Order
 from simulator.testing import free_port
 
 NAMES = (
@@ -113,6 +113,7 @@ async def verified(session, mailpit, *orders):
     with pytest.raises(NotThereError):
         await anext(outside.reply_pages(session, mailpit.url))
     facts = SimpleNamespace(
+        has_address=lambda *arguments: Facts.has_address(facts, *arguments),
         whole=SimpleNamespace(mail_log=None),
         orders={order.id: order for order in orders},
         notifications={row.id: row for row in map(notification, orders)},
