@@ -54,6 +54,7 @@ def test_inside_a_clone_it_runs_that_clone_but_not_when_a_shell_starts(user: Use
     user = replace(with_pip(user, wheel, tmp_path / "installed"), directory=tmp_path)
     (package := tmp_path / "infra" / "quicksand" / "cli").mkdir(parents=True)
     (package.parent / "__init__.py").touch()
+    shutil.copy(CHECKOUT / "infra" / "quicksand" / "__main__.py", package.parent)
     (package / "program.py").write_text("def main(): print('of the clone')")
 
     assert user.types("status") == "of the clone\n"
