@@ -40,7 +40,7 @@ def copy(tmp_path_factory):
     with copied(tmp_path_factory.mktemp("streaming")) as checkout:
         app = checkout / "services/order/order/app.py"
         app.with_name("streams.py").write_text(blocks("python") + MORE)
-        routers = app.read_text().replace("products.router", "products.router, streams.router, max_streams=350")
+        routers = re.sub(r"(Http\(.*)\)", r"\1, streams.router, max_streams=350)", app.read_text())
         app.write_text(routers.replace("import api,", "import api, streams,"))
         python(checkout, "-m", "quicksand.dev.generate")
         variables = {"RUNTIME": "native", "STACK": NAME, "BASE_PORT": str(free_base()), "REPLICAS": "2"}

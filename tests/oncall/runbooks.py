@@ -15,6 +15,8 @@ BEFORE = {
     "clear_operator_policy": """set_operator_policy --vhost orders POLICY '^payment' '{"max-length": 1000000}'""",
     "clear_vhost_limits": """set_vhost_limits --vhost orders '{"max-connections": 1000}'""",
 }
+# A healthy stack has no rejected event, so this must end with its error. test_symptoms.py drops a real one.
+ERRORS = {"quicksand outbox drop SERVICE ID": "no event that the broker has rejected matches"}
 # Last, because `status` and `doctor` would see what they do.
 DISTURBING = ("quicksand restart", "quicksand stop", "quicksand up", " clear_")
 VOLUME = "STACK_STANDBY"  # a volume is named after its project
@@ -49,4 +51,10 @@ async def failures(stack: Stack, order: UUID, environment: Mapping[str, str] | N
         before = "".join(f"quicksand admin rabbitmq {made}; " for words, made in BEFORE.items() if words in command)
         results[command] = await run(before + command)
     await well()
-    return {command: done for command, done in results.items() if done.status != 0}
+    return {command: done for command, done in results.items() if not _is_expected(command, done)}
+
+
+def _is_expected(command: str, done: typed.Done) -> bool:
+    if command in ERRORS:
+        return done.status == 1 and ERRORS[command] in done.said
+    return done.status == 0
