@@ -66,7 +66,7 @@ async def test_doctor_names_the_command_that_repairs_a_purged_queue(system: Syst
     await system.ready(*system.replicas("notification"))
 
     said = await eventually(lambda: doctor(system), lambda said: "republish order" in said, seconds=60, poll_seconds=2)
-    [options] = re.findall("quicksand outbox republish order (.*)", said)
+    [options] = set(re.findall("quicksand outbox republish order (.*)", said))  # a symptom quotes its cause
     await chassis(system.stack, "order", "outbox", "republish", *options.split())
 
     await system.verified()
