@@ -96,6 +96,17 @@ async def test_writers_read_what_they_wrote_while_the_replica_stands_still(
     assert stale["without"] > 0
 
 
+async def test_staff_see_a_new_erasure_while_the_replica_stands_still(behind_edge, replica):
+    """The list is saved before a restore, so it must be complete."""
+    await replica.execute("SELECT pg_wal_replay_pause()")
+    ask = partial(behind_edge.ask, customer="admin")
+    accepted = await ask("POST", "/erasures", body={"user": fresh("user")}, headers={"Idempotency-Key": fresh("key")})
+    assert accepted.status == 202, accepted.text
+    erasure = accepted.json()["id"]
+    assert (await ask("GET", f"/erasures/{erasure}")).status == 200
+    assert erasure in (await ask("GET", "/erasures")).text
+
+
 @pytest.mark.timed
 async def test_a_new_price_is_seen_at_once_by_its_writer_and_soon_by_all(
     shop: Shop, forgetful: Shop, behind_edge: Shop

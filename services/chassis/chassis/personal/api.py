@@ -8,7 +8,7 @@ from fastapi import APIRouter, Query, Response
 from pydantic import BaseModel, Field
 from sqlalchemy import select
 
-from chassis.http import AdminId, CurrentQuery, CurrentTransaction, ProblemError, ServiceRoute, idempotent, provided
+from chassis.http import AdminId, CurrentTransaction, FreshQuery, ProblemError, ServiceRoute, idempotent, provided
 from chassis.messaging.events import PLAIN
 from chassis.personal.coordinator import ErasureCoordinator
 from chassis.personal.table import StoredErasure
@@ -84,7 +84,7 @@ async def request_erasure(
     return Erasure.of(await transaction.session.get_one(StoredErasure, id_))
 
 
-async def read_erasure(erasure_id: UUID, _: AdminId, query: CurrentQuery) -> Erasure:
+async def read_erasure(erasure_id: UUID, _: AdminId, query: FreshQuery) -> Erasure:
     """Whether an erasure is complete, or what it waits for."""
     if (row := await query.get(StoredErasure, erasure_id)) is None:
         raise ProblemError(404, f"there is no erasure {erasure_id}")
@@ -93,7 +93,7 @@ async def read_erasure(erasure_id: UUID, _: AdminId, query: CurrentQuery) -> Era
 
 async def list_erasures(
     _: AdminId,
-    query: CurrentQuery,
+    query: FreshQuery,
     status: Literal["pending", "complete"] | None = None,
     cursor: UUID | None = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
