@@ -69,7 +69,8 @@ def test_it_passes_its_tests_lint_and_types(clone, database_address):
         shutil.copytree(CHECKOUT / ".mypy_cache", clone / ".mypy_cache")
     run(clone, "make", "lint", "types")
     tests = (".venv/bin/python", "-m", "pytest", "-q", "services/shipping", "services/notification", "tests/repository")
-    said = run(clone, *tests, "-m", "not stack", variables={"TEST_DATABASE_URL": database_address})
+    markers = "not stack and not slow and not long"  # what the upgrade guide's `make test` runs of them
+    said = run(clone, *tests, "-m", markers, variables={"TEST_DATABASE_URL": database_address})
     assert re.search(r"^\d+ passed", said, re.MULTILINE), said
 
 
