@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from typing import Self
 
 from front.chromium import Page
+from outside.waiting import eventually
 from quicksand.runtimes.native import Stack
 
 DESK = (1440, 900)
@@ -22,6 +23,7 @@ REMEMBER = """
 """
 # An SLO's alert may fire for an hour after a drill, and a busy machine is slow.
 WORKS = r"^(Everything works|\d+ alerts? (is|are) firing|Orders are slow\. An order takes)"
+LISTED = "fetch('/room/offers').then((response) => response.json()).then((offers) => offers.final)"
 OVER = "document.querySelector('#course.over')"
 
 
@@ -49,7 +51,7 @@ class Room:
             )
 
     async def open(self) -> None:
-        """Load it, and wait until it knows what can be broken."""
+        """Load it, and wait for the final list of drills: the process that lists them would count in `sizes`."""
         await self.page.tell("Page.addScriptToEvaluateOnNewDocument", source=f"if (!window.said) {{{REMEMBER}}}")
         await self.page.run("document.body?.replaceChildren()")  # what was loaded before is not taken for it
         await self.page.open(self.url)
@@ -58,6 +60,7 @@ class Room:
         except AssertionError:  # Chromium gives up its requests when any container of the machine gets a network
             await self.page.open(self.url)
         await self.page.until("document.querySelector('#breaking [data-drill]')", DRILL_SECONDS)
+        await eventually(lambda: self.page.run(LISTED), bool, seconds=DRILL_SECONDS, poll_seconds=0.5)
 
     async def without_animation(self) -> None:
         """Without a graphics card, moving dots take a third of a core from the stack."""
