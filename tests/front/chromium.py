@@ -27,6 +27,7 @@ OPTIONS = (
     "--remote-debugging-port=0",
 )
 LONGEST_MESSAGE = 64 * 1024 * 1024  # a picture
+SHOWN_ERRORS = 10
 
 
 class Page:
@@ -35,6 +36,7 @@ class Page:
     def __init__(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         self.asked: list[str] = []
         self.complaints: list[str] = []
+        self._network_errors: list[str] = []
         self._socket = socket
         self._numbers = itertools.count(1)
         self._answers: dict[int, asyncio.Future[Any]] = {}
@@ -68,7 +70,8 @@ class Page:
         try:
             await eventually(lambda: self.run(f"Boolean({condition})"), bool, seconds=seconds, poll_seconds=0.2)
         except AssertionError as error:
-            raise AssertionError(f"{condition}: {error}\n{await self.run('document.body?.innerText')}") from None
+            seen = (await self.run("document.body?.innerText"), *self.complaints, *self._network_errors[-SHOWN_ERRORS:])
+            raise AssertionError("\n".join([f"{condition}: {error}", *map(str, seen)])) from None
 
     async def picture(self, size: tuple[int, int], *, dark: bool = False, whole: bool = False) -> bytes:
         """The page as it is now on a screen of this size, as a PNG; or the `whole` of it, however long."""
@@ -111,6 +114,8 @@ class Page:
                     self.complaints.append(str(parameters["exceptionDetails"]))
                 case "Log.entryAdded" if parameters["entry"]["source"] == "security":
                     self.complaints.append(parameters["entry"]["text"])
+                case "Log.entryAdded" if (entry := parameters["entry"])["source"] == "network":
+                    self._network_errors.append(f"{entry.get('url')}: {entry['text']}")
 
 
 @asynccontextmanager
