@@ -13,6 +13,8 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, free_base
 
+pytestmark = pytest.mark.phase("no_stack")
+
 PAGE = CHECKOUT / "docs" / "how-to" / "timers.md"
 NAME = "timers"
 
@@ -31,7 +33,9 @@ def test_the_service_passes_its_tests_lint_and_types_and_needs_no_further_migrat
     assert "test_shipping_timeouts.py ." in python(copy, "-m", "pytest", "services/shipping")
     python(copy, "-m", "ruff", "check", "services/shipping")
     python(copy, "-m", "ruff", "format", "--check", "services/shipping")
-    python(copy, "-m", "mypy", "--exclude", "/tests/", "services/shipping")
+    python(
+        copy, "-m", "mypy", "--cache-dir", str(CHECKOUT / ".mypy_cache"), "--exclude", "/tests/", "services/shipping"
+    )
     assert python(copy, "-m", "quicksand", "new-migration", "shipping", "again") == "no migration is needed\n"
 
 

@@ -26,6 +26,8 @@ from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.topology.management import Management
 
+pytestmark = pytest.mark.phase("no_stack")
+
 PAGE = (CHECKOUT / "docs" / "tutorials" / "first-service.md").read_text().partition("\n## Handle one more event\n")[0]
 STEP = re.compile(r"^```sh\n(.*?)^```\n\n```\n(.*?)^```", re.MULTILINE | re.DOTALL)  # commands, and what they print
 STEPS = STEP.findall(PAGE)
