@@ -6,10 +6,11 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
-from quicksand.runtimes.native import processes, reaper
+from quicksand.runtimes.native import processes, reaper, usage
 
 # A parent whose child is a group and session of its own, as PostgreSQL's are; the child has a child too.
 FAMILY = "setsid sh -c 'sleep 600 & wait' & wait"
@@ -62,3 +63,16 @@ def test_the_mark_finds_those_who_lost_their_parent(family: subprocess.Popen[byt
 
 def test_another_stacks_processes_are_not_ours(family: subprocess.Popen[bytes], tmp_path: Path) -> None:
     assert processes.of_directory(tmp_path / "other") == []
+
+
+@pytest.mark.parametrize("sample", [usage.cpu_seconds, usage.footprint])
+def test_a_sample_of_many_components_lists_the_processes_once(family, monkeypatch, sample):
+    listing = Mock(wraps=processes.parents)
+    monkeypatch.setattr(processes, "parents", listing)
+    sample(dict.fromkeys("abc", family.pid))
+    assert listing.call_count == 1
+
+
+def test_a_stopped_component_has_no_processes(family):
+    found = processes.trees({"running": family.pid, "stopped": 0})
+    assert {name: len(pids) for name, pids in found.items()} == {"running": 3, "stopped": 0}

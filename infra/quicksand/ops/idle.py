@@ -15,7 +15,7 @@ from quicksand import runtimes
 from quicksand.base.errors import StackError
 from quicksand.clients.command import Parser, sentences
 from quicksand.runtimes.native import usage
-from quicksand.runtimes.native.processes import tree
+from quicksand.runtimes.native.processes import tree, trees
 from quicksand.runtimes.native.reaper import PROC, parents
 from quicksand.stack import Stack
 
@@ -34,7 +34,7 @@ def processes(stack: Stack) -> dict[str, set[int]]:
         raise StackError(
             f"the processes of '{stack.name}' are not visible here: measure natively or with a local Docker"
         )
-    found = {name: set(tree(pid)) for name, pid in pids.items()}
+    found = {name: set(members) for name, members in trees(pids).items()}
     others = {each for pid in (*starters, *engine) for each in tree(pid)}.difference(*found.values())
     return found | {"engine and health checks" if engine else "supervisor": others}
 

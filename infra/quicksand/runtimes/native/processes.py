@@ -5,7 +5,7 @@ A signal to the process group is not enough: every PostgreSQL backend is a group
 
 import os
 import signal
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from quicksand.base.waiting import attempts
@@ -16,12 +16,18 @@ MARK = "QUICKSAND_SUPERVISED"
 
 def tree(pid: int) -> list[int]:
     """The process and all its descendants, parents first."""
+    return trees({"": pid})[""]
+
+
+def trees(pids: Mapping[str, int]) -> dict[str, list[int]]:
+    """The `tree` of each process by name, from one scan of /proc. The id 0, of a stopped component, has none."""
     children: dict[int, list[int]] = {}
     for child, parent in parents().items():
         children.setdefault(parent, []).append(child)
-    found = [pid]
-    for process in found:
-        found.extend(children.get(process, []))
+    found = {name: [pid] if pid else [] for name, pid in pids.items()}
+    for members in found.values():
+        for process in members:
+            members.extend(children.get(process, []))
     return found
 
 

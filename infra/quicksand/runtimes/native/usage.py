@@ -4,7 +4,7 @@ import os
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-from quicksand.runtimes.native.processes import tree
+from quicksand.runtimes.native.processes import trees
 from quicksand.runtimes.native.reaper import PROC, stat
 
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
@@ -12,14 +12,14 @@ TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 
 def cpu_seconds(pids: Mapping[str, int]) -> dict[str, float]:
     """By name, of each tree since it began."""
-    return {name: sum(map(_cpu_seconds, tree(pid))) if pid else 0.0 for name, pid in pids.items()}
+    return {name: sum(map(_cpu_seconds, tree)) for name, tree in trees(pids).items()}
 
 
 def footprint(pids: Mapping[str, int]) -> tuple[dict[str, float], dict[str, float]]:
     """Bytes of memory, and bytes written to disk so far, by name; only of processes that are ours to look at."""
-    trees = {name: tree(pid) if pid else [] for name, pid in pids.items()}
-    memory = {name: sum(1024 * _field(pid, "smaps_rollup", "Pss:") for pid in found) for name, found in trees.items()}
-    written = {name: sum(_field(pid, "io", "write_bytes:") for pid in found) for name, found in trees.items()}
+    found = trees(pids)
+    memory = {name: sum(1024 * _field(pid, "smaps_rollup", "Pss:") for pid in tree) for name, tree in found.items()}
+    written = {name: sum(_field(pid, "io", "write_bytes:") for pid in tree) for name, tree in found.items()}
     return memory, written
 
 
