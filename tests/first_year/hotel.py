@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
+from datetime import UTC, datetime
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
@@ -98,7 +99,7 @@ class Hotel:
                 over.set()
         statuses = sum((each.result() for each in customers), Counter[int]())
         print(f"responses by status: {dict(statuses)}")
-        assert statuses.keys() == {200, 202}
+        assert statuses.keys() == {200, 202}, statuses
         self.run("verify", "--wait", str(TIMEOUT_SECONDS))
         assert self.count("bookings", "bookings WHERE status NOT IN ('confirmed', 'cancelled')") == 0
         assert self.count("bookings", "parked") == self.count("slots", "parked") == 0
@@ -110,7 +111,10 @@ class Hotel:
         with closing(HTTPConnection(urlsplit(self.stack.url("edge")).netloc, timeout=TIMEOUT_SECONDS)) as connection:
             connection.request(method, path, json.dumps(body) if body else None, headers)
             response = connection.getresponse()
-            return response.status, json.loads(response.read()) if response.status < 300 else None
+            if response.status < 300:
+                return response.status, json.loads(response.read())
+            print(f"{datetime.now(UTC):%T} {method} {path}: {response.status} {response.read().decode()}")
+            return response.status, None
 
     def _book(self, over: threading.Event, *, reads_slots: bool) -> Counter[int]:
         """Book free slots, and cancel every third booking. No request is retried."""
