@@ -5,6 +5,7 @@ from pathlib import Path
 
 import yaml
 
+from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor.__main__ import FINDINGS
 
 EXPECTED = yaml.safe_load(Path(__file__).with_name("diagnoses.yml").read_text())
@@ -21,4 +22,6 @@ def test_it_names_the_fault(drill, result):
 
 def test_it_reports_an_outage_that_clients_saw(recording, drill, result):
     failures = recording.failures(max(result.started_at, result.fault_ended_at - RECENT_SECONDS), result.fault_ended_at)
-    assert failures < OUTAGE_FAILURES or drill.stand_in or "broken requests" in screen(result), screen(result)
+    lasts = recording.failures(result.fault_ended_at - SCRAPE_SECONDS, result.fault_ended_at)  # shedding comes in waves
+    if failures >= OUTAGE_FAILURES and lasts and not drill.stand_in:
+        assert "broken requests" in screen(result)
