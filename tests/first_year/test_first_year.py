@@ -178,6 +178,7 @@ def test_a_service_joins_later_and_is_rebuilt(project):
         project.run("new-service", "room", *listens, "--emits", "room.held")
         project.commit()
         project.run("up", "--set", "room.QS_AWAIT_BACKFILL=true")
+        assert "exited: control-room" not in (project.stack.layout.logs / "supervisord.log").read_text()
         assert project.count("rooms", "rooms") == 0
         assert re.search(r"[1-9]\d* missing, 0 handled, 0 parked, 0 overtaken", project.run("backfill", "room"))
         project.wait_for("rooms", "rooms")

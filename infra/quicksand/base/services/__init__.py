@@ -149,4 +149,5 @@ def _refuse_shared(what: str, values: Iterable[object]) -> None:
 DECLARED: Mapping[str, Service] = read(CHECKOUT / "services")
 SERVICES: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if not one.external}  # the stack's own
 EXTERNAL: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if one.external}
+ROOM_NAMES = frozenset({"room", "control-room"})
 ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"  # its component, container and port

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from quicksand.base.checkout import INFRA
 from quicksand.base.ports import refuse_taken, split_instance
-from quicksand.base.services import ROOM, SERVICES
+from quicksand.base.services import ROOM, ROOM_NAMES, SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import components, launching, processes, rabbitmq, services
 from quicksand.runtimes.native import plan as plans
@@ -86,6 +86,9 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
+        if ROOM in changes.added:  # a service has taken its name, and the process of that name holds its port
+            outdated -= ROOM_NAMES
+        supervisor.stop(changes.removed & ROOM_NAMES)  # likewise, when that service is removed
         supervisor.renew(changes.changed - outdated)
     else:
         _end_leftovers(layout)
