@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from chassis.runtime import crash_points
 from quicksand.topology import leftovers, members
-from quicksand.topology.drift import differences
+from quicksand.topology.drift import contains, differences
 from quicksand.topology.environment import refuse_unknown, secret
 from quicksand.topology.files import Definitions, Row, is_marker, users_of
 from quicksand.topology.management import Management, ManagementError
@@ -67,13 +67,16 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
     """Import the definitions, section by section, so that a job that dies half-way has left whole sections.
 
     A refusal is a line of its own: the differences after it tell why, and what is left. The markers' bindings come
-    last, because publishers wait for them after a data loss.
+    last, because publishers wait for them after a data loss. Sections that the broker has are skipped, because it
+    garbage-collects all its processes after an import, which delays confirms.
     """
     last = [row for row in definitions["bindings"] if is_marker(row["destination"])]
     first = definitions | {"bindings": [row for row in definitions["bindings"] if row not in last]}
     try:
+        live: Definitions = management.get("definitions")
         for section, rows in (*first.items(), ("bindings", last)):
-            management.post("definitions", body={section: rows})
+            if not contains(live, section, rows):
+                management.post("definitions", body={section: rows})
             crash_points.reach("topology.after_first")
     except ManagementError as error:
         return [f"could not apply everything: {error}"]

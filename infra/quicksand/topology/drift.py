@@ -60,6 +60,13 @@ def differences(definitions: Definitions, management: Management) -> list[str]:
     return lines
 
 
+def contains(live: Definitions, section: str, rows: list[Row]) -> bool:
+    """Whether the broker's export has all these rows of a section, with the same values."""
+    key = f"{{vhost}} {KINDS[section].name}" if section in KINDS else "{name}"
+    found = {key.format_map(row): row for row in live.get(section, [])}
+    return not any(deviations(row, found.get(key.format_map(row), {})) for row in rows)
+
+
 def named(kind: Kind, vhost: str, rows: list[Row]) -> dict[str, Row]:
     """A vhost's rows by their names, without the empty parameter that a limit leaves when it is cleared."""
     here = [row for row in rows if row["vhost"] == vhost and row.get("value", True)]

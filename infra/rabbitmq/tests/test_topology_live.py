@@ -3,13 +3,16 @@
 The damage is done in a vhost of the test's own beside the services', with the same users.
 """
 
+import os
 import socket
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import patch
 
+import psutil
 import pytest
 
 from quicksand.runtimes.native import Stack
@@ -186,6 +189,21 @@ def test_a_wrong_password_is_named(definitions: Definitions, tmp_path: Path) -> 
     (tmp_path / "topology_password").write_text("wrong")
     with pytest.raises(SystemExit, match="it rejects user 'topology' with this password"):
         apply.run(definitions, change=True, wait_seconds=0)
+
+
+def test_only_a_section_that_differs_is_imported(definitions, applied):
+    with patch.object(applied, "post", wraps=applied.post) as post:
+        assert apply.attempt(definitions, applied) == []
+        post.assert_not_called()
+        applied.put("policies", VHOST, "payment.partitions", body=WEAK)
+        assert apply.attempt(definitions, applied) == []
+        post.assert_called_once_with("definitions", body={"policies": definitions["policies"]})
+
+
+def test_no_thread_of_the_broker_is_bound_to_a_core(stack):
+    script = psutil.Process(stack.pid("rabbitmq"))
+    broker = next(each for each in (script, *script.children(recursive=True)) if each.name() == "beam.smp")
+    assert all(os.sched_getaffinity(thread.id) == os.sched_getaffinity(script.pid) for thread in broker.threads())
 
 
 def test_a_user_that_the_broker_does_not_know_is_named(definitions: Definitions) -> None:

@@ -92,7 +92,7 @@ components:
     env: {HOME: /var/lib/rabbitmq, RABBITMQ_CONF_ENV_FILE: /dev/null, RUNNING_UNDER_SYSTEMD: 'true', RABBITMQ_NODENAME: rabbit@rabbitmq,
       RABBITMQ_LOGS: '-', RABBITMQ_CONFIG_FILES: /etc/quicksand/*.conf, RABBITMQ_ADVANCED_CONFIG_FILE: /etc/quicksand/advanced.config,
       RABBITMQ_ENABLED_PLUGINS_FILE: /etc/quicksand/enabled_plugins, RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: +sbwt none +sbwtdcpu
-        none +sbwtdio none}
+        none +sbwtdio none, RABBITMQ_SCHEDULER_BIND_TYPE: u}
     secrets: {monitor_password: rabbitmq.monitor}
     optionalSecrets: {}
     args: [rabbitmq-server]

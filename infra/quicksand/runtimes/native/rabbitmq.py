@@ -73,6 +73,8 @@ def environment(layout: Layout, plan: Plan) -> dict[str, str]:
         "RABBITMQ_ENABLED_PLUGINS_FILE": str(layout.config / "rabbitmq" / "enabled_plugins"),
         "ERL_EPMD_ADDRESS": HOST,
         "ERL_EPMD_PORT": str(plan.ports["epmd"]),
+        # By default each scheduler is bound to a core, and stalls for seconds if a busy process shares that core.
+        "RABBITMQ_SCHEDULER_BIND_TYPE": "u",
         # Idle schedulers spin by default, which two cores cannot spare. Raft's failure detector has no peer here.
         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none -aten heartbeat_interval 5000 "
         f"-kernel inet_dist_use_interface {LOOPBACK}",
