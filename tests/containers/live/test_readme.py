@@ -110,7 +110,9 @@ def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
     report = shell(project, f"{printed(LOAD)} || true")
     assert re.search(r"^(passed|failed): .*; every invariant holds", report, re.MULTILINE), report
     # One slow order among these few misses the latency SLO, and a test must not depend on the host's speed.
-    assert set(re.findall(r"^RED +(\S+)", report, re.MULTILINE)) <= {"orders-latency:"}, report
+    assert set(re.findall(r"^RED +(\S+)", report, re.MULTILINE)) <= {"orders-latency:", "alerts"}, report
+    [fired] = re.findall(r"^\S+ +alerts that began to fire +(.*?) +wanted", report, re.MULTILINE)
+    assert set(re.findall(r"\b[A-Z]\w+", fired)) <= {"OrdersLatencyBurning"}, report
     assert prometheus.at(OFFERED, time.time()), "the dashboard of load tests is empty"
     assert "</html>" in shell(project, "docker compose run --rm tools report")
 
