@@ -23,7 +23,7 @@ REMEMBER = """
 """
 # An SLO's alert may fire for an hour after a drill, and a busy machine is slow.
 WORKS = r"^(Everything works|\d+ alerts? (is|are) firing|Orders are slow\. An order takes)"
-LISTED = "fetch('/room/offers').then((response) => response.json()).then((offers) => offers.final)"
+LISTED = "fetch('/room/offers').then((response) => response.json()).then((offers) => offers.final, () => false)"
 OVER = "document.querySelector('#course.over')"
 
 
