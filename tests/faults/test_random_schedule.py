@@ -33,6 +33,8 @@ HOT_SKUS = ("ticket-0", "ticket-1", "ticket-2")
 
 
 @pytest.mark.long
+@pytest.mark.timed
+@pytest.mark.phase("no_stack")
 @pytest.mark.parametrize("number", range(RUNS))
 async def test_the_shop_recovers_from_every_random_fault_and_keeps_every_promise(
     number: int, faults_seed: str, tmp_path: Path
