@@ -24,7 +24,7 @@ from order.models import Order
 from payment import handlers
 from payment.effects import ChargeCard, Charger
 
-HELD_BACK = ("withdrawn", "expired", "overtaken")
+HELD_BACK = ("withdrawn", "expired")
 PLACED, CANCELLED = "order.placed.v1", "order.cancelled.v1"
 
 ScenarioOf = Callable[[UUID], str | None]
@@ -86,9 +86,9 @@ def _hold_back(scenario: ScenarioOf) -> None:
     def sent(events: list[Any]) -> list[Any]:
         first, befallen = events[0], scenario(events[0].subject)
         alone = first.type == PLACED and len(events) == 1
-        if befallen in HELD_BACK and alone and str(first.subject) not in asked_to_cancel:
-            return []
-        return events[::-1] if befallen == "overtaken" else events
+        if befallen == "overtaken":  # a pass may have read the outbox just before the cancellation was committed
+            return [] if alone else events[::-1]
+        return [] if befallen in HELD_BACK and alone and str(first.subject) not in asked_to_cancel else events
 
     around(routes, "run_alone", attempting)
     relayed(sent)
