@@ -159,7 +159,7 @@ test-installed: dev  # the command as pip and uvx install it, from an empty dire
 
 .PHONY: test-installed-all
 test-installed-all: dev  # test-installed, a drill on both runtimes, and pipx
-	@infra/offline/engine start && $(PY) -m pytest tests/installed
+	@infra/offline/engine start && $(PY) -m pytest tests/installed -k "not without_faults"
 
 .PHONY: test-swarm
 test-swarm: dev  # a three-node Swarm cluster under load: the primary's node and a standby's are killed, drained and partitioned

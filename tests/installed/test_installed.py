@@ -23,6 +23,7 @@ from quicksand.dev.release.images import version
 STACK = f"{NAME}-installed"
 LEFT_OUT = re.compile(r"\.\w+/|tests/|conftest|Makefile|CONTRIBUTING|SECURITY|infra/launcher")
 PRETEND = "import os; os.environ.get('AS_ON_WINDOWS') and __import__('as_on_windows').pretend()\n"
+DRILLS = (pytest.param("", id="without_faults"), pytest.param("provider-down", marks=pytest.mark.long))
 
 
 @contextmanager
@@ -61,7 +62,7 @@ def test_inside_a_clone_it_runs_that_clone_but_not_when_a_shell_starts(user: Use
     assert "complete -o default" in user.types("completion", "bash")
 
 
-@pytest.mark.parametrize("drill", ["", pytest.param("provider-down", marks=pytest.mark.long)])
+@pytest.mark.parametrize("drill", DRILLS)
 def test_with_docker_and_python_alone(user: User, wheel: Path, tmp_path: Path, drill: str) -> None:
     """The wheel, installed by pip. Nothing else is on the path, and Python has only what it has on Windows."""
     have_images()
@@ -88,7 +89,7 @@ def test_with_docker_and_python_alone(user: User, wheel: Path, tmp_path: Path, d
     assert list(user.directory.iterdir()) == []
 
 
-@pytest.mark.parametrize("drill", ["", pytest.param("provider-down", marks=pytest.mark.long)])
+@pytest.mark.parametrize("drill", DRILLS)
 def test_as_plain_processes_when_the_installer_has_cleaned_up(user: User, tmp_path: Path, drill: str) -> None:
     """The repository, run by uvx. Its environment is deleted while the stack runs, which then starts a service anew."""
     cache = tmp_path / "cache"
