@@ -1,9 +1,15 @@
 """Doing things side by side: each after those it follows, and one failure ends them all."""
 
 import threading
+from pathlib import Path
 
 import pytest
 
+from quicksand.base.services import SERVICES
+from quicksand.runtimes.native import components
+from quicksand.runtimes.native.layout import Layout
+from quicksand.runtimes.native.plan import Plan
+from quicksand.runtimes.native.starting import Start
 from quicksand.runtimes.native.steps import Step, run_all
 
 
@@ -55,3 +61,10 @@ def test_a_report_that_fails_does_not_hang() -> None:
 
     with pytest.raises(BrokenPipeError):
         run_all([Step("a", "", lambda _: None), Step("b", "", lambda _: None, ("a",))], broken)
+
+
+def test_a_running_stack_binds_a_services_queues_before_its_migration():
+    layout, plan = Layout(Path("/stack")), Plan(9000, patroni=False)
+    steps = Start(layout, plan, components.programs(layout, plan), running=True).steps()
+
+    assert {step.name for step in steps if "topology" in step.after} >= {f"migrate-{name}" for name in SERVICES}

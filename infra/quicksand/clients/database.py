@@ -28,6 +28,7 @@ RETRY_SECONDS = 0.5
 ENDED = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotConnectNowError)
 IS_WEBHOOK = "source ^@ 'webhook:'"  # a row of the inbox that is no event, so that no outbox has it
 INBOX_EVENTS = f"(SELECT * FROM inbox WHERE NOT {IS_WEBHOOK}) AS inbox"  # noqa: S608  a constant
+JOINING = timedelta(minutes=5)  # from a new service's bindings to its first migration, on a slow host
 # Only a UUIDv7 has a time. An external service may send other ids.
 JOINED = f"""
     SELECT min(applied_at), (SELECT id FROM {INBOX_EVENTS} WHERE substr(id::text, 15, 1) = '7' ORDER BY id LIMIT 1)
@@ -207,19 +208,24 @@ async def kept_since(node: Node) -> UUID:
 
 def floor(day: date) -> UUID:
     """The least UUIDv7 of a day."""
-    midnight = datetime(day.year, day.month, day.day, tzinfo=UTC)
-    return UUID(int=int(midnight.timestamp() * 1000) << 80)
+    return _first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
+
+
+def _first_id(moment: datetime) -> UUID:
+    return UUID(int=int(moment.timestamp() * 1000) << 80)
 
 
 async def joined(node: Node) -> dict[str, UUID]:
     """The least event id that is due to each service: one that was added later does not wait for earlier events.
 
-    It may have older events than its database, if they were republished or the database was converted.
+    That is the time of its first migration. After a backfill or a conversion, it is the oldest event in its inbox.
+    Events of the last `JOINING` before the migration do not prove either: the service's queues were bound meanwhile,
+    one after the other, so that each began with another event.
     """
     found = {}
     for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
-        first = UUID(int=int(migrated.timestamp() * 1000) << 80)
-        found[service] = min(first, oldest_received or first)
+        has_history = oldest_received and oldest_received < _first_id(migrated - JOINING)
+        found[service] = oldest_received if has_history else _first_id(migrated)
     return found
 
 

@@ -61,7 +61,7 @@ class Deliveries:
             for event in found:
                 listeners[event.id] = self._subscribers[publisher].get(event.type, ())
                 for listener in listeners[event.id]:
-                    if event.id < self._joined[listener]:
+                    if event.id < self._joined[listener] and event.id not in known[listener]:
                         self.result.counts[OLDER] = self.result.counts.get(OLDER, 0) + 1
                         self.result.loud = True
                         continue

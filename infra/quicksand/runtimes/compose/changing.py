@@ -61,7 +61,7 @@ class Change:
         containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
         self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
-        self._add_roles()
+        self._prepare_new_services()
         self._replace_services()
 
     def reread(self, outdated: Sequence[Container]) -> None:
@@ -116,9 +116,13 @@ class Change:
         if self.stack.find(standby).id != before[standby].id:
             self.stack.failover()
 
-    def _add_roles(self) -> None:
-        """A cluster makes roles and databases only when it is made itself."""
+    def _prepare_new_services(self) -> None:
+        """Bind their queues, then create their roles and databases, which Postgres does only at its first start.
+
+        The queues come first, because events are due to a new service from its first migration on.
+        """
         if {f"{service}_owner" for service in SERVICES} - {*self.stack.sql(MAY_LOG_IN).split()}:
+            self._while_serving("topology")
             self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
 
     def _replace_services(self) -> None:

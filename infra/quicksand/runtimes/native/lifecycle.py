@@ -94,7 +94,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         _end_leftovers(layout)
         refuse_taken((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
-    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout))
+    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout), running=bool(pid))
     plan.write(layout, complete=False)
     run_all(start.steps(), report)
     supervisor.remove(changes.removed)

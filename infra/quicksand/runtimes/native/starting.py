@@ -32,6 +32,7 @@ class Start:
     outdated: frozenset[str] = frozenset()
     warnings: set[str] = field(default_factory=set)
     was_up: bool = False  # the last `up` has succeeded
+    running: bool = False  # services may publish events meanwhile
 
     def steps(self) -> Iterator[Step]:
         """Servers first, jobs as soon as their server is there, services when the jobs are done, the edge last."""
@@ -63,7 +64,8 @@ class Start:
         """Its tables, then its instances: the outdated ones after the others, one at a time."""
         migration, names = f"migrate-{service}", self.plan.instances(service)
         databases = (DATABASES, *(() if self.plan.patroni else (postgres.REPLICA,)))  # without it, commits would wait
-        yield Step(migration, "is done", lambda _: self._migrate(service), databases)
+        queues = ("topology",) if self.running else ()  # events are due to a new service from its first migration on
+        yield Step(migration, "is done", lambda _: self._migrate(service), (*databases, *queues))
         ready = [name for name in names if name not in self.outdated]
         if (
             self.was_up and not self.outdated
