@@ -83,7 +83,7 @@ class ContainerStack(stack.Stack):
 
     def cpu_seconds(self) -> dict[str, float]:
         running = {name: one for name, one in self.containers.items() if one.state == "running"}
-        with ThreadPoolExecutor(max(1, len(running))) as pool:
+        with ThreadPoolExecutor(2) as pool:  # more calls of `docker exec` at once would stall the services
             return dict(zip(running, pool.map(Container.cpu_seconds, running.values()), strict=True))
 
     def control(self, server: str, *words: str, stdin: str = "") -> str:

@@ -1,7 +1,6 @@
 """A project's containers, found by the labels that Compose gives them, which takes no file and no variable."""
 
 import json
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
@@ -13,6 +12,7 @@ from typing import Any, Self
 from quicksand.base.ports import HOST, instance
 from quicksand.base.services import SERVICES
 from quicksand.runtimes import docker
+from quicksand.runtimes.docker import cgroups
 from quicksand.stack import JOB_SECONDS, Component, StackError
 from quicksand.stack.probes import Waiting, waiting_in
 
@@ -23,8 +23,6 @@ JOBS = ("secrets", "topology", "tools", "explore-sagas", *(f"migrate-{service}" 
 LOCALHOST = "localhost"  # the container that forwards the published ports from ::1
 LABEL = "com.docker.compose"
 PRODUCTION_MARK = "in-production"  # a volume
-CPU = "cat /sys/fs/cgroup/cpu.stat 2> /dev/null || cat /sys/fs/cgroup/cpuacct/cpuacct.usage"  # of version 2, of 1
-MICROSECONDS, NANOSECONDS = 1e6, 1e9
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,10 +118,9 @@ class Container:
         return Path(next(mount["Source"] for mount in mounts if mount["Destination"] == target))
 
     def cpu_seconds(self) -> float:
-        """What it has used since it was started, as its control group counts. Asking costs it a millisecond or two."""
-        text = self.execute("sh", "-c", CPU)
-        found = re.search(r"^usage_usec (\d+)", text, re.MULTILINE)
-        return int(found[1]) / MICROSECONDS if found else int(text) / NANOSECONDS
+        """Its CPU time since it was started. `docker exec` is the last resort: its own cost distorts a load test."""
+        text = cgroups.read_on_host(self.id, self.pid) or self.execute("sh", "-c", cgroups.READ_INSIDE)
+        return cgroups.cpu_seconds(text)
 
 
 def of(project: str) -> dict[str, Container]:
