@@ -16,13 +16,14 @@ from pathlib import Path
 import pytest
 
 from outside.certificates import Authority, Issued
-from outside.managed import for_postgres, free_port, open_directory, pooler, run, serving
+from outside.managed import for_postgres, open_directory, pooler, run, serving
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.runtimes.native.program import installed
 from quicksand.topology.management import Management
+from simulator.testing import free_port
 
 VHOSTS = {service.vhost: f"shop/{service.vhost}" for service in SERVICES.values()}
 DATABASES = {name: f"shop-{service.database}" for name, service in SERVICES.items()}

@@ -16,10 +16,11 @@ from chassis.data.database import HEARTBEAT
 from chassis.schema.migrations import upgrade
 from outside.certificates import Authority
 from outside.collector import Collector
-from outside.managed import free_port, open_directory, own_postgres, paste, run, serving
+from outside.managed import open_directory, own_postgres, paste, run, serving
 from quicksand.base.ports import HOST
 from quicksand.base.waiting import until
 from quicksand.runtimes.native.program import installed
+from simulator.testing import free_port
 
 # As Aurora does unless its wal_level is logical. Postgres ignores a new body of a built-in function, so it is renamed.
 REFUSE = """

@@ -13,7 +13,7 @@ import yaml
 
 from chassis.http.keys import KeyFile
 from chassis.runtime.settings import SecretFile
-from outside.managed import free_port, serving
+from outside.managed import serving
 from quicksand.base import compose_files, passwords
 from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
@@ -22,6 +22,7 @@ from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.production import make_secrets
 from quicksand.runtimes.native import Stack, jobs, postgres
 from quicksand.topology.environment import read_secret
+from simulator.testing import free_port
 
 SECRET = "it's \\my: own"
 

@@ -2,13 +2,14 @@
 
 import pytest
 
-from outside.managed import free_port, serving
+from outside.managed import serving
 from quicksand.base.errors import StackError
 from quicksand.base.ports import HOST
 from quicksand.base.waiting import until
 from quicksand.runtimes.native.program import installed
 from quicksand.runtimes.remote import network_faults
 from quicksand.stack import probes
+from simulator.testing import free_port
 
 
 def test_commands_a_freeze_and_a_kill(monkeypatch):

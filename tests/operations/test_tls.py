@@ -32,10 +32,11 @@ from notification.settings import Settings, SmtpSettings
 from notification.templates import Mail
 from outside.certificates import Authority, Issued
 from outside.collector import Collector
-from outside.managed import Postgres, for_postgres, free_port, open_directory, own_postgres, serving
+from outside.managed import Postgres, for_postgres, open_directory, own_postgres, serving
 from outside.waiting import eventually
 from quicksand.base.ports import HOST
 from quicksand.runtimes.native.program import installed
+from simulator.testing import free_port
 
 MAIL = Mail("somebody@customers.example", b"Subject: hello\r\n\r\nhello\r\n")
 SECRET = SecretStr("right")

@@ -3,7 +3,6 @@
 import os
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -19,6 +18,7 @@ from quicksand.runtimes.native import jobs, postgres
 from quicksand.runtimes.native.program import installed
 from quicksand.runtimes.native.temporary import INITDB, WITH_ITS_PARENT
 from quicksand.stack import READY_SECONDS, probes
+from simulator.testing import free_port
 
 # How many tables a role may change.
 WRITABLE = """
@@ -36,12 +36,6 @@ def open_directory() -> Iterator[Path]:
         yield place
     finally:
         shutil.rmtree(place)
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind((HOST, 0))
-        return int(probe.getsockname()[1])
 
 
 @contextmanager

@@ -3,7 +3,6 @@
 import hashlib
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import zipfile
@@ -17,6 +16,7 @@ from outside.project import made, quicksand
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.waiting import until
 from quicksand.dev.project import pin
+from simulator.testing import free_port
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
 OURS = (str(PYTHON), "-m", "quicksand")
@@ -150,9 +150,7 @@ def test_a_wheel_that_is_not_the_pinned_one_is_not_run(project):
 @contextmanager
 def served(repository):
     """The address of this repository, on the loopback."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port = probe.getsockname()[1]
+    port = free_port()
     options = ["--export-all", "--listen=127.0.0.1", f"--port={port}", f"--base-path={repository.parent}"]
     url = f"git://127.0.0.1:{port}/{repository.name}"
     daemon = subprocess.check_output(["git", "--exec-path"], text=True).strip() + "/git-daemon"

@@ -15,15 +15,13 @@ HOST = "127.0.0.1"
 
 def test_new_connections_do_not_wait_for_a_turn_of_the_event_loop_each() -> None:
     """Counted in turns of the services' own event loop, as under load each takes milliseconds."""
-    with socket.create_server((HOST, 0)) as free:
-        port = free.getsockname()[1]
 
     async def turns_until_accepted() -> int:
-        server = Server(Response("served"), HOST, port)
+        server = Server(Response("served"), HOST, 0)
         serving = asyncio.create_task(server.serve())
         while not server.started:  # noqa: ASYNC110  uvicorn has no event for it
             await asyncio.sleep(0.01)
-        turns = 0
+        turns, port = 0, server.servers[0].sockets[0].getsockname()[1]
         with ExitStack() as clients:
             for _ in range(CONNECTIONS):
                 clients.enter_context(socket.create_connection((HOST, port)))

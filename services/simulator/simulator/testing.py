@@ -5,15 +5,18 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Self
 
 START_LIMIT_SECONDS = 20
 STOP_LIMIT_SECONDS = 20
+PORT_BLOCKS = range(61_000, 65_500, 50)  # above Linux's ephemeral ports, which any connection may take at any time
 
 
 class Running:
@@ -79,8 +82,30 @@ def environment(settings: Mapping[str, str]) -> dict[str, str]:
     return {**kept, **settings}
 
 
+def _reserved_ports() -> Iterator[int]:
+    """Ports that no other process gets from this module. An abstract socket holds each block until the process ends."""
+    for first in PORT_BLOCKS:
+        if sys.platform == "linux":
+            with socket.socket(socket.AF_UNIX) as reservation:
+                try:
+                    reservation.bind(f"\0quicksand-test-ports-{first}")
+                except OSError:
+                    continue
+                reservation.detach()
+        yield from range(first, first + PORT_BLOCKS.step)
+
+
+_PORTS, _PORTS_LOCK = _reserved_ports(), threading.Lock()
+
+
 def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port: int = probe.getsockname()[1]
-        return port
+    """A loopback port for a server that starts, or restarts, later. Raises `RuntimeError` if none is left.
+
+    On Linux, neither an outgoing connection nor another caller gets it while this process runs.
+    """
+    with _PORTS_LOCK:
+        for port in _PORTS:
+            with socket.socket() as probe, suppress(OSError):
+                probe.bind(("127.0.0.1", port))
+                return port
+    raise RuntimeError(f"no port from {PORT_BLOCKS.start} on is left: run fewer tests at a time")
