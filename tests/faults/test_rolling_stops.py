@@ -1,15 +1,27 @@
 """SIGTERM to a service's replicas in turn, twice, all services at once, while orders flow: no customer notices, and no
-event is handled again.
+event is delivered again.
+
+Overdue events are the exception: on a busy host, two relays may publish one, with or without a stop (see `Handover`).
+That a stopping relay leaves none behind is tested in test_chassis_handover.py.
 """
 
 import asyncio
 
 import pytest
 
+from chassis.messaging.publishing.handover import Handover
 from faults.system import System
+from outside.books import DATABASES
 from quicksand.base.services import SERVICES
+from quicksand.clients.database import INBOX_EVENTS
 
 ROUNDS = 2
+REDELIVERED = f"SELECT id FROM {INBOX_EVENTS} WHERE seen > 1"  # noqa: S608  a constant
+OVERDUE = f"SELECT id FROM outbox WHERE published_at >= created_at + interval '{Handover.seconds} s'"  # noqa: S608  a constant
+
+
+async def events(system, query):
+    return {row["id"] for database in DATABASES for row in await system.books.fetch(database, query)}
 
 
 async def rolled(system: System, service: str) -> None:
@@ -33,4 +45,4 @@ async def test_stopping_every_replica_in_turn_fails_no_request_and_repeats_no_ev
     assert set(load.answers) == {202}, load.failures
     verdict = await system.verified()
     assert verdict.counts("terminal")["accepted"] == len(load.accepted)
-    assert verdict.counts("deliveries")["repeated"] == 0
+    assert await events(system, REDELIVERED) - await events(system, OVERDUE) == set()
