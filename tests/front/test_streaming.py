@@ -16,8 +16,10 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, free_base
 
+pytestmark = pytest.mark.phase("no_stack")
+
 PAGE = (CHECKOUT / "docs" / "how-to" / "streaming.md").read_text()
-NAME = os.environ.get("TEST_STACK", "streaming")
+NAME = f"{os.environ.get('TEST_STACK', 'tests')}-streaming"
 PINGS = 11  # they take longer than the edge's timeouts for a server and for a client
 EDGE_STREAMS = 600
 MORE = """
