@@ -4,8 +4,11 @@ import os
 import secrets
 from pathlib import Path
 
+import pytest
+
 from outside.described import hold_to_documentation
 from outside.shop import Shop, fresh
+from outside.suites import LONG_TIMEOUT_SECONDS
 from quicksand.clients.tokens import ADMIN, Tokens
 from quicksand.runtimes.native import Stack
 
@@ -13,6 +16,7 @@ LEAST = 10_000
 EXAMPLES = 800  # of each operation
 
 
+@pytest.mark.timeout(LONG_TIMEOUT_SECONDS)
 async def test_ten_thousand_answers_are_as_documented(stack: Stack, shop: Shop, tokens: Tokens, tmp_path: Path) -> None:
     seed = int(os.environ.get("SEED") or secrets.randbits(32))
     print(f"SEED={seed}")
