@@ -41,7 +41,8 @@ def _open_breaker(selector: str, runbook: str) -> Sign:
         f'max by (service, dependency) (circuit_breaker_state{{state!="closed",{selector}}}) > 0'
         " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0"
         # With few calls a breaker stays half-open for long after the repair, while its probes succeed.
-        ' unless (max by (service, dependency) (max_over_time(circuit_breaker_state{state="open"}[20s])) == 0'
+        ' unless (max by (service, dependency) (circuit_breaker_state{state="open"}) == 0'
+        ' and sum by (service, dependency) (rate(circuit_breaker_transitions_total{to="open"}[20s])) == 0'
         ' and sum by (service, dependency) (rate(guarded_calls_total{result="ok"}[30s])) > 0)'
     )
     return Sign(broken, query, "{service}", "{dependency} fails or is too slow: its circuit breaker is open", runbook)
