@@ -52,7 +52,8 @@ async def record(stack: Stack, drills: Sequence[str], scratch: Path) -> Path:
     ended = time.time()
     window = Window(began, ended + RATE_SECONDS + SCRAPE_SECONDS)  # a rate shows a failure for so long
     await _scraped_until(prometheus, ended + SCRAPE_SECONDS)  # the result of `verify`
-    empty = await asyncio.to_thread(draw_all, prometheus, (ended - began) / 60, directory / "dashboards")
+    minutes = math.ceil((ended - began) / 60)  # whole steps, or the last point may be older than that scrape
+    empty = await asyncio.to_thread(draw_all, prometheus, minutes, directory / "dashboards")
     assert tell(stack.url("pushgateway"), {3: 1}, 0.1)  # as if an invariant were violated, which no drill may cause
     await _scraped_until(prometheus, window.end)
     emails = await eventually(lambda: _alert_emails(stack), lambda found: VIOLATED in str(found), seconds=120)
