@@ -16,6 +16,7 @@ from statistics import median
 import aiohttp
 import pytest
 
+from chassis.runtime.pacing import IDLE_SECONDS
 from outside.books import Books, open_books
 from outside.recording import RecordingShop
 from outside.shop import Shop, fresh
@@ -93,14 +94,20 @@ async def at_rest(books: Books) -> None:
         )
 
 
-async def lone_seconds(shop: Shop, sku: str) -> float:
-    """The middle one of eleven orders, each placed alone."""
+async def idle_latency(shop: Shop, books: Books, sku: str) -> float:
+    """The median latency of eleven orders, in seconds, each placed on an idle stack.
+
+    Orders that follow each other at once are load: batching delays them, and the earlier ones' sagas use the CPUs.
+    """
     took = []
     for _ in range(11):
+        await at_rest(books)
+        await asyncio.sleep(IDLE_SECONDS)
         began = time.perf_counter()
         await shop.placed(fresh("customer"), {sku: 1})
         took.append(time.perf_counter() - began)
-    return sorted(took)[5]
+    print(f"median latency of an idle stack {median(took) * 1000:.1f} ms")
+    return median(took)
 
 
 def verified(stack: Stack, told: Path, asked: Iterable[Asked]) -> "subprocess.CompletedProcess[str]":
@@ -159,8 +166,7 @@ async def test_a_surge_is_refused_early_and_most_of_the_goodput_stays(
     skus = [await eventually(lambda: shop.stock_up(1_000_000), bool) for _ in range(PRODUCTS)]
     crowd = Crowd(surge_stack.ports["edge"], skus, shop.tokens)
     warm_up = await crowd.closed(CLIENTS, SETTLING_SECONDS)
-    await at_rest(books)
-    lone_before = await lone_seconds(shop, skus[0])
+    latency_before = await idle_latency(shop, books, skus[0])
 
     # Before and after: the machine itself may become faster or slower meanwhile.
     phases = [await phase(surge_stack, books, crowd.closed(CLIENTS, MEASURED_SECONDS))]
@@ -191,7 +197,9 @@ async def test_a_surge_is_refused_early_and_most_of_the_goodput_stays(
     assert median(refusals) < REFUSED_SECONDS
     assert median(surge.passed_share for surge in phases[1::2]) < PASSED_SHARE
     await eventually(
-        lambda: lone_seconds(shop, skus[0]), lambda took: took <= AS_BEFORE * lone_before, seconds=AFTERWARDS_SECONDS
+        lambda: idle_latency(shop, books, skus[0]),
+        lambda latency: latency <= AS_BEFORE * latency_before,
+        seconds=AFTERWARDS_SECONDS,
     )
 
 
