@@ -14,6 +14,7 @@ from pathlib import Path
 
 from quicksand.base import home, text
 from quicksand.base.errors import StackError
+from quicksand.base.files import write_atomically
 
 BLANKS = r"[^\S\n]*"
 IGNORED = re.compile(r"(?:\s|#.*)*")
@@ -73,7 +74,7 @@ def write(file: Path, values: Mapping[str, str]) -> None:
         content = content[: each.start()] + lines[each["name"]] + content[each.start() + len(each[0].rstrip()) :]
     missing = "".join(f"{line}\n" for name, line in lines.items() if all(each["name"] != name for each in found))
     try:
-        file.write_bytes((missing + content).encode())
+        write_atomically(file, missing + content)
     except OSError as error:
         raise StackError(f"{file} cannot be written ({error.strerror})") from None
 

@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
+from quicksand.base.files import write_atomically
+
 Jwk = dict[str, Any]
 
 SEEN_SECONDS = 2.0  # until every service has looked at a new file
@@ -42,10 +44,6 @@ def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], N
 
 
 def write(file: Path, content: Jwk) -> None:
-    """Whole or not at all: somebody may be reading it. Whoever may read the file may still, and nobody else."""
+    """Write a key file atomically. A new one is readable by its owner only."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    fresh = file.with_suffix(".new")
-    fresh.touch(mode=0o600)
-    fresh.write_text(json.dumps(content, indent=2) + "\n")
-    fresh.chmod(file.stat().st_mode & 0o777 if file.exists() else 0o600)
-    fresh.replace(file)
+    write_atomically(file, json.dumps(content, indent=2) + "\n", mode=0o600)

@@ -16,6 +16,7 @@ from typing import Any
 
 from pydantic import BaseModel, TypeAdapter, ValidationError
 
+from quicksand.base.files import write_atomically
 from quicksand.base.locks import try_lock
 from quicksand.drill.declared import AnyFault
 from quicksand.drill.faults import Fault, gateway
@@ -91,9 +92,7 @@ class Journal:
         drill.show(gateway(self._stack), record.name, drill.registry("over", {}, passed=None))
 
     def _write(self, record: Record) -> None:
-        draft = self._file.with_suffix(".new")
-        draft.write_text(record.model_dump_json())
-        draft.replace(self._file)
+        write_atomically(self._file, record.model_dump_json())
 
     @asynccontextmanager
     async def _locked(self) -> AsyncIterator[None]:

@@ -8,6 +8,7 @@ import os
 from contextlib import suppress
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.files import write_atomically
 from quicksand.stack.stack import DEFAULT_STACK
 
 FILE = CHECKOUT / ".stacks.json"
@@ -64,4 +65,4 @@ def _read() -> Starts:
 
 def _write(starts: Starts) -> None:
     with suppress(OSError):  # somebody else's clone, or one that is read-only
-        FILE.write_text(json.dumps(starts, indent=2) + "\n")
+        write_atomically(FILE, json.dumps(starts, indent=2) + "\n")

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from quicksand.base import certificates, env_file, keys
 from quicksand.base.checkout import INFRA
+from quicksand.base.files import write_atomically
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.runtimes.docker import containers, images
 from quicksand.runtimes.docker.preflight import COOKIE, ETCD, NODES, PASSWORDS, PRODUCTION, SIGNING_KEY, TOKEN_KEYS
@@ -33,8 +34,7 @@ def make_secrets(directory: Path) -> int:
         for file, content in missing.items():
             file.parent.mkdir(exist_ok=True)
             file.parent.chmod(EVERYBODY_ENTERS)
-            file.write_text(content + "\n")
-            file.chmod(EVERYBODY_READS)
+            write_atomically(file, content + "\n", mode=EVERYBODY_READS)
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror}): choose another directory") from None
     return len(missing)

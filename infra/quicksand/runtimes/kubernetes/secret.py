@@ -10,6 +10,7 @@ from types import MappingProxyType
 from quicksand.base import backup_settings, passwords
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
+from quicksand.base.files import write_atomically
 from quicksand.base.secret_files import flaw
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS
 from quicksand.runtimes.docker import preflight, production
@@ -110,7 +111,7 @@ def add_cookie(directory: Path, cookie: str) -> None:
     try:
         if not file.exists():
             file.parent.mkdir(exist_ok=True)
-            file.write_text(cookie + "\n")
+            write_atomically(file, cookie + "\n")
     except OSError as error:
         raise StackError(
             f"{file} is missing and cannot be written ({error.strerror}): put a random word there"

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
+from quicksand.base.files import write_atomically
 
 STATE = CHECKOUT / ".kubernetes"  # not in git
 CONTEXT, NAMESPACE = "QUICKSAND_CONTEXT", "QUICKSAND_NAMESPACE"
@@ -59,7 +60,7 @@ def find(stack: str) -> Target:
 
 def remember(stack: str, target: Target) -> None:
     STATE.mkdir(exist_ok=True)
-    _file(stack).write_text(json.dumps(asdict(target), indent=2) + "\n")
+    write_atomically(_file(stack), json.dumps(asdict(target), indent=2) + "\n")
 
 
 def forget(stack: str, target: Target) -> None:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from quicksand.base import home
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.files import write_atomically
 from quicksand.base.services import ROOM
 from quicksand.stack import StackError
 
@@ -77,8 +78,7 @@ class Layout:
 def write(file: Path, text: str) -> None:
     """A file that may hold passwords: for its owner only."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    file.touch(mode=0o600)
-    file.write_text(text)
+    write_atomically(file, text, mode=0o600)
 
 
 def _states() -> Path:

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from quicksand.base.checkout import INFRA
+from quicksand.base.files import write_atomically
 from quicksand.base.ports import refuse_taken, split_instance
 from quicksand.base.services import ROOM, ROOM_NAMES, SERVICES
 from quicksand.base.waiting import until
@@ -74,7 +75,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     previous = plans.read(layout) if pid else None
     plan.refuse_conflict(layout.root.name, previous)
     components.configure(layout, plan, supervised)
-    supervisor.config.write_text(render(layout, supervised.values()))
+    write_atomically(supervisor.config, render(layout, supervised.values()))
     changes, outdated = Changes(), frozenset[str]()
     applied, wanted = layout.config / "applied", fingerprint(APPLIED_BY_STEPS)
     if pid and previous:
@@ -110,7 +111,7 @@ def supervise(layout: Layout, plan: Plan) -> None:
     """Configure a new stack, and start its supervisor. No component is started."""
     supervisor, supervised = Supervisor(layout), components.supervised(layout, plan)
     components.configure(layout, plan, supervised)
-    supervisor.config.write_text(render(layout, supervised.values()))
+    write_atomically(supervisor.config, render(layout, supervised.values()))
     supervisor.start_daemon()
     plan.write(layout, complete=False)
 
@@ -133,7 +134,7 @@ def _restart_changed(layout: Layout, plan: Plan, service: str) -> None:
     """
     supervisor, programs = Supervisor(layout), components.programs(layout, plan)
     with alone(layout):
-        supervisor.config.write_text(render(layout, components.supervised(layout, plan).values()))
+        write_atomically(supervisor.config, render(layout, components.supervised(layout, plan).values()))
         changed = {name for name in supervisor.read().changed if split_instance(name)[0] == service}
         supervisor.renew(changed)
         for name in changed & programs.keys():

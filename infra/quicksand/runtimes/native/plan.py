@@ -6,6 +6,7 @@ from pathlib import Path
 
 from quicksand.base import login
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.files import write_atomically
 from quicksand.base.ports import DEFAULT_BASE, MAX_REPLICAS, Ports, instance
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
@@ -73,7 +74,7 @@ class Plan:
 
     def write(self, layout: Layout, *, complete: bool) -> None:
         """Remember it for the commands that come later, and whether every job and component was done with."""
-        _file(layout).write_text(json.dumps({"plan": asdict(self), "complete": complete}, indent=2) + "\n")
+        write_atomically(_file(layout), json.dumps({"plan": asdict(self), "complete": complete}, indent=2) + "\n")
 
 
 def read(layout: Layout) -> Plan | None:

@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import NoReturn
 
 from quicksand.base import http
+from quicksand.base.files import write_atomically
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import attempts, until
 from quicksand.runtimes import docker
@@ -56,7 +57,7 @@ class SwarmStack(deployed.DeployedStack):
         variables["SIMULATOR_HOST"] = lab.MACHINES[KEEPER - 1].address
         found = images.named(images_of(), variables)
         lab.up()
-        OWNER.write_text(self.name)
+        write_atomically(OWNER, self.name)
         self._report(f"three nodes form a Swarm cluster after {time.monotonic() - started:.1f} s")
         images.copy(found.values(), lab.MACHINES)
         self._report(f"each node has its images after {time.monotonic() - started:.1f} s")

@@ -1,0 +1,43 @@
+"""Atomic writes, for state that another process reads meanwhile, or that a later command depends on."""
+
+import os
+import stat
+from contextlib import suppress
+from pathlib import Path
+
+
+def write_atomically(file: Path, text: str, *, mode: int | None = None) -> None:
+    """Write UTF-8 text. A reader sees the old content or the new, also after a crash or on a full disk.
+
+    A new file gets `mode`, or else what the umask allows. An existing one keeps its mode, and its owner if this user
+    may set that. A symbolic link is followed. A container that mounts the file itself, not its directory, keeps the
+    old content. Raises `OSError` with the file's name.
+    """
+    try:
+        _replace(file.resolve(), text.encode(), mode)
+    except OSError as error:
+        raise OSError(error.errno, error.strerror, str(file)) from None
+
+
+def _replace(file: Path, content: bytes, mode: int | None) -> None:
+    previous = None
+    with suppress(FileNotFoundError):
+        previous = file.stat()
+        mode = stat.S_IMODE(previous.st_mode)
+        if file.read_bytes() == content:
+            return
+    temporary = file.with_name(f".{file.name}.{os.urandom(4).hex()}.tmp")
+    try:
+        descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if mode is None else mode)
+        with os.fdopen(descriptor, "wb") as stream:
+            if mode is not None:
+                os.fchmod(descriptor, mode)  # whatever the umask is
+            if previous:
+                with suppress(PermissionError):
+                    os.fchown(descriptor, previous.st_uid, previous.st_gid)
+            stream.write(content)
+            stream.flush()
+            os.fsync(descriptor)
+        temporary.replace(file)
+    finally:
+        temporary.unlink(missing_ok=True)
