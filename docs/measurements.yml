@@ -97,11 +97,12 @@ Performance:
         `GROUP BY` took 1.8 to 3.1 times the CPU time, and two of them had 61 times the buffer accesses.
   Spike test:
     - command: make test-surge
-      hardware: two cores, model not recorded
-      commit: "24838da"
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "4c1a8d6"
       results: |
-        At ten times the capacity, goodput is 87 % of normal (82 to 95). The excess is rejected with a median latency below
-        10 ms, which costs the edge 7 % of both cores.
+        At ten times the capacity, goodput is 92 to 103 % of normal in three rounds, for each core that the load generator
+        leaves. The excess is rejected with a median latency of 4 ms, and the edge uses 7 % of both cores. On the idle stack,
+        a POST takes 14 ms before the spikes and 16 ms afterwards.
     - command: null
       hardware: two cores, model not recorded
       commit: "72572be"
