@@ -17,10 +17,10 @@ from quicksand.stack import remembered
 
 
 @contextmanager
-def full_disk():
-    """Inside, a write fails after a file's first five bytes."""
+def full_disk(size=5):
+    """Inside, a write fails after a file's first `size` bytes."""
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (5, limits[1]))
+    resource.setrlimit(resource.RLIMIT_FSIZE, (size, limits[1]))
     try:
         yield
     finally:
@@ -47,6 +47,15 @@ def test_a_full_disk_leaves_no_truncated_password(generate, tmp_path):
         generate(tmp_path)
     assert files(tmp_path) == {}
     assert ".tmp" not in str(raised.value)
+
+
+def test_a_full_disk_leaves_no_half_of_a_key_pair(tmp_path):
+    make_secrets(tmp_path / "complete")
+    complete = files(tmp_path / "complete")
+    for size in {len(text) - 20 for text in complete.values()}:  # certificates vary by a few bytes
+        with pytest.raises(StackError), full_disk(size):
+            make_secrets(tmp_path / str(size))
+        assert files(tmp_path / str(size)) == {}
 
 
 def test_a_full_disk_leaves_the_users_env_file_as_it_was(tmp_path):

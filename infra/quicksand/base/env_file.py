@@ -74,6 +74,7 @@ def write(file: Path, values: Mapping[str, str]) -> None:
         content = content[: each.start()] + lines[each["name"]] + content[each.start() + len(each[0].rstrip()) :]
     missing = "".join(f"{line}\n" for name, line in lines.items() if all(each["name"] != name for each in found))
     try:
+        file.open("a").close()  # a read-only file is rejected, although it could be replaced
         write_atomically(file, missing + content)
     except OSError as error:
         raise StackError(f"{file} cannot be written ({error.strerror})") from None

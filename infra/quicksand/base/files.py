@@ -11,7 +11,7 @@ def write_atomically(file: Path, text: str, *, mode: int | None = None) -> None:
 
     A new file gets `mode`, or else what the umask allows. An existing one keeps its mode, and its owner if this user
     may set that. A symbolic link is followed. A container that mounts the file itself, not its directory, keeps the
-    old content. Raises `OSError` with the file's name.
+    old content. The directory must be writable. Raises `OSError` with the file's name.
     """
     try:
         _replace(file.resolve(), text.encode(), mode)
@@ -33,8 +33,9 @@ def _replace(file: Path, content: bytes, mode: int | None) -> None:
             if mode is not None:
                 os.fchmod(descriptor, mode)  # whatever the umask is
             if previous:
-                with suppress(PermissionError):
-                    os.fchown(descriptor, previous.st_uid, previous.st_gid)
+                with suppress(OSError):  # a member may set the group, and only root the owner
+                    os.fchown(descriptor, -1, previous.st_gid)
+                    os.fchown(descriptor, previous.st_uid, -1)
             stream.write(content)
             stream.flush()
             os.fsync(descriptor)

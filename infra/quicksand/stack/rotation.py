@@ -13,6 +13,7 @@ Interrupted, it has locked nobody out. Repeated, it begins with what the files h
 """
 
 import json
+import os
 import time
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
@@ -117,6 +118,7 @@ def write(directory: Path, passwords: Lines) -> None:
             with (directory / place).open("r+") as file:
                 file.write("\n".join(lines) + "\n")
                 file.truncate()
+                os.fsync(file.fileno())  # before any server depends on it
         except OSError as error:
             raise StackError(f"{error.filename} cannot be written ({error.strerror})") from None
 

@@ -7,6 +7,7 @@ can enter.
 import json
 import secrets
 from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 
 from quicksand.base import certificates, env_file, keys
@@ -31,10 +32,13 @@ def make_secrets(directory: Path) -> int:
         directory.mkdir(parents=True, exist_ok=True)
         directory.chmod(OWNER_ENTERS)
         missing = _missing(directory)
-        for file, content in missing.items():
-            file.parent.mkdir(exist_ok=True)
-            file.parent.chmod(EVERYBODY_ENTERS)
-            write_atomically(file, content + "\n", mode=EVERYBODY_READS)
+        with ExitStack() as undo:  # a later run would keep half of a key pair
+            for file, content in missing.items():
+                file.parent.mkdir(exist_ok=True)
+                file.parent.chmod(EVERYBODY_ENTERS)
+                write_atomically(file, content + "\n", mode=EVERYBODY_READS)
+                undo.callback(file.unlink)
+            undo.pop_all()
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror}): choose another directory") from None
     return len(missing)
