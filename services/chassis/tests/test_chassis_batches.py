@@ -36,13 +36,15 @@ async def id_(lone):
 @pytest.fixture
 def batch(lone, lone_sql):
     """Runs handlers as one batch. Returns the reasons of those that were set aside, by position."""
+    lock = asyncio.Lock()  # batches may run concurrently, and a connection runs one query at a time
 
     async def run(*handlers, key=UUID(int=0)):  # noqa: B008
         consumer = Consumer(contract_of("alone"), Thing, key=lambda _: key)
         consumer.on(Noted)(lambda event, changes: handlers[int(event.word)](changes))
         envelopes = [envelope(word=str(n)) for n in range(len(handlers))]
         await Processor(consumer, lone).process(envelopes)
-        parked = dict(await lone_sql.fetch("SELECT id, reason FROM parked"))
+        async with lock:
+            parked = dict(await lone_sql.fetch("SELECT id, reason FROM parked"))
         return {n: parked[each.id] for n, each in enumerate(envelopes) if each.id in parked}
 
     return run
