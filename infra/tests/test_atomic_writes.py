@@ -58,6 +58,21 @@ def test_a_full_disk_leaves_no_half_of_a_key_pair(tmp_path):
         assert files(tmp_path / str(size)) == {}
 
 
+def test_ctrl_c_after_any_file_leaves_no_half_of_a_key_pair(tmp_path, monkeypatch):
+    make_secrets(tmp_path / "complete")
+    for last in files(tmp_path / "complete"):
+
+        def interrupted(file, text, mode, last=last):
+            write_atomically(file, text, mode=mode)
+            if file.name == last:
+                raise KeyboardInterrupt
+
+        monkeypatch.setattr("quicksand.runtimes.docker.production.write_atomically", interrupted)
+        with pytest.raises(KeyboardInterrupt):
+            make_secrets(tmp_path / "interrupted")
+        assert files(tmp_path / "interrupted") == {}
+
+
 def test_a_full_disk_leaves_the_users_env_file_as_it_was(tmp_path):
     (tmp_path / ".env").write_text("MINE=important\n")
     with pytest.raises(StackError, match="cannot be written"), full_disk():

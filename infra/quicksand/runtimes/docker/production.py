@@ -36,8 +36,8 @@ def make_secrets(directory: Path) -> int:
             for file, content in missing.items():
                 file.parent.mkdir(exist_ok=True)
                 file.parent.chmod(EVERYBODY_ENTERS)
+                undo.callback(file.resolve().unlink, missing_ok=True)
                 write_atomically(file, content + "\n", mode=EVERYBODY_READS)
-                undo.callback(file.unlink)
             undo.pop_all()
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror}): choose another directory") from None
