@@ -386,3 +386,13 @@ Tools:
       commit: "a5eeebc"
       results: |
         With the servers installed, the core tests take 444 s, and a third of the drill campaign 23 to 28 minutes.
+    - command: make test-faults
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "8da1c49"
+      results: |
+        The fault suite's 226 tests take 56 minutes.
+    - command: make test-upgrade
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "5a75536"
+      results: |
+        The upgrades from four releases take 53 minutes, with other tests running during the first 29.
