@@ -6,6 +6,7 @@ Each path runs once for each of its awaits, including those of the tasks that it
 import asyncio
 import itertools
 from collections.abc import Awaitable, Callable, Coroutine
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
@@ -29,6 +30,7 @@ from chassis_kit import (
 )
 from chassis_wire import Wire
 from sqlalchemy import func, select
+from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
 from chassis.data import Cause, Changes, Database, DatabaseSettings, Transaction
@@ -111,6 +113,47 @@ async def first_query(database: Database) -> Run:
     for engine in database.engines.values():
         await engine.dispose()  # so it has to connect
     return await query(database)
+
+
+async def disconnect(database: Database) -> None:
+    """Leave a closed connection in each pool, as a failover does. The next checkout has to replace it."""
+    for pool in database.engines:
+        async with database.query(pool) as query:
+            driver = await query.driver()
+        driver.terminate()
+
+
+async def query_after_disconnect(database: Database) -> Run:
+    await disconnect(database)
+    return await query(database)
+
+
+async def command_after_disconnect(database: Database) -> Run:
+    await disconnect(database)
+    return await command(database)
+
+
+async def rollback(database: Database) -> Run:
+    async def run() -> None:
+        with suppress(LookupError):
+            async with database.transaction("test") as transaction:
+                make(transaction, "word")
+                await transaction.prepare()
+                raise LookupError
+
+    return run
+
+
+async def disconnect_in_transaction(database: Database) -> Run:
+    async def run() -> None:
+        with suppress(DBAPIError):
+            async with database.transaction("test") as transaction:
+                make(transaction, "word")
+                await transaction.prepare()
+                transaction.access.driver.terminate()
+                await transaction.find(Thing, [uuid7()])
+
+    return run
 
 
 async def consumer_batch(database: Database) -> Run:
@@ -318,6 +361,10 @@ class Sweep:
         shared_commit,
         query,
         first_query,
+        query_after_disconnect,
+        command_after_disconnect,
+        rollback,
+        disconnect_in_transaction,
         consumer_batch,
         consumer_batch_without_session,
         relay_pass,

@@ -285,19 +285,27 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
     return engine
 
 
+def _reason_to_replace(record: ConnectionPoolEntry, role: Role) -> str | None:
+    """Why a pool of this role must not hand out the connection, or `None` if it may."""
+    driver: Any = record.driver_connection
+    if driver.is_closed():
+        return "the connection is closed"
+    if role_of(driver) == role:
+        return None
+    if role == "primary":
+        return "the node has become a standby"
+    since = record.info.setdefault("on_primary_since", time.monotonic())
+    return "looking for a replica again" if time.monotonic() - since > READER_ON_PRIMARY_SECONDS else None
+
+
 def _watch(engine: AsyncEngine, role: Role) -> None:
     @event.listens_for(engine.sync_engine, "checkout")
     def check(_: object, record: ConnectionPoolEntry, __: object) -> None:
-        driver: Any = record.driver_connection
-        if driver.is_closed():
-            raise DisconnectionError("the connection is closed")
-        if role_of(driver) == role:
-            return
-        if role == "primary":
-            raise DisconnectionError("the node has become a standby")
-        since = record.info.setdefault("on_primary_since", time.monotonic())
-        if time.monotonic() - since > READER_ON_PRIMARY_SECONDS:
-            raise DisconnectionError("looking for a replica again")
+        if reason := _reason_to_replace(record, role):
+            # SQLAlchemy would close it too, but loses the pool's slot if the task is cancelled meanwhile.
+            # After a cancellation inside this listener, it returns the slot.
+            record.invalidate()
+            raise DisconnectionError(reason)
 
     @event.listens_for(engine.sync_engine, "handle_error")
     def judge(context: Any) -> None:
