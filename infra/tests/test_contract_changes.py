@@ -16,6 +16,7 @@ from chassis.timers import Timer
 from quicksand.base.errors import StackError
 from quicksand.contracts import committed, deployed
 from quicksand.contracts.describing import describe
+from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.scaffold import trial
 from quicksand.stack import Component, Stack
 
@@ -277,6 +278,37 @@ def test_bad_input_is_named(repository):
     repository.rejects(TIP, "restore it from git")
 
 
+@pytest.mark.parametrize("codec", ["utf-8-sig", "utf-16"])
+def test_a_file_with_a_byte_order_mark_is_the_baseline(repository, codec):
+    repository.commit(both())
+    repository.file.write_text(TIP.dump(), encoding=codec, newline="\r\n")
+    assert committed.generated(repository.root) == Snapshot.parse(TIP.dump())
+    repository.git("commit", "--all", "--message", "saved on Windows")
+    repository.rejects(BONUS, "tip is no longer written")
+
+
+@pytest.mark.parametrize(
+    ("content", "damage"),
+    [("<<<<<<< HEAD\n{}\n=======\n[]\n>>>>>>> other\n", "has conflict markers"), ("", "is unreadable")],
+)
+def test_a_damaged_baseline_stops_every_change_until_it_is_repaired(repository, content, damage):
+    repository.commit(both())
+    repository.git("branch", "other")
+    repository.file.write_text(content)
+    repository.git("commit", "--all", "--message", "damage")
+    repository.rejects(BONUS, f"contracts.json {damage} in commit [0-9a-f]+: repair it")
+    repository.git("checkout", "other")
+    repository.git("merge", "--no-ff", "--no-commit", "main")
+    repository.rejects(BONUS, damage)
+    repository.git("commit", "--message", "merge")
+    repository.file.write_text(TIP.dump())
+    repository.git("commit", "--all", "--message", "repair")
+    repository.git("checkout", "main")
+    repository.git("merge", "--no-ff", "other")  # this is not the branch's first such file
+    repository.rejects(BONUS, "tip is no longer written")
+    assert repository.commit(TIP) == []
+
+
 class Database:
     """What the check needs of a stack, on a real Postgres."""
 
@@ -378,6 +410,20 @@ def test_up_compares_with_the_last_commit_if_the_stack_has_no_record(repository,
     repository.commit(TIP)
     with pytest.raises(StackError, match="committed contracts"):
         up(BONUS)
+
+
+def test_up_takes_no_unreadable_contracts_for_missing_ones(repository, up, database_address):
+    repository.generate(TIP)
+    up(TIP)
+    repository.file.write_text("{")
+    with pytest.raises(StackError, match="restore it from git"):
+        up(None)  # the services cannot be imported
+    repository.file.unlink()
+    Database(database_address).sql("UPDATE deployed_contracts SET snapshot = '{}'")
+    with pytest.raises(StackError, match=r"unreadable: .* 'TRUNCATE deployed_contracts'"):
+        up(BONUS)
+    Database(database_address).sql("TRUNCATE deployed_contracts")
+    up(BONUS)
 
 
 def test_up_finds_the_services_events_effects_and_timers():

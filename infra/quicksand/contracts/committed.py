@@ -9,6 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 
+from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts import rules
@@ -24,8 +25,6 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     A project that has no such file yet is only warned, now and later, about the problems that it has.
     """
     parents, own = baselines(root), generated(root)
-    if not parents and (root / FILE).exists():
-        raise StackError(f"{FILE} is not as quicksand generate wrote it: restore it from git, or move it away")
     rules.reject_unknown(accept, code, *parents)
     lists = [own, *parents] if own else parents
     accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
@@ -54,32 +53,59 @@ def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:
 def generated(root: Path = CHECKOUT) -> Snapshot | None:
     """The file in the working tree, if it is intact."""
     file = root / FILE
-    return Snapshot.parse(file.read_text(encoding="utf-8", errors="replace")) if file.is_file() else None
+    return _parse(file.read_bytes()) if file.is_file() else None
+
+
+def intact(root: Path = CHECKOUT) -> Snapshot | None:
+    """The file in the working tree, or `None` if there is none. Raises `StackError` if it is damaged."""
+    snapshot = generated(root)
+    if snapshot is None and (root / FILE).exists():
+        raise StackError(f"{FILE} is not as quicksand generate wrote it: restore it from git, or move it away")
+    return snapshot
 
 
 def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
-    """The file in each parent of the next commit. Else its last committed version, or the working tree's."""
+    """The file in each parent of the next commit. Else its last committed version, or the working tree's.
+
+    Raises `StackError` if one of them is damaged: any other version would let some breaking changes pass.
+    """
     parents = [_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
-    if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).strip()):
+    if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).decode().strip()):
         parents = [_at(f"{deletion}^", root)]
-    return [*filter(None, parents if any(parents) else [generated(root)])]
+    return [*filter(None, parents if any(parents) else [intact(root)])]
 
 
 def _came_by_merge(root: Path) -> bool:
     """Whether a clone has just merged its first such file. That file does not describe the clone's own changes."""
-    if _at("MERGE_HEAD", root):
-        return not _at("HEAD", root)
-    theirs = _at("HEAD^2", root)
-    return bool(theirs and theirs == _at("HEAD", root) and not _at("HEAD^1", root))
+    if _blob("MERGE_HEAD", root):
+        return not _blob("HEAD", root)
+    theirs = _blob("HEAD^2", root)
+    return bool(theirs and theirs == _blob("HEAD", root) and not _blob("HEAD^1", root))
 
 
 def _at(commit: str, root: Path) -> Snapshot | None:
-    return Snapshot.parse(_git(root, "show", f"{commit}:./{FILE}"))
+    if not (blob := _blob(commit, root)):
+        return None
+    content = _git(root, "cat-file", "blob", blob)
+    if snapshot := _parse(content):
+        return snapshot
+    name = _git(root, "rev-parse", "--short", commit).decode().strip()
+    damage = "has conflict markers" if b"<<<<<<< " in content else "is unreadable"
+    raise StackError(f"{FILE} {damage} in commit {name}: repair it or restore an earlier version, and commit that")
 
 
-def _git(root: Path, *words: str) -> str:
+def _blob(commit: str, root: Path) -> str:
+    """Git's id of the file's content. Empty if the commit has no such file, or does not exist."""
+    return _git(root, "rev-parse", "--verify", "--quiet", f"{commit}:./{FILE}").decode().strip()
+
+
+def _parse(content: bytes) -> Snapshot | None:
+    return Snapshot.parse(content.decode(text.encoding(content), errors="replace"))
+
+
+def _git(root: Path, *words: str) -> bytes:
     try:
         done = subprocess.run(["git", *words], cwd=os.environ.get(ORIGINAL, root), capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
     except OSError:
-        return ""
-    return done.stdout.decode(errors="replace")
+        return b""
+    return done.stdout

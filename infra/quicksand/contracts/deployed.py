@@ -31,7 +31,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     contracts can only be checked after the block. Before it, the committed ones take their place.
     """
     generated = committed.generated(root)
-    if (code := _of_code(report) or generated) is None:
+    if (code := _of_code(report) or committed.intact(root)) is None:
         yield
         return
     code = replace(code, accepted=generated.accepted if generated else [], known=[])
@@ -147,10 +147,17 @@ def _has_data(stack: Stack) -> bool:
 
 
 def _load(stack: Stack) -> Snapshot | None:
-    with suppress(StackError):  # the table is missing, or Postgres is down or external
-        if stack.running:
-            return Snapshot.parse(stack.sql("SELECT snapshot FROM deployed_contracts"))
-    return None
+    try:
+        stored = stack.sql("SELECT snapshot FROM deployed_contracts") if stack.running else ""
+    except StackError:  # the table is missing, or Postgres is down or external
+        return None
+    snapshot = Snapshot.parse(stored)
+    if stored and snapshot is None:
+        raise StackError(
+            f"the deployed contracts of '{stack.name}' are unreadable: use the Quicksand that deployed them, "
+            f"or discard them with quicksand admin --stack {stack.name} primary -c 'TRUNCATE deployed_contracts'"
+        )
+    return snapshot
 
 
 def _store(stack: Stack, snapshot: Snapshot) -> bool:
