@@ -7,6 +7,7 @@ from quicksand.system.errors import ViolationError
 from quicksand.system.world import World
 from quicksand.verify import project
 from quicksand.verify.own import check_own
+from quicksand.verify.row_security import see_all_rows
 
 
 def check_safety(world: World) -> None:
@@ -35,6 +36,7 @@ async def check_services(world: World) -> None:
     """The checks in `services/*/checks`, as `verify` runs them. Raises `StackError` if one cannot be run."""
     async with AsyncExitStack() as stack:
         databases = await world.databases()
+        await see_all_rows(databases)
         for connection in databases.values():
             await stack.enter_async_context(connection.transaction(readonly=True))
         for result in await check_own(databases):
@@ -46,8 +48,10 @@ async def pending(world: World) -> int:
     """How many sagas have not ended, if the project's invariants count them. `verify` waits for those."""
     if (count := project.invariants().pending) is None:
         return 0
+    databases = await world.databases()
+    await see_all_rows(databases)
     with project.running("pending"):
-        return await count(await world.databases())
+        return await count(databases)
 
 
 async def check_ended(world: World) -> None:

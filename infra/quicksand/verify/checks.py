@@ -18,6 +18,7 @@ from quicksand.verify.progress import progress
 from quicksand.verify.quiescence import say, take, wait
 from quicksand.verify.replication import check_replica
 from quicksand.verify.report import Report, Result
+from quicksand.verify.row_security import see_all_rows
 from quicksand.verify.snapshot import Snapshot, taken
 from quicksand.verify.wording import BUILT_IN
 
@@ -38,6 +39,8 @@ async def run(
     async with AsyncExitStack() as stack:
         told = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
         databases = await stack.enter_async_context(database.connect(addresses))
+        await see_all_rows(databases.primary)
+        await see_all_rows(databases.replica)
         queues = await stack.enter_async_context(broker.connect(addresses))
         sampling = partial(take, databases.primary, queues, explained)
         take_snapshot = partial(taken, databases.primary, queues, addresses, told, explained=explained, bounds=bounds)

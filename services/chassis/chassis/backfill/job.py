@@ -166,7 +166,8 @@ class Backfill:
                 f"{self._service} is not only a read model: a rebuild loses what its {', '.join(others)} have written."
                 " Add --force if they write none of its tables"
             )
-        self._say(f"a rebuild deletes all rows of: {', '.join(tables)}")
+        async with self._database.transaction("parking") as transaction, rebuild.deletable(transaction, tables):
+            self._say(f"a rebuild deletes all rows of: {', '.join(tables)}")
         if not (options.yes or options.dry_run):
             raise BackfillError("nothing was changed: confirm with --yes if only event handlers have filled them")
         return tables

@@ -1,10 +1,12 @@
 """Empties a read model, and replays events into it without the events, effects and timers of their handlers."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager
 from datetime import datetime
 
 from sqlalchemy import text
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.backfill.options import BackfillError
 from chassis.data import Database, Transaction
@@ -14,6 +16,7 @@ from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, rehandle
 from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import described
+from chassis.schema.row_security import HiddenRowsError, all_rows
 from chassis.schema.tables import TABLES
 
 CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", TABLES), "timers", "applied_migrations", "alembic_version"}
@@ -61,7 +64,18 @@ async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
     if await fetch(HAS_TIMERS, {}) and (pending := await fetch(PENDING_TIMER, {})):
         raise BackfillError(f"a timer {pending[0].kind} is pending, and needs its row: repeat this when none is left")
     deletions = ", ".join(f"emptied_{n} AS (DELETE FROM {table})" for n, table in enumerate(tables))  # noqa: S608  quoted by Postgres
-    await transaction.execute(text(f"WITH {deletions} SELECT 1"))
+    async with deletable(transaction, tables) as connection:
+        await connection.execute(text(f"WITH {deletions} SELECT 1"))
+
+
+@asynccontextmanager
+async def deletable(transaction: Transaction, tables: Sequence[str]) -> AsyncIterator[AsyncConnection]:
+    """A connection that can delete all rows of the tables. Raises `BackfillError` if a policy prevents that."""
+    try:
+        async with all_rows(transaction, tables, "DELETE") as connection:
+            yield connection
+    except HiddenRowsError as error:
+        raise BackfillError(str(error)) from None
 
 
 async def replay(database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime) -> None:

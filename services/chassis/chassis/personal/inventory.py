@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import JSON, Column, ColumnElement
+from sqlalchemy import JSON, Column, ColumnElement, Table
 from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Aggregate
+from chassis.data.driver.compiled import DIALECT
 from chassis.data.orm.registries import known_mappers
 from chassis.messaging import Consumer, Contract
 from chassis.messaging.payloads import nested_models, read_keys
@@ -29,6 +30,11 @@ class Inventory:
     also: Sequence[str]
     keep: Sequence[QueryableAttribute[Any] | str]
     unfinished: Sequence[ColumnElement[bool]]
+
+    @property
+    def tables(self) -> list[str]:
+        """The quoted names of the tables that an erasure searches."""
+        return sorted({quoted(column_of(each).table) for each in (*self.subjects, *self.users)})
 
     def fields(self, of_others: Fields) -> dict[str, Any]:
         """The service's own personal fields, and those of other services that it reads from events."""
@@ -81,6 +87,10 @@ def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> 
         for key in read_keys(name, field)
         if key in fields
     }
+
+
+def quoted(table: Table) -> str:
+    return DIALECT.identifier_preparer.format_table(table)
 
 
 def column_of(attribute: QueryableAttribute[Any]) -> Column[Any]:

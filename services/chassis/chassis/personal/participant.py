@@ -5,6 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement
+from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Transaction
@@ -13,10 +14,9 @@ from chassis.personal import activity, copies, rows
 from chassis.personal.events import ErasureRequested, Report, erasure_report
 from chassis.personal.inventory import Columns, Inventory, read_fields
 from chassis.personal.redaction import Redaction
-from chassis.personal.subjects import upcoming
+from chassis.personal.subjects import ANY_ID, upcoming
 from chassis.personal.table import StoredErasure
-
-ANY_ID = UUID(int=2**128 - 1)
+from chassis.schema.row_security import HiddenRowsError, all_rows
 
 
 class ErasureParticipant:
@@ -67,12 +67,22 @@ async def take_part(
         inventory.replacements(request.fields)
     except ValueError as mistake:
         return Report(unfinished=[str(mistake)])
+    try:
+        async with all_rows(transaction, inventory.tables, "SELECT", "UPDATE") as connection:
+            return await _examine(transaction, connection, inventory, request, until)
+    except HiddenRowsError as error:
+        return Report(unfinished=[str(error)])
+
+
+async def _examine(
+    transaction: Transaction, connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, until: UUID
+) -> Report:
     ids = request.subjects
-    earlier = await rows.read(transaction, inventory, request)
+    earlier = await rows.read(connection, inventory, request)
     report = await activity.read(transaction, request)
-    tables = await rows.read(transaction, inventory, request)  # again, for the events that were handled in between
+    tables = await rows.read(connection, inventory, request)  # again, for the events that were handled in between
     report.related = sorted({id_ for table in tables for id_ in table.ids} - {*ids})
-    report.upcoming = await upcoming(transaction, inventory, request, until)
+    report.upcoming = await upcoming(connection, inventory, request, until)
     report.unfinished += sorted({each for table in (*earlier, *tables) for each in table.unfinished})
     report.consumes = sorted(inventory.consumer.contract.homes)
     report.fields = inventory.fields(request.fields)
@@ -85,7 +95,7 @@ async def take_part(
     redaction = Redaction(fields, values, request.user, paths)
     write = request.erase and not (report.unfinished or report.related)
     for table in tables:
-        report.found += await table.redact(transaction, redaction, write=write)
+        report.found += await table.redact(connection, redaction, write=write)
     report.found += await copies.redact_events(transaction, events, redaction, write=write)
     report.found += await copies.redact_effects(transaction, ids, write=write)
     report.found += await copies.redact_responses(transaction, ids, request, fields, write=write)

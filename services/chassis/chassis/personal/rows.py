@@ -8,8 +8,8 @@ from uuid import UUID
 
 from pydantic_core import to_jsonable_python
 from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or_, select, tuple_, update
+from sqlalchemy.ext.asyncio import AsyncConnection
 
-from chassis.data import Transaction
 from chassis.personal.events import ErasureRequested
 from chassis.personal.inventory import Columns, Inventory, aggregate_of, column_of
 from chassis.personal.redaction import Redaction
@@ -38,7 +38,7 @@ class Rows:
         values = [row[column] for row in self.rows for column in self.replacements]
         return [to_jsonable_python(each, serialize_unknown=True, bytes_mode="base64") for each in values]
 
-    async def redact(self, transaction: Transaction, redaction: Redaction, *, write: bool) -> int:
+    async def redact(self, connection: AsyncConnection, redaction: Redaction, *, write: bool) -> int:
         """Returns how many have personal data. Rows that need the same change share a statement."""
         changed, keys = {}, defaultdict(list)
         for row in self.rows:
@@ -47,7 +47,7 @@ class Rows:
                 keys[repr(changes)].append(self._key(row))
         for name, changes in changed.items() if write else ():
             values = {column: null() if value is None else value for column, value in changes.items()}
-            await transaction.execute(
+            await connection.execute(
                 update(self.table).where(tuple_(*self.table.primary_key).in_(keys[name])).values(values)
             )
         return sum(map(len, keys.values()))
@@ -66,7 +66,7 @@ class Rows:
         return tuple(row[column] for column in self.table.primary_key)
 
 
-async def read(transaction: Transaction, inventory: Inventory, request: ErasureRequested) -> list[Rows]:
+async def read(connection: AsyncConnection, inventory: Inventory, request: ErasureRequested) -> list[Rows]:
     """The rows of the request's batch. They are locked if they are to be erased."""
     replacements, found = inventory.replacements(request.fields), []
     links = (*inventory.subjects, *inventory.users)
@@ -81,7 +81,7 @@ async def read(transaction: Transaction, inventory: Inventory, request: ErasureR
         else:
             columns = dict.fromkeys([*_of_table(inventory.subjects, table), *([table.c.id] if is_aggregate else [])])
             query = query.where(or_(false(), *(has_id(each, *request.subjects) for each in columns)))
-        result = await transaction.execute(query.with_for_update(key_share=True) if request.erase else query)
+        result = await connection.execute(query.with_for_update(key_share=True) if request.erase else query)
         rows = result.mappings().all()
         found.append(Rows(table, own, rows, [row["id"] for row in rows] if is_aggregate else []))
     return found

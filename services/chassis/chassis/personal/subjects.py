@@ -3,12 +3,15 @@
 from uuid import UUID
 
 from sqlalchemy import Select, select, text
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Transaction
 from chassis.personal.events import ErasureRequested
 from chassis.personal.inventory import Inventory, aggregate_of, column_of
 from chassis.personal.rows import has_id
+from chassis.schema.row_security import HiddenRowsError, all_rows
 
+ANY_ID = UUID(int=2**128 - 1)
 BATCH = 25  # subjects; a participant erases them within the timeout of one handler
 
 # For rows that were deleted since: a command's id is usually that of the aggregate that it has created.
@@ -20,20 +23,25 @@ CREATED = text("""
 
 
 async def highest(transaction: Transaction, inventory: Inventory, user: str) -> UUID | None:
+    """An id that none of the user's subjects exceeds, or `None` if they have none."""
     queries = (query.order_by(query.selected_columns.id.desc()).limit(1) for _, query in _queries(inventory, user))
-    return max([id_ for query in queries for id_ in await transaction.scalars(query)], default=None)
+    try:
+        async with all_rows(transaction, inventory.tables, "SELECT") as connection:
+            return max([id_ for query in queries for id_ in await connection.scalars(query)], default=None)
+    except HiddenRowsError:
+        return ANY_ID  # the rounds report the error, and wait for the policy
 
 
 async def upcoming(
-    transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID
+    connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, until: UUID
 ) -> list[UUID]:
     """The first subjects after the request's batch, sorted."""
     ids: set[UUID] = set()
     for owner, query in _queries(inventory, request.user):
         id_ = query.selected_columns.id
-        ids.update(await transaction.scalars(query.where(id_ > request.after, id_ <= until).order_by(id_).limit(BATCH)))
+        ids.update(await connection.scalars(query.where(id_ > request.after, id_ <= until).order_by(id_).limit(BATCH)))
         known = {"user": request.user, "after": request.after, "erasure": request.subject, "owner": owner}
-        ids.update(row.command_id for row in await transaction.access.fetch(CREATED, {**known, "batch": BATCH}))
+        ids.update(row.command_id for row in await connection.execute(CREATED, {**known, "batch": BATCH}))
     return sorted(ids)[:BATCH]
 
 
