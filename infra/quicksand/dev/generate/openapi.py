@@ -4,6 +4,7 @@ import importlib
 import inspect
 import json
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.dev.generate import webhooks
 from quicksand.dev.generate.headers import TEXT, complete
+from quicksand.dev.generate.schema_names import qualified
 from quicksand.topology.contracts import members
 
 PATTERNS = ["docs/openapi/*.json"]
@@ -46,6 +48,7 @@ REFUSED = {
 Document = dict[str, Any]
 
 
+@cache  # the edge's configuration depends on the merged document's size
 def files() -> dict[str, str]:
     """Each file by its path below the repository."""
     documents = {name: document(name) for name in SERVICES}
@@ -56,15 +59,13 @@ def files() -> dict[str, str]:
 
 
 def merged(documents: dict[str, Document]) -> Document:
-    """All operations in one document, as the edge answers them. Raises `ValueError` for a schema with two meanings."""
+    """All operations in one document, as the edge serves them."""
     schemas: Document = {}
     paths: Document = {}
     schemes: Document = {"bearer": BEARER}
-    for service, found in documents.items():
+    for service, found in qualified(documents).items():
         schemes |= found["components"].get("securitySchemes", {})
-        for name, schema in found["components"]["schemas"].items():
-            if schemas.setdefault(name, schema) != schema:
-                raise ValueError(f"{service} has a schema {name}, and so has another service: rename one")
+        schemas |= found["components"]["schemas"]
         for path, operations in found["paths"].items():
             paths[path] = {method: {"tags": [service], **operation} for method, operation in operations.items()}
     return {
