@@ -50,6 +50,8 @@ class Service:
     vhost: str
     external: bool = False  # somebody else runs it: it has only a vhost, a broker user and queues
     database: str = ""
+    extensions: list[str] = field(default_factory=list)  # of Postgres, created by the superuser before the migrations
+    test_with_roles: bool = False  # its tests migrate and run with production's privileges
     paths: list[str] = field(default_factory=list)
     port_offset: int = 0
     depends_on: list[str] = field(default_factory=list)
@@ -67,6 +69,8 @@ class Service:
     def variables(self, runtime: str = "compose", /, **addresses: Address) -> dict[str, str]:
         """Its environment under this runtime, with the addresses put in."""
         declared = self.environment | self.overrides.get(runtime, {})
+        if self.extensions:
+            declared["QS_DATABASE_EXTENSIONS"] = ",".join(self.extensions)
         return {name: value.format(host=HOSTS[runtime], **addresses) for name, value in declared.items()}
 
     def passed(self, runtime: str) -> dict[str, str]:
@@ -104,7 +108,7 @@ def _service(file: Path) -> Service:
         toml_file.check(file, declared, EXTERNAL_FIELDS)
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
-    declared.setdefault("pass_env", [])
+    declared = {"pass_env": [], "extensions": [], "test_with_roles": False} | declared
     toml_file.check(file, declared, FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}

@@ -26,6 +26,8 @@ FIELDS = COMMON | {
     "replicas": Rule("a whole number such as 2", lambda value: type(value) is int and value >= 0),
     "memory": Rule('a size such as "256m"', lambda value: matches(SIZE, str(value))),
     "cpus": Rule("a number such as 0.5", lambda value: type(value) in {int, float} and value >= 0),
+    "extensions": Rule('a list such as ["vector"]', lambda value: all_match(NAME, value)),
+    "test_with_roles": FLAG,
     "pass_env": Rule('a list such as ["QS_LOG_LEVEL"]', lambda value: all_match(r"[A-Za-z_]\w*", value)),
     "environment": Rule("a table, below the line [environment]", lambda value: isinstance(value, dict)),
 }

@@ -69,7 +69,8 @@ def _access(service: Service) -> str:
 
 
 def _database(service: Service) -> str:
-    return f"\n\\set service {service.name}\n\\set database {service.database}\n\\ir service.sql\n"
+    extensions = f"\\set extensions {','.join(service.extensions)}\n" if service.extensions else ""
+    return f"\n\\set service {service.name}\n\\set database {service.database}\n{extensions}\\ir service.sql\n"
 
 
 def _code() -> str:

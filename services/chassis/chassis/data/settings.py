@@ -40,6 +40,7 @@ class DatabaseSettings(TlsSettings):
     password: SecretStr = Field(description="the role's password")
     pool_size: int = Field(default=10, ge=2, description="size of each connection pool: HTTP, workers, replica")
     owner: str = Field(default="", description="the role that migrates; empty: the service's name and `_owner`")
+    extensions: str = Field(default="", description="required Postgres extensions, with commas; from `service.toml`")
 
     def owner_of(self, service: str) -> str:
         return self.owner or f"{service}_owner"
@@ -58,6 +59,7 @@ class MigrationSettings(CheckedSettings):
     database_hosts: Hosts
     database_name: str = ""
     database_owner: str = ""
+    database_extensions: str = ""
     database_tls: bool = False
     database_ca_file: str = ""
     database_certificate_file: str = ""
@@ -72,6 +74,7 @@ class MigrationSettings(CheckedSettings):
                 name=self.database_name or usual_name,
                 user=self.database_owner or f"{service}_owner",
                 password=self.owner_password,
+                extensions=self.database_extensions,
                 tls=self.database_tls,
                 ca_file=self.database_ca_file,
                 certificate_file=self.database_certificate_file,
