@@ -45,6 +45,7 @@ from chassis.http import (
     CallerId,
     CurrentChanges,
     CurrentQuery,
+    CurrentReading,
     CurrentTransaction,
     Http,
     ServiceRoute,
@@ -455,7 +456,7 @@ async def test_a_users_test_sends_a_form_through_the_middleware(lone):
 
 
 async def of_caller(_: CallerId): ...
-async def reads_and_writes(query: CurrentQuery, changes: CurrentChanges): ...
+async def reads_and_writes(reading: CurrentReading, changes: CurrentChanges): ...
 @idempotent
 async def keyed_file() -> FileResponse: ...
 async def writing_generator(_: CurrentChanges) -> AsyncIterator[int]:
@@ -466,7 +467,7 @@ REJECTED = {
     "is a WebSocket route": lambda new: new.websocket("/")(fail_once),
     "with_sql serves GET": lambda new: new.get("/")(with_sql),
     "retried serves GET": lambda new: new.api_route("/", methods=["GET", "POST"])(retried),
-    "a query would not see its changes": lambda new: new.post("/")(reads_and_writes),
+    "would not see its changes": lambda new: new.post("/")(reads_and_writes),
     "cannot send a stream or a file": lambda new: new.post("/")(keyed_file),
     "is a generator": lambda new: new.post("/")(writing_generator),
     "a plain route does not have": lambda new: new.include_router(plain, dependencies=[Depends(of_caller)]),

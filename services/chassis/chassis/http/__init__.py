@@ -9,19 +9,23 @@ from typing import TYPE_CHECKING
 
 from chassis.compat.names import former_names
 from chassis.http import former
+from chassis.http.authentication import Caller
 from chassis.http.caching import cacheable
+from chassis.http.callers import authenticated_by, bearer_caller
 from chassis.http.decorators import anonymous, idempotent
 from chassis.http.dependencies import (
     Admin,
     AdminId,
     CallerId,
     CommandId,
+    CurrentCaller,
     CurrentChanges,
     CurrentQuery,
     CurrentReading,
     CurrentTransaction,
     FreshQuery,
     provided,
+    require_scopes,
 )
 from chassis.http.part import Http
 from chassis.http.peers import Peer
@@ -31,8 +35,10 @@ from chassis.http.routes import ServiceRoute
 __all__ = [
     "Admin",
     "AdminId",
+    "Caller",
     "CallerId",
     "CommandId",
+    "CurrentCaller",
     "CurrentChanges",
     "CurrentQuery",
     "CurrentReading",
@@ -47,9 +53,12 @@ __all__ = [
     "ServiceRoute",
     "TransactionSession",
     "anonymous",
+    "authenticated_by",
+    "bearer_caller",
     "cacheable",
     "idempotent",
     "provided",
+    "require_scopes",
 ]
 
 if TYPE_CHECKING:

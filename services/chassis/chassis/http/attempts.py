@@ -17,7 +17,7 @@ from chassis.data import Cause, Changes, Database, consistency
 from chassis.data.database import transient
 from chassis.data.reading import Reading, Reads
 from chassis.http.bodies import JsonRequest
-from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, principal_of, shared_of
+from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, identity_of, shared_of
 from chassis.http.idempotency import Key, once
 
 SERVED_BY_HEADER = "X-Served-By"
@@ -103,7 +103,7 @@ async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *,
     async with own_dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:
         request.scope[FUNCTION_STACK] = stack
         request.state.reading = reading
-        reading.caller = principal_of(request)
+        reading.caller = identity_of(request)
         response = await endpoint(request)
         reading.end_attempt()
         if reading.served_by is not None:

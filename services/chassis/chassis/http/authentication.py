@@ -35,15 +35,29 @@ WRONG: dict[type[Exception], str] = {
 
 @dataclass(frozen=True)
 class Caller:
-    """The authenticated caller: the token's subject and scopes, and the token itself for requests to other services."""
+    """The authenticated caller of a request. A route gets it as `CurrentCaller`.
+
+    For a bearer token, `principal` is its subject, and `claims` are its verified claims. `expires_at` is the Unix time
+    from which the credential is rejected; the caller's event streams end then.
+
+    Only a service's own authentication sets `tenant`: see `authenticated_by()`. Idempotency keys, the rate limit and
+    the limit of streams are scoped to the principal and the tenant.
+    """
 
     principal: str
-    token: str
+    token: str = field(default="", repr=False)
     scopes: frozenset[str] = frozenset()
-    expires_at: float = field(default=math.inf, compare=False)  # Unix time from which the token is rejected
+    expires_at: float = field(default=math.inf, compare=False)
+    claims: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
+    tenant: str | None = None
+
+    @property
+    def identity(self) -> str:
+        """A string that is unique for the principal and the tenant."""
+        return self.principal if self.tenant is None else f"{self.principal}\n{self.tenant}"
 
     def require(self, scope: str) -> None:
-        """Raise `ProblemError` (403) if the token lacks this scope."""
+        """Raise `ProblemError` (403) if the caller lacks this scope."""
         if scope not in self.scopes:
             challenge = f'Bearer realm="quicksand", error="insufficient_scope", scope="{scope}"'
             raise ProblemError(
@@ -153,7 +167,8 @@ class Authenticator:
                 f"{HEADER}: the subject has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             )
         scopes = _scopes(_claim(claims, source.scope_claim))
-        return _Checked(Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway), source.keys, kid, key)
+        caller = Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway, claims)
+        return _Checked(caller, source.keys, kid, key)
 
     def _other_algorithm(self) -> ProblemError:
         return _rejected(f"is not signed with an accepted algorithm ({', '.join(self._algorithms)})")

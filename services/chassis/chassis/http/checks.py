@@ -1,12 +1,18 @@
 """Rejects at the start what FastAPI accepts, but a service could not serve."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
-from fastapi.routing import APIRoute, iter_route_contexts
+from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 from starlette.routing import BaseRoute, Mount, WebSocketRoute
 
+from chassis.http.decorators import ANONYMOUS
 from chassis.http.dependencies import needs_service_route
+from chassis.http.middleware import OWN_BODY_LIMIT
 from chassis.http.routes import ServiceRoute
+
+UNAUTHENTICATED = (
+    "routes of a plain `APIRouter` need no token: use `route_class=ServiceRoute`, or mark them as `@anonymous`"
+)
 
 
 def check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None:
@@ -25,6 +31,17 @@ def check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None:
                 f"{own.name} needs a caller, a query or a transaction, which a plain route does not have:"
                 " create its router with `APIRouter(route_class=ServiceRoute)`"
             )
+
+
+def unauthenticated(routes: Iterable[RouteContext]) -> list[str]:
+    """The methods and paths of plain routes that are not marked as public. Webhooks check their own signatures."""
+    return [
+        f"{method} {route.path}"
+        for route in routes
+        if not isinstance(route.original_route, ServiceRoute)
+        and not any(getattr(route.endpoint, mark, False) for mark in (ANONYMOUS, OWN_BODY_LIMIT))
+        for method in sorted(route.methods or ())
+    ]
 
 
 def check_handlers(handled: Collection[object]) -> None:

@@ -65,11 +65,11 @@ class Command:
             )
         return late
 
-    async def run(self, changes: Changes) -> Response:
+    async def run(self, changes: Changes, claimed: Row[Any]) -> Response:
         """Call the endpoint, and store its response with its changes."""
         async with asyncio.timeout(ENDPOINT_SECONDS):
             response = await self._endpoint(changes)
-        self.key.store(changes, response)
+        self.key.store(changes, response, claimed)
         return response
 
     def end(self, outcome: Outcome) -> None:
@@ -150,18 +150,18 @@ async def transact(database: Database, commands: Sequence[Command]) -> list[Comm
 async def _commit(database: Database, commands: Sequence[Command]) -> dict[Command, Outcome]:
     async with database.command() as transaction:
         claimed = await claim_free(transaction, [command.key for command in commands])
-        rows = zip(commands, claimed, strict=True)
-        outcomes = {command: _stored(command.key, row) for command, row in rows if row is not None}
+        rows = {command: row for command, row in zip(commands, claimed, strict=True) if row is not None}
+        outcomes = {command: _stored(command.key, row) for command, row in rows.items()}
         new = [command for command, stored in outcomes.items() if stored is None]
         members = dict(zip(new, transaction.members([command.cause for command in new]), strict=True))
         try:
-            outcomes |= await _run(members)
+            outcomes |= await _run(members, rows)
             refused = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
         finally:
             await transaction.end_reads()
         outcomes |= {command: refused[changes] for command, changes in members.items() if changes in refused}
         if any(map(_succeeded, outcomes.values())):
-            await release(transaction, [command.key for command in new if not _succeeded(outcomes[command])])
+            await release(transaction, [rows[command] for command in new if not _succeeded(outcomes[command])])
         else:
             await transaction.rollback()
     for outcome in outcomes.values():
@@ -177,9 +177,9 @@ def _stored(key: Key, claimed: Row[Any]) -> Outcome | None:
         return error
 
 
-async def _run(members: Mapping[Command, Changes]) -> dict[Command, Outcome]:
+async def _run(members: Mapping[Command, Changes], rows: Mapping[Command, Row[Any]]) -> dict[Command, Outcome]:
     """Call the endpoints of these commands. Raises the error of a read, because the transaction has ended with it."""
-    tasks = [asyncio.create_task(command.run(changes), context=command.context) for command, changes in members.items()]
+    tasks = [asyncio.create_task(each.run(members[each], rows[each]), context=each.context) for each in members]
     outcomes = dict(zip(members, await asyncio.gather(*tasks, return_exceptions=True), strict=True))
     for outcome in outcomes.values():
         if isinstance(outcome, DBAPIError):

@@ -26,10 +26,14 @@ def idempotent(
 
     Put it below the router's decorator. A retry gets the stored response. The same key with another path, body or
     declared query parameter gets 422. `meaning` normalizes the JSON body's strings for that comparison. Keys are scoped
-    to the caller and the route.
+    to the caller, its tenant and the route.
 
-    Concurrent commands share a commit, unless they take a `CurrentTransaction`, lock a row, or have a dependency with
-    `yield`. `alone` is deprecated: take a `CurrentTransaction`.
+    A retry is authenticated again, and must pass the required scopes and the `dependencies` of the route and its
+    routers. Their 401 or 403 replaces the stored response, any other 4xx is ignored, and their writes are rolled back.
+    If one of them fails, the retry gets 503. The endpoint and its parameters' other dependencies do not run.
+
+    Concurrent commands share a commit, unless they take a `CurrentTransaction` or a query, lock a row, or have a
+    dependency with `yield`. `alone` is deprecated: take a `CurrentTransaction`.
     """
 
     def mark(endpoint: EndpointT) -> EndpointT:
@@ -46,7 +50,8 @@ def idempotent(
 def anonymous(endpoint: EndpointT) -> EndpointT:
     """Decorate an endpoint that needs no bearer token. Put it below the router's decorator.
 
-    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or `Admin`.
+    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. On a plain `APIRouter`, which
+    checks no token, it marks the route as public, and so ends the warning about it.
     """
     setattr(endpoint, ANONYMOUS, True)
     return endpoint

@@ -1,7 +1,8 @@
 """What an endpoint can take as a parameter, and which of these dependencies a route has."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
 from contextlib import AsyncExitStack
+from dataclasses import dataclass
 from typing import Annotated, Any, TypeVar
 from uuid import UUID
 
@@ -12,6 +13,7 @@ from chassis.data import Changes, Query, Transaction
 from chassis.data.reading import Opener, Reading
 from chassis.http import authentication
 from chassis.http.authentication import Caller
+from chassis.http.command_query import CommandQuery
 from chassis.http.decorators import KEYED
 from chassis.runtime import Shared
 
@@ -39,8 +41,8 @@ def provided(kind: type[T]) -> Any:
     return Depends(find)
 
 
-def principal_of(request: Request) -> str | None:
-    return getattr(request.scope["state"].get("caller"), "principal", None)
+def identity_of(request: Request) -> str | None:
+    return getattr(request.scope["state"].get("caller"), "identity", None)
 
 
 def _of_request(name: str) -> Callable[[Request], Any]:
@@ -56,6 +58,8 @@ def _query_of(opener: Opener) -> Callable[[Request], Any]:
     """A FastAPI dependency: a query that its attempt releases. One with `yield` costs a query a tenth more CPU."""
 
     async def find(request: Request) -> Query:
+        if (transaction := request.scope["state"].get("changes")) is not None:
+            return CommandQuery(transaction)
         stack: AsyncExitStack = request.scope[FUNCTION_STACK]
         reading: Reading = request.state.reading
         query = await stack.enter_async_context(opener(reading))
@@ -78,27 +82,88 @@ async def admin_of(request: Request) -> str:
     return caller.principal
 
 
+@dataclass(frozen=True)
+class Scopes:
+    """A FastAPI dependency: the caller, who must have all these scopes."""
+
+    names: tuple[str, ...] = ()
+
+    async def __call__(self, request: Request) -> Caller:
+        caller: Caller = request.state.caller
+        for name in self.names:
+            caller.require(name)
+        return caller
+
+
+def require_scopes(*scopes: str) -> Any:
+    """Return a FastAPI dependency that responds with 403 unless the caller has all these scopes.
+
+    List it in the `dependencies` of a router or route, or declare `caller: Annotated[Caller, require_scopes("read")]`.
+    Raises `ValueError` without a scope.
+    """
+    if not scopes or not all(isinstance(each, str) and each for each in scopes):
+        raise ValueError('`require_scopes` takes one or more names, as in require_scopes("read", "write")')
+    return Depends(Scopes(scopes))
+
+
+@dataclass(eq=False)
+class Authentication:
+    """Marks routes with their authentication. It is a dependency so that routers pass it on to their routes."""
+
+    authenticate: Callable[..., Any]
+
+    async def __call__(self) -> None:
+        """`ServiceRoute` has authenticated the request by now."""
+
+
 _changes, transaction_of, command_id_of = _of_request("changes"), _of_request("changes"), _of_request("command_id")
-_reading, _query, _fresh_query = _of_request("reading"), _query_of(Reading.session), _query_of(Reading.fresh)
+reading_of, _query, _fresh_query = _of_request("reading"), _query_of(Reading.session), _query_of(Reading.fresh)
 WRITING = (_changes, transaction_of)
-READING = (_reading, _query, _fresh_query)
+READING = (reading_of, _query, _fresh_query)
+
+
+def walk(dependant: Dependant) -> Iterator[Dependant]:
+    """This one and all its direct and indirect dependencies. Those of outer routers come first."""
+    yield dependant
+    for each in dependant.dependencies:
+        yield from walk(each)
+
+
+def authentication_of(dependant: Dependant) -> Callable[..., Any] | None:
+    """The function of a route's innermost `authenticated_by`."""
+    found = [each.call.authenticate for each in walk(dependant) if isinstance(each.call, Authentication)]
+    return found[-1] if found else None
+
+
+def scopes_of(dependency: Dependant) -> tuple[str, ...]:
+    """The scopes that this dependency itself requires."""
+    if dependency.call is admin_of:
+        return (authentication.ADMIN,)
+    return dependency.call.names if isinstance(dependency.call, Scopes) else ()
+
+
+def needs_caller(dependant: Dependant) -> bool:
+    return any(each.call in (caller_of, admin_of) or isinstance(each.call, Scopes) for each in walk(dependant))
+
+
+def needs_transaction(dependant: Dependant) -> bool:
+    return hasattr(dependant.call, KEYED) or depends_on(dependant, *WRITING, command_id_of)
 
 
 def depends_on(dependant: Dependant, *dependencies: Callable[..., Any]) -> bool:
     """Whether a route has one of these dependencies, directly or through another one."""
-    return dependant.call in dependencies or any(depends_on(each, *dependencies) for each in dependant.dependencies)
+    return any(each.call in dependencies for each in walk(dependant))
 
 
 def is_query(methods: Collection[str] | None, dependant: Dependant) -> bool:
     """Whether a route only reads: a GET, or for example a search by POST."""
-    return "GET" in (methods or ()) or depends_on(dependant, *READING)
+    return "GET" in (methods or ()) or (depends_on(dependant, *READING) and not needs_transaction(dependant))
 
 
 def needs_service_route(dependant: Dependant) -> bool:
     """Whether an endpoint uses what only a `ServiceRoute` provides."""
-    return hasattr(dependant.call, KEYED) or depends_on(
-        dependant, *WRITING, *READING, command_id_of, caller_of, admin_of
-    )
+    uses_database = needs_transaction(dependant) or depends_on(dependant, *READING)
+    return uses_database or needs_caller(dependant) or authentication_of(dependant) is not None
 
 
 def is_generator(dependant: Dependant) -> bool:
@@ -109,20 +174,25 @@ def has_yield(dependant: Dependant) -> bool:
     return is_generator(dependant) or any(map(has_yield, dependant.dependencies))
 
 
-CurrentReading = Annotated[Reading, Depends(_reading)]
+CurrentReading = Annotated[Reading, Depends(reading_of)]
 """A parameter type: the consistency requirement of a query, to pass to `CacheReader.read`."""
 CurrentChanges = Annotated[Changes, Depends(_changes)]
 """A parameter type: the `Changes` of a command, which may share its commit with other commands."""
 CurrentTransaction = Annotated[Transaction, Depends(transaction_of)]
 """A parameter type: the `Transaction` of a command that runs SQL or locks rows. No other command shares it."""
 CurrentQuery = Annotated[Query, Depends(_query)]
-"""A parameter type: a `Query` that the replica may serve, once it has replayed the request's consistency token."""
+"""A parameter type: a `Query` that the replica may serve, once it has replayed the request's consistency token.
+
+In a command, it reads in the command's transaction, and changes to its rows are committed. So does `FreshQuery`.
+"""
 FreshQuery = Annotated[Query, Depends(_fresh_query)]
 """A parameter type: a `Query` on the primary, for data that must be current."""
 CommandId = Annotated[UUID, Depends(command_id_of)]
 """A parameter type: a new UUIDv7 for the row that a command creates. It stays the same if the chassis retries."""
+CurrentCaller = Annotated[Caller, Depends(Scopes())]
+"""A parameter type: the `Caller`, with its scopes, verified claims and tenant."""
 CallerId = Annotated[str, Depends(caller_of)]
-"""A parameter type: the caller's id, which is the subject of the bearer token."""
+"""A parameter type: the caller's id, which is the bearer token's subject or the `principal` of a `Caller`."""
 Admin = Depends(admin_of)
 """An entry for a router's `dependencies`: its routes respond with 403 unless the token has the scope `admin`."""
 AdminId = Annotated[str, Admin]

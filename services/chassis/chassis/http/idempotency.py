@@ -5,13 +5,17 @@ duplicate waits for the first request. Only committed responses are stored: a re
 with the same key. After the IETF draft *The Idempotency-Key HTTP Header Field*.
 
 A duplicate also writes (`seen`), so that its response waits until the first commit has reached the standby.
+
+A key is also scoped to its caller's tenant. During a rollout, a retry may reach an instance that knows no tenants, or
+come from one. So the first tenant that uses a key gets the row that such an instance would use, and marks it. Only a
+further tenant's key is *qualified*: its row has a longer name. The lock of the first row guards them all.
 """
 
 import hashlib
 import json
 import re
 from collections.abc import Awaitable, Callable, Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 from uuid import UUID
 
@@ -25,6 +29,8 @@ from chassis.http.bodies import UnreadableError
 from chassis.http.problems import ProblemError
 
 HEADER = "Idempotency-Key"
+REPLAYED = "Idempotent-Replayed"
+TENANT = "x-idempotency-scope"  # the mark, among the stored headers. Earlier releases send it, so it is a hash
 MEANING = "__meaning__"  # an endpoint's function that reads a text as it is meant
 MAX_LENGTH = 255
 BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
@@ -54,6 +60,18 @@ RELEASE = text("""
         AS refused (caller, route, key)
     WHERE (idempotency.caller, idempotency.route, idempotency.key) = (refused.caller, refused.route, refused.key)
 """)
+# A lateral join reads the primary key, whatever the statistics say.
+EXISTING = text("""
+    SELECT caller, route, key FROM unnest(CAST(:caller AS text[]), CAST(:route AS text[]), CAST(:key AS text[]))
+        AS wanted (caller, route, key), LATERAL (
+        SELECT FROM idempotency WHERE (caller, route, key) = (wanted.caller, wanted.route, wanted.key) LIMIT 1) AS found
+""")
+
+Rows = dict[tuple[str, str, str], Row[Any]]
+
+
+class KeyReusedError(ProblemError):
+    """The key has the response to a different request."""
 
 
 @dataclass(frozen=True)
@@ -66,9 +84,12 @@ class Key:
     command_id: UUID
     request_hash: bytes
     other_hashes: Collection[bytes] = ()  # of the same request, as earlier releases have stored it
+    tenant: str | None = None  # as a hash
 
     @classmethod
-    async def of(cls, request: Request, caller: str, command_id: UUID, query: str | None = None) -> "Key":
+    async def of(
+        cls, request: Request, caller: str, command_id: UUID, query: str | None = None, tenant: str | None = None
+    ) -> "Key":
         """The request's key. Raises `ProblemError` (400) if it is missing, duplicate or too long.
 
         `query` has the request's parameters in canonical form, if its route takes any.
@@ -88,11 +109,17 @@ class Key:
         with_query = path + b"?" + (query or "").encode() + b"\0" + forms[0]
         texts = [*texts, with_query] if query is None else [with_query, *texts]
         meant, *others = (hashlib.sha256(each).digest() for each in texts)
-        return cls(caller, f"{request.method} {route.path}", key, command_id, meant, others)
+        mark = tenant and hashlib.blake2b(tenant.encode(), digest_size=16).hexdigest()
+        return cls(caller, f"{request.method} {route.path}", key, command_id, meant, others, mark)
 
     @property
     def identity(self) -> tuple[str, str, str]:
         return self.caller, self.route, self.key
+
+    @property
+    def qualified(self) -> "Key":
+        """No client can send this key, because a header has no line break."""
+        return replace(self, key=f"{self.key}\n{self.tenant}")
 
     def answer(self, claimed: Row[Any]) -> Response | None:
         """The stored response of a claimed key, if there is one.
@@ -103,19 +130,19 @@ class Key:
         if claimed.status is None:
             return None
         if claimed.request_hash not in (self.request_hash, *self.other_hashes):
-            raise ProblemError(422, f"{HEADER}: this key was used before, for another request")
+            raise KeyReusedError(422, f"{HEADER}: this key was used before, for another request")
         return _answer(claimed, replayed=claimed.command_id != self.command_id)
 
-    def store(self, changes: Changes, response: Response) -> None:
-        """Store the response in the command's transaction. Raises `TypeError` for a stream or a file."""
+    def store(self, changes: Changes, response: Response, claimed: Row[Any]) -> None:
+        """Store the response in the claimed row, with these changes. Raises `TypeError` for a stream or a file."""
         if not hasattr(response, "body"):
             raise TypeError(STREAMED)
         answer = {
             "status": [response.status_code],
-            "headers": [to_json(_headers(response)).decode()],
+            "headers": [to_json(_headers(response) | ({TENANT: self.tenant} if self.tenant else {})).decode()],
             "body": [bytes(response.body)],
         }
-        write = Write("answer", STORE, {**_columns([self]), **answer})
+        write = Write("answer", STORE, {**_columns([claimed]), **answer})
 
         async def stored(_: Changes) -> Write:
             return write
@@ -125,22 +152,22 @@ class Key:
 
 async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitable[Response]]) -> Response:
     """The key's stored response. If there is none, run the command in this transaction, and store its response."""
-    if (stored := key.answer(await claim(transaction, key))) is not None:
+    if (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         return stored
     async with transaction.atomic(may_roll_back=True):
         response = await command()
     # A rollback has released the key, so a duplicate may have been faster.
-    if transaction.rollbacks and (stored := key.answer(await claim(transaction, key))) is not None:
+    if transaction.rollbacks and (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         await transaction.rollback()
         await claim(transaction, key)  # a commit without a write would not wait for the standby
         return stored
-    key.store(transaction, response)
+    key.store(transaction, response, claimed)
     return response
 
 
 async def claim(transaction: Transaction, key: Key) -> Row[Any]:
     """Insert this key into the transaction. Waits while another transaction has it. Returns its row."""
-    return (await _insert(transaction, [key], waits=True))[key.identity]
+    return (await _claim(transaction, [key], waits=True))[key.identity]
 
 
 async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[Any] | None]:
@@ -148,13 +175,29 @@ async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[
 
     They must be different. It never waits, because every claim also takes an advisory lock.
     """
-    rows = await _insert(transaction, keys, waits=False)
+    rows = await _claim(transaction, keys, waits=False)
     return [rows.get(key.identity) for key in keys]
 
 
-async def _insert(
-    transaction: Transaction, keys: Sequence[Key], *, waits: bool
-) -> dict[tuple[str, str, str], Row[Any]]:
+async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
+    """The rows by the keys' identities. For a further tenant of a key, it is the qualified row."""
+    rows = await _insert(transaction, keys, waits=waits)
+    scoped = [(key, rows[key.identity]) for key in keys if key.tenant and key.identity in rows]
+    further = [key for key, row in scoped if (row.headers or {}).get(TENANT, key.tenant) != key.tenant]
+    # The first tenant's row expires before a further tenant's, and may have been inserted again since.
+    if unmarked := [key for key, row in scoped if TENANT not in (row.headers or {})]:
+        found = await transaction.access.fetch(EXISTING, _columns([key.qualified for key in unmarked]))
+        existing = {(row.caller, row.route, row.key) for row in found}
+        outliving = [key for key in unmarked if key.qualified.identity in existing]
+        await release(transaction, [row for key, row in scoped if key in outliving and row.status is None])
+        further += outliving
+    if further:
+        qualified = await _insert(transaction, [key.qualified for key in further], waits=True)
+        rows |= {key.identity: qualified[key.qualified.identity] for key in further}
+    return rows
+
+
+async def _insert(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
     """Also sets the transaction's time."""
     ids, hashes = [key.command_id for key in keys], [key.request_hash for key in keys]
     values = {**_columns(keys), "command_id": ids, "request_hash": hashes, "waits": waits}
@@ -164,13 +207,13 @@ async def _insert(
     return {(row.caller, row.route, row.key): row for row in rows}
 
 
-async def release(transaction: Transaction, keys: Sequence[Key]) -> None:
+async def release(transaction: Transaction, keys: Sequence[Row[Any]]) -> None:
     """Delete claimed keys whose commands were refused, so that they can be used again."""
     if keys:
         await transaction.access.fetch(RELEASE, _columns(keys))
 
 
-def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:
+def _columns(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:
     return {name: [getattr(key, name) for key in keys] for name in ("caller", "route", "key")}
 
 
@@ -210,7 +253,7 @@ def _headers(response: Response) -> dict[str, str]:
 
 
 def _answer(row: Row[Any], *, replayed: bool) -> Response:
-    headers = dict(row.headers)
+    headers = {name: value for name, value in row.headers.items() if name != TENANT}
     if replayed:
-        headers["Idempotent-Replayed"] = "true"
+        headers[REPLAYED] = "true"
     return Response(row.body, row.status, headers)

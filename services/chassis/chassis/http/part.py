@@ -14,7 +14,7 @@ from chassis.data.metrics import QUERIES_TOTAL
 from chassis.http import metrics, problems
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator
-from chassis.http.checks import check_handlers, check_routes
+from chassis.http.checks import UNAUTHENTICATED, check_handlers, check_routes, unauthenticated
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
@@ -22,6 +22,7 @@ from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, Ou
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, HeadAsGet, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
+from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import preset
 
 REFUSED = (429, 500, 503)  # for each route a metric starts at 0 for these and for the status of success
@@ -74,6 +75,8 @@ class Http(Part):
     async def open(self) -> None:
         """Create the application. All parts have joined by now, so that their checks and middleware are known."""
         settings = self._shared.get(BaseProcessSettings)
+        if routes := unauthenticated(_routes(self._routers)):
+            get_logger().warning(UNAUTHENTICATED, routes=routes)
         api = await self._lifespan.enter_async_context(self.application())
         self._server = Server(api, settings.http_host, settings.http_port)
 

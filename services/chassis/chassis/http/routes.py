@@ -19,7 +19,7 @@ from starlette.responses import FileResponse, Response, StreamingResponse
 from chassis.data import Cause, Database
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
-from chassis.http import authentication, metrics
+from chassis.http import metrics
 from chassis.http.admission import Admission
 from chassis.http.attempts import (
     SERVED_BY_HEADER,
@@ -32,8 +32,8 @@ from chassis.http.attempts import (
     run_query,
     translate_last_error,
 )
-from chassis.http.authentication import Authenticator
 from chassis.http.bodies import JsonRequest
+from chassis.http.callers import bearer_caller, own_authentication
 from chassis.http.commands import Command, Commands
 from chassis.http.decorators import ALONE, ANONYMOUS, KEYED, anonymous, idempotent
 from chassis.http.dependencies import (
@@ -50,20 +50,24 @@ from chassis.http.dependencies import (
     CurrentTransaction,
     FreshQuery,
     admin_of,
+    authentication_of,
     caller_of,
     command_id_of,
     depends_on,
     has_yield,
+    identity_of,
     is_generator,
     is_query,
+    needs_caller,
     needs_service_route,
-    principal_of,
     provided,
+    reading_of,
     shared_of,
     transaction_of,
 )
 from chassis.http.idempotency import STREAMED, Key
 from chassis.http.parameters import Parameters
+from chassis.http.replays import Replays
 from chassis.http.streams import COMMITTED, Streams
 
 # Programs of earlier releases import all these from here.
@@ -97,12 +101,12 @@ __all__ = [
 class ServiceRoute(APIRoute):
     """The route class of a service's routers. It adds authentication, a transaction and retries to each endpoint.
 
-    A route is a query if it serves GET or takes a `Query`, and otherwise a command. A command is one transaction, which
-    is committed before the response is sent. After a transient error the whole endpoint runs again, so it must change
-    nothing outside the database.
+    A route is a query if it serves GET or takes only a `Query`, and otherwise a command. A command is one transaction,
+    which is committed before the response is sent. After a transient error the whole endpoint runs again, so it must
+    change nothing outside the database.
 
-    A request needs a bearer token, unless the endpoint has `anonymous()`. Raises `TypeError` for an endpoint that
-    cannot work, such as a GET that takes `CurrentChanges`.
+    A request needs a bearer token, unless the route has `authenticated_by()` or `anonymous()`. Raises `TypeError` for
+    an endpoint that cannot work, such as a GET that takes `CurrentChanges`.
 
     ```python
     router = APIRouter(prefix="/bookings", route_class=ServiceRoute)
@@ -122,14 +126,18 @@ class ServiceRoute(APIRoute):
 
     def get_route_handler(self) -> Endpoint:
         """Wrap the endpoint in authentication, admission, the transaction and retries."""
-        endpoint, dependant = super().get_route_handler(), self._included_dependant()
+        endpoint, included = super().get_route_handler(), self._included()
+        dependant: Dependant = included.dependant
         self._check(dependant)
         keyed = getattr(self.endpoint, KEYED, False)
         yields = has_yield(dependant)
         endpoint = partial(record_transient, endpoint) if yields else endpoint
         # A shared command runs in another task, and a dependency with `yield` must end in the task that began it.
-        shares = keyed and not (getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, transaction_of))
+        alone = getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, transaction_of, *READING)
+        shares = keyed and not alone
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
+        own = None if anonymous_ else authentication_of(dependant)
+        authenticate = own_authentication(own, included.path_format) if own else bearer_caller
         reads_only = is_query(self.methods, dependant)
         parameters = Parameters(dependant, self.response_model if reads_only else None)
 
@@ -137,8 +145,8 @@ class ServiceRoute(APIRoute):
             shared = shared_of(request)
             request.state.command_id = id_ = uuid7()
             cause = Cause.new(request.state.correlation_id)
-            asked = parameters.canonical(request)
-            key = await Key.of(request, request.state.caller.principal, id_, asked) if keyed else None
+            asked, caller = parameters.canonical(request), request.scope["state"].get("caller")
+            key = await Key.of(request, caller.principal, id_, asked, caller.tenant) if keyed else None
             database = shared.get(Database)
             async for attempt in database.retrying(database.systemic_seconds):
                 with attempt:
@@ -156,15 +164,15 @@ class ServiceRoute(APIRoute):
         attempts: Attempts = partial(run_query, endpoint, yields=yields) if reads_only else command
         attempts = partial(translate_last_error, attempts) if yields else attempts
         attempts = partial(_limit_streams, attempts) if is_generator(dependant) and not reads_only else attempts
+        replays = Replays(included)
+        attempts = partial(replays.authorized, attempts) if keyed and replays.checks else attempts
         subclassed = type(self) is not ServiceRoute  # it may read or decode any body, before or after this handler
 
         async def admitted(received: Request) -> Response:
             request = JsonRequest(received.scope, received.receive)
             if not anonymous_:
-                shared = shared_of(request)
-                caller = await shared.get(Authenticator).caller(request.headers.get(authentication.HEADER))
-                request.state.caller = caller
-                await shared.get(Admission).admit(caller, begins_work=keyed)
+                request.state.caller = caller = await authenticate(received)
+                await shared_of(request).get(Admission).admit(caller, begins_work=keyed)
             if request.scope["query_string"]:
                 request.keep(parameters.checked(request.query_params))
             if subclassed or request.method != "GET":
@@ -177,13 +185,10 @@ class ServiceRoute(APIRoute):
 
         return admitted
 
-    def _included_dependant(self) -> Dependant:
-        """The endpoint with all its dependencies, also those that `include_router` adds."""
+    def _included(self) -> Any:
+        """The route with the prefix and the dependencies that `include_router` adds."""
         included = _effective_route_context_var.get()
-        if included is None or included.original_route is not self:
-            return self.dependant
-        dependant: Dependant = included.dependant
-        return dependant
+        return self if included is None or included.original_route is not self else included
 
     def _check(self, dependant: Dependant) -> None:
         keyed = getattr(self.endpoint, KEYED, False) and self.methods != {"GET", "HEAD"}
@@ -193,12 +198,13 @@ class ServiceRoute(APIRoute):
                     f"{self.name} serves GET, so it has no transaction, `CommandId` or idempotency key:"
                     " read with `CurrentQuery`, and write in a route without GET"
                 )
-            if depends_on(dependant, *READING):
+            if depends_on(dependant, reading_of):
                 raise TypeError(
-                    f"{self.name} is a command, and a query would not see its changes: read with `CurrentTransaction`"
+                    f"{self.name} is a command, and `CurrentReading` would not see its changes: use `CurrentQuery`"
                 )
         generator = is_generator(dependant)
-        if generator and any(each.name and each.call in WRITING for each in dependant.dependencies):
+        ended = WRITING if is_query(self.methods, dependant) else (*WRITING, *READING)
+        if generator and any(each.name and each.call in ended for each in dependant.dependencies):
             raise TypeError(
                 f"{self.name} is a generator, which runs after its transaction has ended:"
                 " write in a plain function that returns a `StreamingResponse`"
@@ -206,17 +212,17 @@ class ServiceRoute(APIRoute):
         returned = get_typed_return_annotation(self.endpoint)
         if keyed and (generator or returned in (StreamingResponse, FileResponse)):
             raise TypeError(f"{self.name}: {STREAMED}")
-        if getattr(self.endpoint, ANONYMOUS, False) and (keyed or depends_on(dependant, caller_of, admin_of)):
+        if getattr(self.endpoint, ANONYMOUS, False) and (keyed or needs_caller(dependant)):
             raise TypeError(
-                f"{self.name} is `@anonymous`, so it has no caller, which `@idempotent`, `CallerId` and `Admin` need:"
-                " remove `@anonymous`, or the other"
+                f"{self.name} is `@anonymous`, so it has no caller, which `@idempotent`, `CallerId` and scopes need:"
+                " remove `@anonymous`; for API keys or cookies, use `authenticated_by`"
             )
 
 
 async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
     """Reject a command that is known to stream before it runs. Afterwards it is too late."""
     streams: Streams = request.app.state.streams
-    if rejection := streams.rejection(principal_of(request)):
+    if rejection := streams.rejection(identity_of(request)):
         metrics.STREAMS_TOTAL.labels("rejected").inc()
         return rejection
     return await attempts(request)

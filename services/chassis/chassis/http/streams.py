@@ -79,7 +79,7 @@ class Stream:
 
     def __init__(self, streams: Streams, scope: Scope, send: Send) -> None:
         caller = scope["state"].get("caller")
-        self.caller: str | None = getattr(caller, "principal", None)
+        self.caller: str | None = getattr(caller, "identity", None)
         self._expires_at: float = getattr(caller, "expires_at", math.inf)
         self._streams = streams
         self._scope = scope

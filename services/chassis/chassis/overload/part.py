@@ -71,7 +71,7 @@ class RateLimit(Part):
         await self._redis.close()
 
     async def _check(self, caller: Caller, _: bool) -> None:  # noqa: FBT001  `Admission.checks`
-        if wait := self._limiter.wait_seconds(caller.principal):
+        if wait := self._limiter.wait_seconds(caller.identity):
             metrics.REFUSED_TOTAL.labels("rate").inc()
             raise ProblemError(
                 429, "too many requests; wait, then try again", headers={"Retry-After": str(math.ceil(wait))}

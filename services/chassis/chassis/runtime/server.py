@@ -35,6 +35,7 @@ class Server(uvicorn.Server):
                 lifespan="off",
                 access_log=False,
                 proxy_headers=False,  # no service uses the client's address
+                reset_contextvars=True,  # else a request can inherit those of the previous one on its connection
                 log_config=None,
                 timeout_graceful_shutdown=DRAIN_SECONDS,
                 timeout_keep_alive=75,  # longer than the edge keeps idle connections, which it may reuse

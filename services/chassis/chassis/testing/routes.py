@@ -9,6 +9,7 @@ import json as jsonlib
 import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from contextvars import Context
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -20,7 +21,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from fastapi import APIRouter
 from jwt.algorithms import ECAlgorithm
 from pydantic import SecretStr
-from pydantic_core import to_json
+from pydantic_core import to_json, to_jsonable_python
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncConnection, AsyncSession
 from starlette.datastructures import Headers
@@ -66,6 +67,7 @@ async def call(
     *,
     caller: str | None = None,
     scope: str = "",
+    claims: Mapping[str, Any] | None = None,
     json: object = None,
     content: bytes = b"",
     headers: Mapping[str, str] | None = None,
@@ -76,9 +78,9 @@ async def call(
     The request passes authentication, idempotency and validation, as in production. The route and the test see each
     other's rows. An unexpected exception gives status 500, and its traceback is logged.
 
-    `caller` and `scope` go into a bearer token; without a caller there is none. Each call has a new `Idempotency-Key`,
-    unless `headers` has one. `provide` lists the objects for `provided()`, such as settings and clients; `Partitions`
-    is always there.
+    `caller`, `scope` and further `claims` go into a bearer token; without a caller there is none. Each call has a new
+    `Idempotency-Key`, unless `headers` has one. `provide` lists the objects for `provided()`, such as settings and
+    clients; `Partitions` is always there. The route and the test share no context variables.
 
     `content` is a body that is not JSON, such as a form; name its `Content-Type` in `headers`. Pass an `Http` as the
     router to include its middleware and exception handlers. A streamed response is read to its end, so it must end.
@@ -88,7 +90,7 @@ async def call(
     database, committed = _Inside(connection), list[Changes]()
     database.shared[Declared] = transaction.state(Declared)
     database.listeners.append(committed.append)
-    with _bearer(caller, scope) as (tokens, authorization):
+    with _bearer(caller, scope, claims) as (tokens, authorization):
         sent = {"content-type": "application/json", "idempotency-key": str(uuid7()), **authorization}
         sent |= {name.lower(): value for name, value in (headers or {}).items()}
         # Inside a savepoint, each session of SQLAlchemy makes one of its own.
@@ -116,10 +118,18 @@ class _Inside(Database):
 
 
 @contextmanager
-def _bearer(caller: str | None, scope: str) -> Iterator[tuple[TokenSettings, dict[str, str]]]:
+def _bearer(
+    caller: str | None, scope: str, more: Mapping[str, Any] | None = None
+) -> Iterator[tuple[TokenSettings, dict[str, str]]]:
     """Settings with a new public key, and the header with a token that fits them."""
     key = ec.generate_private_key(ec.SECP256R1())
-    claims = {"sub": caller, "scope": scope, "aud": AUDIENCE, "exp": int(time.time()) + 3600}
+    claims = {
+        "sub": caller,
+        "scope": scope,
+        "aud": AUDIENCE,
+        "exp": int(time.time()) + 3600,
+        **to_jsonable_python(more or {}),
+    }
     header = {"authorization": f"Bearer {jwt.encode(claims, key, ALGORITHM, headers={'kid': AUDIENCE})}"}
     with TemporaryDirectory() as directory:
         keys = Path(directory, "keys.json")
@@ -145,7 +155,7 @@ def _http(router: APIRouter | Http, database: Database, *others: object) -> Http
 
 
 async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
-    """The messages of the response, as ASGI has them."""
+    """The messages of the response, as ASGI has them. The request has a new context, as in the server."""
     path, _, query = target.partition("?")
     scope = {
         "type": "http",
@@ -167,5 +177,5 @@ async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str,
         if message["type"] == "http.response.body" and not message.get("more_body", False):
             received.put_nowait({"type": "http.disconnect"})
 
-    await api(scope, received.get, send)
+    await Context().run(asyncio.ensure_future, api(scope, received.get, send))
     return messages

@@ -1,0 +1,100 @@
+"""How a route gets its caller: from the bearer token, or from the service's own authentication."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import Depends, Request
+from fastapi.dependencies.models import Dependant, _is_async_gen_callable, _is_coroutine_callable
+from fastapi.dependencies.utils import get_dependant
+from fastapi.routing import get_request_handler
+from starlette.responses import Response
+
+from chassis.http.attempts import run_query
+from chassis.http.authentication import HEADER, MAX_PRINCIPAL_LENGTH, PRINCIPAL, Authenticator, Caller
+from chassis.http.bodies import JsonRequest
+from chassis.http.dependencies import (
+    WRITING,
+    Authentication,
+    command_id_of,
+    depends_on,
+    has_yield,
+    needs_caller,
+    shared_of,
+    walk,
+)
+from chassis.http.problems import ProblemError
+
+CHALLENGE = {"WWW-Authenticate": 'Bearer realm="quicksand"'}
+
+
+async def bearer_caller(request: Request) -> Caller:
+    """Verify the request's bearer token, and return its `Caller`. This is the default authentication.
+
+    Raises `ProblemError`: 401 for a missing or invalid token, or 503 if the issuer's keys cannot be fetched.
+    """
+    cached = await shared_of(request).get(Authenticator).caller(request.headers.get(HEADER))
+    return Caller(cached.principal, cached.token, cached.scopes, cached.expires_at, dict(cached.claims))
+
+
+def authenticated_by(authenticate: Callable[..., Any]) -> Any:
+    """Return an entry for the `dependencies` of a router or route, which replaces the check of the bearer token.
+
+    `authenticate` is an async FastAPI dependency that returns a `Caller`, or `None` for 401. It can take headers,
+    cookies, path parameters, security schemes, the `Request`, `provided()` objects and a `FreshQuery`. To accept bearer
+    tokens too, it calls `bearer_caller()`.
+
+    It runs first for each request, also for a replay, and outside a command's transaction. It is retried like a query.
+    Context variables that it sets last until the request ends. If a route has several entries, the innermost applies.
+    Raises `TypeError` for a function that is not async. See docs/how-to/tenants.md.
+    """
+    if not (_is_coroutine_callable(authenticate) or _is_async_gen_callable(authenticate)):
+        raise TypeError("`authenticated_by` needs an `async def` function: a thread would lose its context variables")
+    return Depends(Authentication(authenticate))
+
+
+def own_authentication(authenticate: Callable[..., Any], path: str) -> Callable[[Request], Awaitable[Caller]]:
+    """Make a query of this dependency, for the route with this path. Raises `TypeError` if it cannot run as one."""
+
+    async def keep(request: Request, caller: Annotated[object, Depends(authenticate)]) -> Response:
+        request.state.caller = _checked(caller)
+        return Response()
+
+    dependant = get_dependant(path=path, call=keep, scope="function")
+    if _needs_route(dependant):
+        raise TypeError(
+            f"the authentication of {path} runs before the route, so it cannot take the caller, a transaction, body"
+            " parameters, the `Response` or background tasks: use those in another dependency"
+        )
+    endpoint, yields = get_request_handler(dependant), has_yield(dependant)
+
+    async def run(received: Request) -> Caller:
+        request = JsonRequest(received.scope, received.receive)
+        request.set_body(await received.body())  # it may check a signature of the body, which the route needs, too
+        await run_query(endpoint, request, yields=yields)
+        del request.state.reading
+        caller: Caller = request.state.caller
+        return caller
+
+    return run
+
+
+def _needs_route(dependant: Dependant) -> bool:
+    if needs_caller(dependant) or depends_on(dependant, *WRITING, command_id_of):
+        return True
+    return any(one.body_params or one.response_param_name or one.background_tasks_param_name for one in walk(dependant))
+
+
+def _checked(caller: object) -> Caller:
+    if caller is None:
+        raise ProblemError(401, "the credentials are missing or invalid", headers=CHALLENGE)
+    if not isinstance(caller, Caller):
+        raise TypeError(f"the authentication has returned a {type(caller).__name__}: return a `Caller`, or `None`")
+    for name in ("principal",) if caller.tenant is None else ("principal", "tenant"):
+        if not isinstance(value := getattr(caller, name), str):
+            raise TypeError(f"the caller's {name} is a {type(value).__name__}: convert it with `str`")
+        if not PRINCIPAL.fullmatch(value):
+            detail = f"the caller's {name} has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
+            raise ProblemError(401, detail, headers=CHALLENGE)
+    scopes: Any = caller.scopes  # in a string, `in` would find "admin" in "billing:admin"
+    return replace(caller, scopes=frozenset(scopes.split() if isinstance(scopes, str) else scopes))

@@ -1,0 +1,316 @@
+"""Claims, scopes, a service's own authentication, and how idempotency keys follow the caller."""
+
+import asyncio
+import re
+from contextvars import ContextVar
+from itertools import count
+from typing import Annotated
+
+import pytest
+from chassis_kit import Thing, make
+from chassis_site import site
+from fastapi import APIRouter, Body, Cookie, Depends, Form, Header, HTTPException, Request, Response, Security
+from sqlalchemy import func, select, text
+from structlog.testing import capture_logs
+
+from chassis.cache import Redis
+from chassis.data.ids import uuid7
+from chassis.http import (
+    Admin,
+    AdminId,
+    Caller,
+    CallerId,
+    CurrentCaller,
+    CurrentChanges,
+    CurrentQuery,
+    CurrentTransaction,
+    FreshQuery,
+    Http,
+    ProblemError,
+    ServiceRoute,
+    anonymous,
+    authenticated_by,
+    idempotent,
+    require_scopes,
+)
+from chassis.overload import RateLimit, RateSettings
+from chassis.testing import call
+
+KEY = {"Idempotency-Key": "key"}
+NOTE = text("INSERT INTO notes (subject, word) VALUES (gen_random_uuid(), 'seen')")
+numbers = count()
+variable = ContextVar("variable", default="unset")
+
+
+@idempotent
+async def shared(changes: CurrentChanges) -> int:
+    return next(numbers)
+
+
+@idempotent
+async def alone(transaction: CurrentTransaction) -> int:
+    return next(numbers)
+
+
+async def whoami(caller: CurrentCaller):
+    return [caller.principal, caller.tenant, caller.claims.get("org")]
+
+
+async def of_tenant(org: Annotated[str | None, Header()] = None) -> Caller:
+    return Caller("ann", tenant=org)
+
+
+def routed(endpoint, *dependencies):
+    """The dependencies are those of an outer router."""
+    inner, outer = APIRouter(route_class=ServiceRoute), APIRouter()
+    inner.post("/")(endpoint)
+    outer.include_router(inner, dependencies=dependencies)
+    return outer
+
+
+def on_replay(*errors):
+    """A dependency that passes once, then raises each of these errors, and then passes."""
+    outcomes = iter([None, *errors])
+
+    async def check():
+        if error := next(outcomes, None):
+            raise error
+
+    return Depends(check)
+
+
+async def post(client, **headers):
+    response = await client.post("/", headers=KEY | headers)
+    return await response.json() if response.ok else f"status {response.status}"
+
+
+@pytest.fixture
+async def send(lone):
+    async with lone.transaction("test") as transaction:
+        yield lambda router, **options: call(transaction, router, "POST", "/", **options)
+
+
+both = pytest.mark.parametrize("endpoint", [shared, alone])
+
+
+async def test_a_route_gets_the_claims_and_requires_all_its_scopes(send):
+    router = routed(whoami, require_scopes("read", "write"))
+    assert (await send(router, caller="ann", scope="read write", claims={"org": [1]})).json == ["ann", None, [1]]
+    denied = await send(router, caller="ann", scope="read")
+    assert (denied.status, 'scope="write"' in denied.headers["WWW-Authenticate"]) == (403, True)
+
+
+async def test_the_innermost_authentication_reads_cookie_body_and_database_without_keeping_a_connection(lone):
+    async def by_cookie(request: Request, query: FreshQuery, name: Annotated[str, Cookie()]):
+        token = variable.set(await request.json())
+        yield Caller(await query.scalar(select(func.upper(name))))
+        variable.reset(token)
+
+    @idempotent
+    async def echo(caller: CallerId, word: Annotated[str, Body()]):
+        return [caller, word, variable.get(), lone.engines["api"].pool.checkedout()]
+
+    async with site(lone, Http(routed(echo, authenticated_by(of_tenant), authenticated_by(by_cookie)))) as client:
+        response = await client.post("/", json="hi", headers=KEY | {"Cookie": "name=bob"})
+        assert await response.json() == ["BOB", "hi", "hi", 1]
+
+
+@pytest.mark.parametrize(
+    ("caller", "status"),
+    [
+        (None, 401),
+        (Caller(""), 401),
+        (Caller("ann", tenant=""), 401),
+        (Caller("ann", tenant="a\0"), 401),
+        (Caller("ann", tenant=7), 500),
+        ("ann", 500),
+        (Caller("ann", scopes="billing:admin"), 403),
+        (Caller("ann", scopes=["admin"]), 200),
+    ],
+)
+async def test_the_result_of_an_authentication_is_checked(send, caller, status):
+    async def authenticate():
+        return caller
+
+    assert (await send(routed(whoami, authenticated_by(authenticate), Admin))).status == status
+
+
+def test_an_authentication_that_cannot_work_is_rejected():
+    with pytest.raises(TypeError, match="async def"):
+        authenticated_by(lambda: None)
+    for authenticate in (whoami, alone):
+        with pytest.raises(TypeError, match="runs before the route"):
+            APIRouter(route_class=ServiceRoute, dependencies=[authenticated_by(authenticate)]).post("/")(whoami)
+    plain = APIRouter(dependencies=[authenticated_by(of_tenant)])
+    plain.get("/")(lambda: None)
+    with pytest.raises(TypeError, match="a plain route does not have"):
+        Http(plain)
+
+
+async def test_each_tenant_of_a_principal_has_its_own_rate_limit(lone, settings):
+    http = Http(routed(whoami, authenticated_by(of_tenant)))
+    limit = RateLimit(Redis(settings().redis), RateSettings(per_second=0.001, burst=1))
+    first, second = str(uuid7()), str(uuid7())
+    async with site(lone, http) as client:
+        limit.join(http._shared)
+        responses = [await post(client, org=org) for org in (first, first, second)]
+    await limit.close()
+    assert responses == [["ann", first, None], "status 429", ["ann", second, None]]
+
+
+async def test_a_replay_needs_the_scopes_again(send):
+    async def scoped(caller: CurrentCaller):
+        caller.require("admin")
+
+    @idempotent
+    async def by_parameter(_: AdminId): ...
+
+    @idempotent
+    async def by_security(_: Annotated[None, Security(scoped, scopes=["admin"])]): ...
+
+    for number, router in enumerate([routed(shared, Admin), routed(by_parameter), routed(by_security)]):
+        options = {"caller": f"user {number}", "headers": KEY}
+        assert [(await send(router, scope=each, **options)).status for each in ("admin", "", "admin")] == [
+            200,
+            403,
+            200,
+        ]
+        assert (await send(router, json="another body", **options)).status == 403
+
+
+@both
+@pytest.mark.parametrize(
+    ("errors", "status"),
+    [
+        ([[HTTPException(401)]], 401),
+        ([[LookupError()]], 403),
+        ([[ProblemError(409, "quota")]], None),
+        ([[HTTPException(404)], [ProblemError(403, "no")]], 403),
+        ([[ConnectionError()]], None),
+        ([[ConnectionError(), HTTPException(403)]], 403),
+        ([[ZeroDivisionError()]], 503),
+    ],
+)
+async def test_only_a_denial_replaces_the_stored_response(lone, endpoint, errors, status):
+    router = routed(endpoint, *(on_replay(*each) for each in errors))
+    async with site(lone, Http(router, exception_handlers={LookupError: lambda *_: Response(None, 403)})) as client:
+        first = await post(client)
+        assert await post(client) == (f"status {status}" if status else first)
+        assert await post(client) == first == next(numbers) - 1
+
+
+async def test_a_replay_rolls_back_what_its_checks_write(lone, lone_sql):
+    exits, id_ = [], uuid7()
+
+    async def audit(transaction: CurrentTransaction):
+        await transaction.execute(NOTE)
+        await transaction.session.commit()
+        yield
+        exits.append(await transaction.execute(NOTE))
+
+    async def unique(transaction: CurrentTransaction):
+        make(transaction, id_=id_)
+        await transaction.session.flush()
+
+    async with site(lone, Http(routed(alone, Depends(unique), Depends(audit, scope="function")))) as client:
+        assert await post(client) == await post(client) == next(numbers) - 1
+    assert (len(exits), await lone_sql.fetchval("SELECT count(*) FROM notes")) == (2, 2)
+
+
+@pytest.mark.parametrize(("kind", "argument"), [(Form(), "data"), (Body(embed=True), "json")])
+async def test_a_replays_check_gets_the_body_and_cannot_be_evaded_by_omitting_its_header(lone, kind, argument):
+    seen = []
+
+    async def check(account: Annotated[str, kind], org: Annotated[str, Header()]):
+        seen.append(account)
+
+    async with site(lone, Http(routed(shared, Depends(check)))) as client:
+        for headers, status in (({"org": "a"}, 200), ({"org": "a"}, 200), ({}, 403)):
+            assert (await client.post("/", headers=KEY | headers, **{argument: {"account": "x"}})).status == status
+    assert seen == ["x", "x"]
+
+
+@both
+async def test_a_key_takes_effect_once_for_each_tenant_even_when_the_first_ones_has_expired(lone, lone_sql, endpoint):
+    router = routed(endpoint, authenticated_by(of_tenant))
+    async with site(lone, Http(router)) as one, site(lone, Http(router)) as other:
+        first = await post(one, org="a")
+        results = await asyncio.gather(*(post(client, org=org) for client in (one, other) for org in "abcd"))
+        assert (results[:4], {*results}) == (results[4:], {*range(first, first + 4)})
+        await lone_sql.execute("DELETE FROM idempotency WHERE key = 'key'")
+        assert [await post(one, org=org) for org in "bebe"] == [results[1], first + 4] * 2
+        assert "x-idempotency-scope" not in (await one.post("/", headers=KEY | {"org": "b"})).headers
+
+
+@both
+async def test_a_rejected_command_releases_only_its_own_tenants_key(lone, endpoint):
+    async def check(reject: Annotated[str, Header()] = ""):
+        if reject:
+            raise HTTPException(409)
+
+    async with site(lone, Http(routed(endpoint, authenticated_by(of_tenant), Depends(check)))) as client:
+        first = await post(client, org="a")
+        others = [post(client, org="c", **{"Idempotency-Key": key}) for key in "123"]  # they commit a shared batch
+        assert (await asyncio.gather(*others, post(client, org="b", reject="yes")))[-1] == "status 409"
+        assert [await post(client, org=org) for org in "ab"] == [first, first + 4]
+
+
+@both
+@pytest.mark.parametrize("attempts", [({}, {"org": "a"}), ({"org": "a"}, {})], ids=["old first", "new first"])
+async def test_a_retry_takes_effect_once_while_tenants_are_rolled_out(lone, lone_sql, endpoint, attempts):
+    async with site(lone, Http(routed(endpoint, authenticated_by(of_tenant)))) as client:
+        assert {await post(client, **headers) for headers in attempts * 2} == {next(numbers) - 1}
+    rows = await lone_sql.fetch(r"SELECT caller, route, key, request_hash = sha256('/\000') FROM idempotency")
+    assert [*map(tuple, rows)] == [("ann", "POST /", "key", True)]
+
+
+async def test_one_dependency_reads_for_a_query_and_in_a_commands_transaction(lone):
+    id_, router = uuid7(), APIRouter(route_class=ServiceRoute)
+    async with lone.transaction("test") as transaction:
+        make(transaction, id_=id_)
+
+    async def current(query: CurrentQuery):
+        return (await asyncio.gather(query.get(Thing, id_), query.find(Thing, [id_])))[0]
+
+    @router.get("/")
+    async def read(thing: Annotated[Thing, Depends(current)]):
+        return thing.label
+
+    @router.post("/")
+    @idempotent
+    async def write(thing: Annotated[Thing, Depends(current)], query: FreshQuery, _: CurrentChanges):
+        thing.label = "changed"
+        return await query.scalar(select(Thing.label))
+
+    async with site(lone, Http(router)) as client:
+        assert await post(client) == await (await client.get("/")).json() == "changed"
+
+
+async def swap() -> str:
+    before = variable.get()
+    variable.set("leaked")
+    return before
+
+
+async def test_no_context_variable_passes_to_the_next_request_of_a_connection(lone):
+    async with site(lone, Http(routed(swap))) as client:
+        reader, writer = await asyncio.open_connection("127.0.0.1", (await client.post("/")).url.port)
+        writer.write(b"POST / HTTP/1.1\r\n\r\n" * 2 + b"POST / HTTP/1.1\r\nConnection: close\r\n\r\n")
+        assert re.findall(rb'"(\w+)"', await reader.read()) == [b"unset"] * 3
+        writer.close()
+
+
+async def test_no_context_variable_passes_between_a_test_and_its_calls(send):
+    token = variable.set("the test's")
+    assert [(await send(routed(swap), caller="ann")).json for _ in "12"] == ["unset"] * 2
+    assert variable.get() == "the test's"
+    variable.reset(token)
+
+
+async def test_the_start_names_plain_routes_that_are_not_marked_as_public(lone):
+    plain = APIRouter()
+    plain.get("/forgotten")(lambda: None)
+    plain.get("/public")(anonymous(lambda: None))
+    with capture_logs() as lines:
+        async with site(lone, Http(plain, routed(whoami))):
+            assert [line["routes"] for line in lines if "routes" in line] == [["GET /forgotten"]]
