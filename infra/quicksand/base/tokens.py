@@ -33,18 +33,19 @@ class Signer:
             raise StackError(
                 f"{key_file} is the development key, and ENVIRONMENT=production: replace it with a production key"
             )
-        self._issued: dict[tuple[str, str], tuple[float, str]] = {}
+        self._issued: dict[tuple[str, str, str], tuple[float, str]] = {}
 
-    def of(self, subject: str, scope: str = "") -> str:
-        issued_at, token = self._issued.get((subject, scope), (0.0, ""))
+    def of(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> str:
+        more = json.dumps(dict(claims), default=str) if claims else "{}"
+        issued_at, token = self._issued.get((subject, scope, more), (0.0, ""))
         if time.time() - issued_at > LIFETIME_SECONDS / 2:
-            token = self.sign({"sub": subject, **({"scope": scope} if scope else {})})
-            self._issued[subject, scope] = time.time(), token
+            token = self.sign({"sub": subject, **({"scope": scope} if scope else {}), **json.loads(more)})
+            self._issued[subject, scope, more] = time.time(), token
         return token
 
-    def header(self, subject: str) -> dict[str, str]:
-        """The header that this user sends. The user `admin` has the scope of that name."""
-        return {"Authorization": f"Bearer {self.of(subject, ADMIN if subject == ADMIN else '')}"}
+    def header(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> dict[str, str]:
+        """The header that this user sends. The default scope of the user `admin` is `admin`."""
+        return {"Authorization": f"Bearer {self.of(subject, scope or (ADMIN if subject == ADMIN else ''), claims)}"}
 
     def sign(self, claims: Mapping[str, Any], lifetime_seconds: float = LIFETIME_SECONDS) -> str:
         """Any claims; they come before those that are always there."""
@@ -53,3 +54,10 @@ class Signer:
         now = time.time()
         always = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
         return jwt.encode({**always, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})
+
+
+def with_headers(defaults: Mapping[str, str], given: Mapping[str, str | None]) -> dict[str, str]:
+    """A client's headers. A given one replaces the default of its name in any letter case, and `None` removes it."""
+    replaced = {name.lower() for name in given}
+    kept = {name: value for name, value in defaults.items() if name.lower() not in replaced}
+    return kept | {name: value for name, value in given.items() if value is not None}

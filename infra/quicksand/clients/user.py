@@ -2,10 +2,12 @@
 
 import asyncio
 import time
+from collections.abc import Mapping
 from typing import Any
 from uuid import uuid4
 
 from quicksand.base.errors import StackError
+from quicksand.base.tokens import with_headers
 from quicksand.clients.client import KEY, UNANSWERED, Answer, Client
 
 POLL_SECONDS = 0.02
@@ -16,12 +18,26 @@ class User:
     """An HTTP client of a running stack. It sends its user's bearer token, and reads its own writes.
 
     Each method returns the response's JSON, or `None` for any other body. It raises `StackError` if there is no
-    response, or its status is not 2xx. The user "admin" has the scope `admin`.
+    response, or its status is not 2xx. The default scope of the user "admin" is `admin`.
+
+    `scope` and `claims` go into the token. Each request has the `headers`; the value `None` removes a header, such as
+    `Authorization`. All three are attributes that can be changed.
     """
 
-    def __init__(self, client: Client, name: str) -> None:
+    def __init__(
+        self,
+        client: Client,
+        name: str,
+        scope: str = "",
+        *,
+        claims: Mapping[str, object] | None = None,
+        headers: Mapping[str, str | None] | None = None,
+    ) -> None:
         self.client = client
         self.name = name
+        self.scope = scope
+        self.claims = dict(claims or {})
+        self.headers = dict(headers or {})
 
     async def get(self, path: str) -> Any:
         """Send a GET request."""
@@ -54,7 +70,9 @@ class User:
             await asyncio.sleep(POLL_SECONDS)
 
     async def _send(self, method: str, path: str, body: object = None) -> Answer:
-        headers = {KEY: str(uuid4()) if method == "POST" else None}
+        bearer = self.client.tokens.header(self.name, self.scope, self.claims)
+        key = {KEY: str(uuid4())} if method == "POST" else {}
+        headers = {"Authorization": None, **with_headers(bearer | key, self.headers)}  # not the client's own token
         try:
             return await self.client.ask(method, path, customer=self.name, body=body, headers=headers)
         except UNANSWERED as error:

@@ -1,7 +1,7 @@
 """What a project's demo works with."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from uuid import UUID
@@ -39,9 +39,17 @@ class Demo:
     chains: Chains
     stack: Stack | None
 
-    def user(self, name: str = "demo") -> User:
+    def user(
+        self,
+        name: str = "demo",
+        scope: str = "",
+        *,
+        claims: Mapping[str, object] | None = None,
+        headers: Mapping[str, str | None] | None = None,
+    ) -> User:
         """Return a `User`. Its requests go into the client history, which `verify` checks after the demo."""
-        return User(Client(self.http, self.addresses.edge, self.tokens, recorder=self.recorder), name)
+        client = Client(self.http, self.addresses.edge, self.tokens, recorder=self.recorder)
+        return User(client, name, scope, claims=claims, headers=headers)
 
     async def show(self, subject: UUID | str) -> None:
         """Wait until all events and effects of this subject are handled, and print them. Raises `StackError`."""

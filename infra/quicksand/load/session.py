@@ -8,6 +8,7 @@ from typing import Any, NamedTuple, Protocol
 from urllib.parse import quote
 from uuid import NAMESPACE_OID, UUID, uuid5
 
+from quicksand.base.tokens import with_headers
 from quicksand.clients.history import TOKEN, Exchange, Status
 from quicksand.clients.tokens import Tokens
 from quicksand.load.plan import Plan
@@ -67,6 +68,9 @@ class Session:
     The attribute `name` is the token's subject, and `number` is the user's number in this run. `random` is a generator,
     seeded by `--seed` and that number. `plan.simulators` has the URL of each reachable simulator, by name.
 
+    Set the attributes `scope` and `claims` for the token, and `headers` for all further requests. A header with the
+    value `None`, such as `Authorization`, is not sent.
+
     ```python
     def visit(user: Session) -> None:
         response = user.command("/bookings", {"slot": f"slot-{user.id}"})
@@ -79,6 +83,9 @@ class Session:
         self.plan = plan
         self.number = number
         self.name = f"load-{number % plan.customers}"
+        self.scope = ""
+        self.claims: dict[str, object] = {}
+        self.headers: dict[str, str | None] = {}
         self.random = Random(f"{plan.seed}/{number}")  # noqa: S311  repeatable choices, not secrets
         self.started: Response | None = None  # the response to its last request that starts a saga
         self._transport = transport
@@ -145,11 +152,13 @@ class Session:
         transport, name = self._transport, f"{method} {route.partition('?')[0]}"
         path = route.format_map({key: quote(str(value), safe="") for key, value in parameters.items()})
         starts = name in self.plan.starts
-        headers, content = transport.tokens.header(self.name) | self._consistency, None
+        headers, content = transport.tokens.header(self.name, self.scope, self.claims) | self._consistency, None
         if starts or idempotent:
             headers[KEY] = self._key(starts=starts)
         if body is not None:
             headers["Content-Type"], content = "application/json", json.dumps(body)
+        if self.headers:
+            headers = with_headers(headers, self.headers)
         due, self._due, sent = transport.now() if self._due is None else self._due, None, time.time()
         response = transport.send(Call(name, method, path, headers, content, due, self.number))
         asked: dict[str, Any] = {

@@ -10,6 +10,7 @@ from pathlib import Path
 import jwt
 from cryptography.hazmat.primitives.asymmetric import ec
 from jwt.algorithms import ECAlgorithm
+from pydantic_core import to_json
 
 from chassis.data import DatabaseSettings
 from chassis.http.keys import ALGORITHM, AUDIENCE
@@ -30,17 +31,17 @@ class Secrets:
     def __init__(self, directory: Path) -> None:
         self.directory = directory
         self._key = ec.generate_private_key(ec.SECP256R1())
-        self._tokens: dict[tuple[str, str], str] = {}
+        self._tokens: dict[bytes, str] = {}
         public = ECAlgorithm.to_jwk(self._key.public_key(), as_dict=True) | {"kid": "system"}
         (directory / "token_keys.json").write_text(json.dumps({"keys": [public]}))
         for name in ("broker_password", "redis_password", "webhook_secret"):
             (directory / name).write_text(SECRET)
 
-    def token(self, user: str, scope: str) -> str:
-        if (user, scope) not in self._tokens:
-            claims = {"sub": user, "scope": scope, "aud": AUDIENCE, "exp": NEVER}
-            self._tokens[user, scope] = jwt.encode(claims, self._key, ALGORITHM, headers={"kid": "system"})
-        return self._tokens[user, scope]
+    def token(self, user: str, scope: str, claims: Mapping[str, object] | None = None) -> str:
+        payload = to_json({"sub": user, "scope": scope, "aud": AUDIENCE, "exp": NEVER, **(claims or {})})
+        if payload not in self._tokens:
+            self._tokens[payload] = jwt.encode(json.loads(payload), self._key, ALGORITHM, headers={"kid": "system"})
+        return self._tokens[payload]
 
 
 def compose(name: str, database: DatabaseSettings, secrets: Secrets) -> Service:

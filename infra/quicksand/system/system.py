@@ -3,7 +3,7 @@
 import json
 from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import asynccontextmanager, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, TypeVar
@@ -17,6 +17,7 @@ from chassis.messaging import Envelope, Event
 from chassis.messaging.payloads import dump
 from chassis.webhooks import sign
 from quicksand.base.errors import StackError
+from quicksand.base.tokens import with_headers
 from quicksand.system import invariants, logs, requests, settling, story, transitions
 from quicksand.system.composition import SECRET
 from quicksand.system.host import Host
@@ -55,9 +56,21 @@ class System:
         """A text that lists every step so far, with its changes."""
         return "\n".join(story.steps(condensed(self.world.journal)))
 
-    def user(self, name: str, scope: str = "") -> "User":
-        """Return a `User` whose bearer token has this name and scope. The default scope of "admin" is `admin`."""
-        return User(self, name, self.world.host.secrets.token(name, scope or ("admin" if name == "admin" else "")))
+    def user(
+        self,
+        name: str,
+        scope: str = "",
+        *,
+        claims: Mapping[str, object] | None = None,
+        headers: Mapping[str, str | None] | None = None,
+    ) -> "User":
+        """Return a `User` whose bearer token has this name, scope and further claims.
+
+        The default scope of "admin" is `admin`. Each request has the `headers`; the value `None` removes a header, such
+        as `Authorization`.
+        """
+        token = self.world.host.secrets.token(name, scope or ("admin" if name == "admin" else ""), claims)
+        return User(self, name, token, headers or {})
 
     async def webhook(self, path: str, body: object, headers: Mapping[str, str] | None = None) -> Any:
         """POST a webhook, and return the response's JSON. Raises `ResponseError` unless the status is 2xx.
@@ -162,6 +175,7 @@ class User:
     system: System
     name: str
     token: str
+    headers: Mapping[str, str | None] = field(default_factory=dict, hash=False)
 
     async def get(self, path: str) -> Any:
         """Send a GET request."""
@@ -175,12 +189,12 @@ class User:
         self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None
     ) -> Any:
         """Send a request with any method, and a new idempotency key unless `headers` has one. `bytes` are sent raw."""
-        sent = {
+        defaults = {
             "authorization": f"Bearer {self.token}",
             "content-type": "application/json",
             "idempotency-key": str(uuid7()),
         }
-        sent |= {name.lower(): value for name, value in (headers or {}).items()}
+        sent = with_headers(with_headers(defaults, self.headers), headers or {})
         return await self.system.send(Request(self.name, method.upper(), path, sent, _content(body)))
 
 

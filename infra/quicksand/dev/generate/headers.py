@@ -2,13 +2,14 @@
 
 from typing import Any
 
+from fastapi.dependencies.utils import get_dependant
 from fastapi.routing import RouteContext
 
 from chassis.data import consistency
 from chassis.http import idempotency
 from chassis.http.attempts import SERVED_BY_HEADER
 from chassis.http.decorators import ANONYMOUS, KEYED
-from chassis.http.dependencies import admin_of, depends_on, is_query
+from chassis.http.dependencies import authentication_of, is_query, scopes_of, walk
 from chassis.http.middleware import MAX_BODY_BYTES
 
 TEXT = {"type": "string"}
@@ -28,6 +29,7 @@ SEEN = {
     "schema": TEXT,
 }
 CORRELATION = {"X-Correlation-Id": {"description": "The request's ID in logs and traces.", "schema": UUID}}
+BUILT_IN = ("fastapi.", "chassis.http.dependencies")  # modules whose dependencies check no token
 BODY = "JSON in UTF-8, not compressed, at most {limit} bytes. No duplicate keys, no integer beyond 2^53 - 1."
 
 
@@ -39,8 +41,7 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
         about = BODY if "application/json" in operation["requestBody"].get("content", ()) else "At most {limit} bytes."
         operation["requestBody"] = {"description": about.format(limit=limit), **operation["requestBody"]}
     if not getattr(route.endpoint, ANONYMOUS, False):
-        bearer = {"bearer": ["admin"] if depends_on(route.dependant, admin_of) else []}
-        operation["security"] = [own | bearer for own in operation.get("security") or [{}]]
+        operation["security"] = _security(route, operation.get("security", []))
     for parameter in operation.get("parameters", []):
         if parameter["in"] == "query" and not parameter["required"]:
             parameter["allowEmptyValue"] = True  # it counts as absent
@@ -54,3 +55,14 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
         answered[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
     success = next(iter(operation["responses"].values()))  # FastAPI lists it first
     success["headers"] = {**success.get("headers", {}), **answered}
+
+
+def _security(route: RouteContext, declared: list[dict[str, list[str]]]) -> list[dict[str, list[str]]]:
+    """The alternatives. A service's own authentication counts as accepting tokens if it takes the `Request`."""
+    scopes = sorted({scope for each in walk(route.dependant) for scope in scopes_of(each)})
+    if (authenticate := authentication_of(route.dependant)) is None:
+        return [own | {"bearer": scopes} for own in declared or [{}]]
+    parts = walk(get_dependant(path=str(route.path), call=authenticate))
+    own_parts = (each for each in parts if not str(each.call.__module__).startswith(BUILT_IN))
+    bearer = [{"bearer": scopes}] if any(each.request_param_name for each in own_parts) else []
+    return bearer + [{name: sorted({*listed, *scopes}) for name, listed in own.items()} for own in declared]

@@ -3,15 +3,18 @@
 import importlib
 import inspect
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Depends
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
+from chassis.http.checks import UNAUTHENTICATED, unauthenticated
+from chassis.http.decorators import ANONYMOUS
+from chassis.http.dependencies import authentication_of
 from chassis.http.middleware import OWN_BODY_LIMIT
 from chassis.http.routes import ServiceRoute
 from quicksand.base.project import PROJECT
@@ -58,6 +61,13 @@ def files() -> dict[str, str]:
     }
 
 
+def warnings(services: Iterable[str] = SERVICES) -> Iterator[str]:
+    """A line for each service that has routes without authentication which are not marked as public."""
+    for name in services:
+        if routes := unauthenticated(routes_of(name)):
+            yield f"warning: {name} serves {', '.join(routes)} to everybody, because {UNAUTHENTICATED}"
+
+
 def merged(documents: dict[str, Document]) -> Document:
     """All operations in one document, as the edge serves them."""
     schemas: Document = {}
@@ -78,7 +88,7 @@ def merged(documents: dict[str, Document]) -> Document:
 
 def document(service: str) -> Document:
     package = importlib.import_module(service)
-    routes = sorted(_routes(service), key=lambda route: (route.path, route.name))
+    routes = sorted(routes_of(service), key=lambda route: (route.path, route.name))
     operations = [(route, method, _described(route, method)) for route in routes for method in _methods(route)]
     described = [each for _, _, each in operations]
     found = get_openapi(title=service, version="1", description=package.__doc__, routes=described)
@@ -112,13 +122,15 @@ def _described(route: RouteContext, method: str) -> APIRoute:
     options = {name: getattr(route, name) for name in inspect.signature(APIRoute).parameters if hasattr(route, name)}
     if route.stream_item_type is not None:
         del options["response_model"]  # FastAPI then finds the items' type in the return annotation
+    if (authenticate := authentication_of(route.dependant)) and not getattr(route.endpoint, ANONYMOUS, False):
+        options["dependencies"] = [Depends(authenticate), *options["dependencies"]]
     found = APIRoute(**options | {"methods": [method]})
     name = route.operation_id or route.name
     found.operation_id = name if len(_methods(route)) == 1 else f"{name}_{method.lower()}"
     return found
 
 
-def _routes(service: str) -> Iterator[RouteContext]:
+def routes_of(service: str) -> Iterator[RouteContext]:
     """The routes of every router that a module of the service defines, except those for webhooks."""
     found = {id(member): member for member in members(service) if isinstance(member, APIRouter)}
     listed = [route for router in found.values() for route in iter_route_contexts(router.routes)]
