@@ -5,6 +5,7 @@ A handler works on the rows of one *lane*, through an object with `session`, `lo
 
 import enum
 from contextlib import asynccontextmanager, suppress
+from contextvars import ContextVar
 from copy import deepcopy
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta, timezone
@@ -21,6 +22,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship,
 from sqlalchemy.orm.attributes import flag_modified
 
 LANES = 6
+TENANT = ContextVar("tenant", default="")
 Size = enum.Enum("Size", "small large")
 NOON = datetime(2030, 1, 2, 12, 0, 0, 5)  # noqa: DTZ001  naive on purpose
 VALUES = {
@@ -67,7 +69,7 @@ class Columns:
 
 
 def declare(base, aggregate):
-    """`Flat` has only columns. `Rich` has what needs a session."""
+    """`Flat` has only columns. `Rich` has what needs a session. `Plan` has constraints between rows."""
 
     class Flat(Columns, aggregate):
         __tablename__ = "flats"
@@ -86,7 +88,14 @@ def declare(base, aggregate):
         updated: Mapped[int] = mapped_column(server_default="0", onupdate=sa.text("1"))
         children = relationship(Child, cascade="all, delete-orphan", order_by=Child.number)
 
-    return SimpleNamespace(Flat=Flat, Rich=Rich, Child=Child)
+    class Plan(aggregate):
+        __tablename__ = "plans"
+        __table_args__ = (sa.Index("one_active", "partition", unique=True, postgresql_where=sa.text("active")),)
+        active: Mapped[bool]
+        flat_id: Mapped[UUID | None] = mapped_column(sa.ForeignKey("flats.id", ondelete="SET NULL"))
+        updated_at: Mapped[datetime | None] = mapped_column(sa.DateTime, onupdate=lambda: NOON)
+
+    return SimpleNamespace(Plan=Plan, Flat=Flat, Rich=Rich, Child=Child)
 
 
 class PlainBase(DeclarativeBase):
@@ -151,6 +160,7 @@ class Program:
     async def run(self, api):
         """Returns its steps, with all that it has read."""
         handler = Handler(self, api)
+        await handler.leave_state()
         await handler.steps(handler.random.randint(1, 4))
         await handler.end()
         return handler.log
@@ -159,6 +169,7 @@ class Program:
 class Handler:
     OURS = ("read", "read", "find", "assign", "assign", "debit", "express", "emit", "create", "create", "mutate")
     SQL = ("delete", "merge", "refresh", "bulk", "raw", "upsert", "total", "limit", "children", "savepoint", "select")
+    OURS += ("replace", "replace")
 
     def __init__(self, program, api):
         self.api, self.lane, self.random = api, program.lane, Random(program.seed)  # noqa: S311
@@ -172,6 +183,31 @@ class Handler:
             self.id = id_of(self.lane, self.random.randrange(3))
             self.log.append((name, self.model.__name__, self.id.int))
             await getattr(self, name)()
+
+    async def leave_state(self):
+        """Note what earlier handlers have left, and leave more."""
+        self.log.append(TENANT.get())
+        TENANT.set(tenant := str(self.random.randrange(1000)))
+        if self.ordinary and self.random.random() < 0.6:
+            session = self.api.session
+            connection = await session.connection()
+            setting = await session.scalar(sa.text("SELECT current_setting('app.tenant', true)"))
+            self.log.append(
+                (setting or "", connection.sync_connection.get_execution_options().get("tenant"), {**session.info})
+            )
+            await session.execute(
+                sa.text(f"/* a comment */ SET {self.random.choice(['LOCAL', ''])} app.tenant = '{tenant}'")
+            )
+            await connection.execution_options(tenant=tenant)
+            session.info["tenant"] = tenant
+
+            def reject_others(*_):
+                if TENANT.get() != tenant:
+                    raise RejectedError
+
+            sa.event.listen(session.sync_session, "before_flush", reject_others)
+            sa.event.listen(session.sync_session, "before_commit", reject_others)
+            sa.event.listen(connection.sync_connection, "before_cursor_execute", reject_others)
 
     async def end(self):
         chance = self.random.random()
@@ -243,6 +279,22 @@ class Handler:
         if row and row.data is not None:
             row.data.setdefault("b", []).append(self.random.randrange(9))
             self.api.changed_in_place(row, "data")
+
+    async def replace(self):
+        """End the lane's active plan, and create or revive its successor."""
+        models = self.api.models
+        flat = await self.api.locked(models.Flat, self.id)
+        plans = {id_: await self.api.locked(models.Plan, id_) for id_ in (id_of(self.lane, n) for n in range(3))}
+        self.kept += [flat, *plans.values()]
+        self.log.append([plan and (plan.active, plan.flat_id, plan.updated_at) for plan in plans.values()])
+        for plan in plans.values():
+            if plan and plan.active and self.random.random() < 0.9:
+                plan.active = False
+        if successor := plans[self.id]:
+            successor.active = True
+        else:
+            flat_id = UUID(int=0) if self.random.random() < 0.1 else flat and flat.id
+            self.api.create(models.Plan(id=self.id, partition=self.lane, active=True, flat_id=flat_id))
 
     async def delete(self):
         if row := await self.row():

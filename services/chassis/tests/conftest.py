@@ -31,12 +31,6 @@ from quicksand.runtimes.native import Stack, passwords
 NAME = f"alone_chassis_{os.getpid()}"
 
 
-@pytest.fixture(autouse=True)
-def whole_batches(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Tests count transactions, so the size of a batch must not depend on the machine's speed."""
-    monkeypatch.setattr("chassis.data.isolation.BatchLimit.hold_seconds", 3600)
-
-
 @pytest.fixture(scope="session")
 def socket(stack: Stack) -> Path:
     """The directory of the primary's socket."""

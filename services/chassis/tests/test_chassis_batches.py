@@ -17,7 +17,7 @@ from sqlalchemy.orm.exc import StaleDataError
 from chassis.data import Write
 from chassis.data.cluster import Cluster, State
 from chassis.data.ids import uuid7
-from chassis.data.isolation import BatchLimit
+from chassis.data.isolation import Batcher
 from chassis.effects import Effect, request
 from chassis.http import CurrentChanges, CurrentTransaction, idempotent
 from chassis.messaging import Consumer, emit
@@ -72,9 +72,30 @@ async def test_handlers_of_different_rows_share_three_statements(lone):
     assert len(statements) == 3
 
 
-async def test_ordinary_handlers_share_one_commit(batch, lone_sql):
-    assert await batch(*map(noting, "abc")) == {}
-    assert await lone_sql.fetchval("SELECT count(DISTINCT CAST(xmin AS text)) FROM notes") == 1
+async def test_a_handler_with_the_session_runs_again_alone_and_stays_out_of_batches(lone, lone_sql):
+    consumer, calls = Consumer(contract_of("alone"), Thing), []
+
+    @consumer.on(Noted)
+    async def note(event, transaction):
+        calls.append(event.word)
+        with suppress(Exception):
+            await noting(event.word)(transaction)
+
+    processor = Processor(consumer, lone)
+    processor._batcher.alone_seconds = 0
+    for words in ("ab", "cd"):
+        await processor.process([envelope(word=word) for word in words])
+    assert (calls, await lone_sql.fetchval(WORDS)) == ([*"aabcd"], [*"abcd"])
+    assert await lone_sql.fetchval("SELECT count(DISTINCT CAST(xmin AS text)) FROM notes") == 4
+
+
+def test_only_the_separated_kind_leaves_its_batch_and_a_passing_reason_expires():
+    batcher = Batcher(str.lower)
+    batcher.separate("S", lasting=False)
+    assert ([*batcher.first("absc")], [*batcher.first("ssc")]) == (["a", "b"], ["s"])
+    batcher.alone_seconds = -1
+    batcher.separate("S", lasting=False)
+    assert batcher.first("absc") == [*"absc"]
 
 
 async def test_batches_that_deadlock_set_no_event_aside(batch, lone, lone_sql, monkeypatch):
@@ -86,7 +107,7 @@ async def test_batches_that_deadlock_set_no_event_aside(batch, lone, lone_sql, m
 
     def appending(id_):
         async def handler(transaction):
-            (await transaction.session.get(Thing, id_, with_for_update=True)).label += "x"
+            (await transaction.locked(Thing, id_)).label += "x"
             locked[id_].set()
             for each in locked.values():
                 await each.wait()
@@ -96,14 +117,6 @@ async def test_batches_that_deadlock_set_no_event_aside(batch, lone, lone_sql, m
     first, second = map(appending, locked)
     assert await asyncio.gather(batch(first, second), batch(second, first)) == [{}, {}]
     assert await lone_sql.fetchval("SELECT array_agg(label) FROM things") == ["xx", "xx"]
-
-
-def test_slow_handlers_get_small_batches_and_fast_ones_large_batches_again():
-    limit = BatchLimit()
-    limit.committed(100, session_seconds=4 * limit.hold_seconds)
-    assert limit.items == 25
-    limit.committed(25, session_seconds=0)
-    assert limit.items == 50
 
 
 @pytest.mark.parametrize("action", ["change", "emit", "delete"])

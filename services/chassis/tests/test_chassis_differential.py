@@ -3,10 +3,12 @@
 `DIFFERENTIAL_SEEDS=2000` searches longer.
 """
 
+import asyncio
 import os
 import time
 from datetime import timedelta
 from random import Random
+from unittest.mock import patch
 
 import pytest
 from chassis_calls import Ask, Call
@@ -14,6 +16,7 @@ from chassis_kit import EMPTY, Noted, connected, contract_of, envelope
 from chassis_programs import LANES, PlainBase, Program, Reference, RejectedError, declare, id_of
 from chassis_requests import post
 from fastapi import Request
+from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
@@ -85,7 +88,8 @@ async def timers(database, sql, batch, handle):
         " VALUES ($1, $2, '{}', $1, now(), now() + $3)",
         [(each.subject, str(n), timedelta(minutes=n - LANES)) for n, each in enumerate(batch)],
     )
-    await part.firing.step(database)
+    with patch("chassis.timers.firing.MAX_FAILURES", LANES + 1):  # else the rest would fire in another sequence
+        await part.firing.step(database)
     return {int(row["kind"]) for row in await sql.fetch("DELETE FROM timers RETURNING kind")}
 
 
@@ -115,21 +119,23 @@ async def engine(lone_settings):
     async with engine.begin() as connection:
         await connection.run_sync(PlainBase.metadata.create_all)
         await connection.run_sync(StoredTimer.__table__.create)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("TZ", "XYZ-9")
+    with pytest.MonkeyPatch.context() as patches:
+        patches.setenv("TZ", "XYZ-9")
         time.tzset()
         yield engine
     time.tzset()
     await engine.dispose()
     async with connected(lone_settings) as sql:
-        await sql.execute("DROP TABLE timers, children, riches, flats; DROP TYPE size")
+        await sql.execute("DROP TABLE timers, plans, children, riches, flats; DROP TYPE size")
 
 
 async def reset(sql):
-    await sql.execute(f"{EMPTY} DELETE FROM riches; DELETE FROM flats")  # noqa: S608
+    await sql.execute(f"{EMPTY} DELETE FROM plans; DELETE FROM riches; DELETE FROM flats")  # noqa: S608
     for table in ("flats", "riches"):
         insert = f"INSERT INTO {table} (id, partition, version, n, data) VALUES ($1, $2, 0, 10, '{{}}')"  # noqa: S608
         await sql.executemany(insert, [(id_of(lane, number), lane) for lane in range(LANES) for number in range(2)])
+    insert = "INSERT INTO plans (id, partition, version, active) VALUES ($1, $2, 0, true)"
+    await sql.executemany(insert, [(id_of(lane, 1), lane) for lane in range(LANES)])
 
 
 async def tables(sql):
@@ -140,6 +146,7 @@ async def tables(sql):
 async def alone(engine, program, emitted, *, needs_row):
     try:
         async with AsyncSession(engine) as session, session.begin():
+            await session.execute(text("RESET app.tenant"))  # as on a new connection
             api = Reference(session)
             if needs_row and not (_kept := await api.locked(api.models.Flat, program.subject)):
                 return None
@@ -173,7 +180,11 @@ async def test_a_batch_is_invisible(boundary, seed, engine, lone, lone_sql):
 
     await reset(lone_sql)
     emitted = []
-    read = [await alone(engine, each, emitted, needs_row=boundary is timers) for batch in batches for each in batch]
+    read = [
+        await asyncio.create_task(alone(engine, each, emitted, needs_row=boundary is timers))
+        for batch in batches
+        for each in batch
+    ]
     stored = await tables(lone_sql)
 
     await reset(lone_sql)

@@ -58,6 +58,13 @@ async def test_a_query_may_be_used_as_the_session_that_it_was(database: Database
             await query.connection()  # type: ignore[attr-defined]
 
 
+async def test_queries_and_transactions_are_instances_of_the_former_session(lone: Database) -> None:
+    with pytest.warns(DeprecationWarning, match="Session is deprecated"):
+        former = importlib.import_module("chassis.data").Session
+    async with lone.query("primary") as query, lone.transaction("test") as transaction:
+        assert [isinstance(each, former) for each in (query, transaction, AsyncSession())] == [True, True, False]
+
+
 async def test_locked_or_new_gives_a_draft(transaction: Transaction) -> None:
     with pytest.warns(DeprecationWarning, match="use `locked_or_draft`"):
         thing = await transaction.locked_or_new(Thing, uuid7(), label="new")

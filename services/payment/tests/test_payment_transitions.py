@@ -268,4 +268,4 @@ def test_the_table_is_total() -> None:
 
 async def test_the_trigger_that_stamps_a_payment_costs_its_batch_no_round_trips(transaction: Transaction) -> None:
     await transaction.access.connect()
-    assert "payments" not in transaction.access.opaque_tables
+    assert "payments" not in transaction.access.catalog.opaque

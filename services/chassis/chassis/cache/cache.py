@@ -160,7 +160,7 @@ class CacheReader:
 
     async def _read(self, reading: Reading, key: str) -> tuple[Entry, ServedBy]:
         async with reading.session() as query:
-            position = await replayed(await query.driver())
+            position = await replayed(await query.connect())
             row = await self._cached.load(query, key)
         assert reading.served_by is not None
         if reading.served_by == "primary":

@@ -90,7 +90,7 @@ class Announcer:
                 break  # each failure may cost a timeout, and newer changes may have come
             announced.append(row)
         if announced:
-            async with self._database.transaction("announcer") as transaction:
+            async with self._database.transaction("announcer", serializable=False) as transaction:
                 await transaction.execute(TOLD, _columns(announced))
         return len(announced) < len(new) or len(announced) == BATCH
 

@@ -11,9 +11,10 @@ import asyncpg
 from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
 from chassis.data import DatabaseSettings
 from chassis.data.cluster import STATE, Cluster
-from chassis.data.connect import DENIALS, PLANNER, Connector, Node, role_of
+from chassis.data.connect import DENIALS, Connector, Node, role_of
 from chassis.data.consistency import written
 from chassis.data.database import POOLS
+from chassis.data.driver.pool import PLANNER
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.schema import branches, chassis_migrations, drift, migrations
 

@@ -92,6 +92,17 @@ else:
             return bool(_of_query(self, "__contains__")(row))
 
 
+class SessionType(type):
+    """The metaclass of `chassis.data.Session`, of which transactions and queries were instances."""
+
+    def __subclasscheck__(cls, other: type) -> bool:
+        is_ours = cls.__module__.startswith("chassis.")  # and no subclass in a program
+        return issubclass(other, FormerSession | FormerQuery) if is_ours else super().__subclasscheck__(other)
+
+    def __instancecheck__(cls, instance: object) -> bool:
+        return issubclass(type(instance), cls)
+
+
 for _name in NAMES:
     setattr(FormerSession, _name, _of_transaction(_name))
     setattr(FormerQuery, _name, property())  # reading it fails, which leads to `__getattr__`

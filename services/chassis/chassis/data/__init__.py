@@ -12,6 +12,7 @@ Other code, such as an `Every` job, opens them with `Database`. Models derive fr
 from typing import TYPE_CHECKING
 
 from chassis.compat.names import former_names
+from chassis.data import former
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
@@ -54,4 +55,4 @@ __all__ = [
 if TYPE_CHECKING:
     from chassis.data.former import Session
 else:
-    __getattr__ = former_names(__name__, {"Session": (Transaction, "`Changes`, or `Transaction` to run SQL")})
+    __getattr__ = former_names(__name__, {"Session": (former.Session, "`Changes`, or `Transaction` to run SQL")})

@@ -17,6 +17,7 @@ from sqlalchemy import Row
 from chassis.compat.sessions import FormerChanges
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
+from chassis.data.driver.catalog import Catalog
 from chassis.data.errors import ClosedError, NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.data.orm.buffer import Buffer
@@ -70,7 +71,7 @@ class Changes(FormerChanges):
     closed = False
     is_replay = False
     """Whether a backfill's rebuild is repeating the handler. Its events, effects and timers are then discarded."""
-    needs_own_transaction = False  # whether `NeedsOwnTransactionError` was raised, which the command may have caught
+    needs_own_transaction: NeedsOwnTransactionError | None = None  # as it was raised; the command may have caught it
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()
@@ -214,7 +215,7 @@ class Changes(FormerChanges):
 
     async def _flush(self) -> None:
         self._validate()
-        if not self._buffer.can_write(self._buffer.used):
+        if not self._buffer.can_write(self._buffer.used, Catalog()):
             raise self.unconnected()
 
     def _validate(self) -> None:
@@ -234,7 +235,7 @@ class Changes(FormerChanges):
         if self.closed:
             raise ClosedError
 
-    def unconnected(self) -> Exception:
+    def unconnected(self, *, lasting: bool = False) -> Exception:
         """The error for what needs a connection. It makes a route run the command again, in its own transaction."""
-        self.needs_own_transaction = True
-        return ClosedError() if self.closed else NeedsOwnTransactionError()
+        self.needs_own_transaction = NeedsOwnTransactionError(lasting=lasting)
+        return ClosedError() if self.closed else self.needs_own_transaction

@@ -26,7 +26,7 @@ from chassis.data.cluster import Cluster, ask
 from chassis.data.driver.access import failed_connections
 from chassis.data.driver.compiled import dump_json
 from chassis.data.driver.internals import Connection, socket_of
-from chassis.data.driver.pool import FairPool
+from chassis.data.driver.pool import PLANNER, SET_PLANNER, FairPool
 from chassis.data.driver.reports import execute_report
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.settings import DatabaseSettings
@@ -49,11 +49,6 @@ TCP_OPTIONS = {
     "TCP_KEEPCNT": 3,  # unanswered probes until the connection is closed
 }
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
-# A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
-# the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
-# `reports` exempts the queries that read whole tables.
-PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
-SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
 AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
 # PgBouncer has one SQLSTATE for all its refusals. These are their words, and what Postgres would have raised.
 POOLER_REFUSALS = {
@@ -300,12 +295,13 @@ def _reason_to_replace(record: ConnectionPoolEntry, role: Role) -> str | None:
 
 def _watch(engine: AsyncEngine, role: Role) -> None:
     @event.listens_for(engine.sync_engine, "checkout")
-    def check(_: object, record: ConnectionPoolEntry, __: object) -> None:
+    def check(adapter: Any, record: ConnectionPoolEntry, __: object) -> None:
         if reason := _reason_to_replace(record, role):
             # SQLAlchemy would close it too, but loses the pool's slot if the task is cancelled meanwhile.
             # After a cancellation inside this listener, it returns the slot.
             record.invalidate()
             raise DisconnectionError(reason)
+        adapter.driver_connection.needs_reset = True
 
     @event.listens_for(engine.sync_engine, "handle_error")
     def judge(context: Any) -> None:

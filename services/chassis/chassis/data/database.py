@@ -5,7 +5,9 @@ import math
 import time
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from functools import partial
 from typing import Any, Literal, TypeVar
+from weakref import WeakKeyDictionary
 
 import asyncpg
 from sqlalchemy import Row, text
@@ -20,10 +22,11 @@ from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
-from chassis.data.driver.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess
+from chassis.data.driver.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess, has_listeners
 from chassis.data.driver.compiled import Statement, compiled
-from chassis.data.errors import DRIVER_ERRORS, RowLockedError, lock_timed_out, passes
+from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
+from chassis.data.orm.session import Contended
 from chassis.data.polls import Ages, Polls, Rows
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
@@ -54,7 +57,9 @@ class Database:
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
-        self._polls = Polls(self.fetch)
+        self._polls = Polls(partial(self._fetch, pool="primary", needs_reset=False))
+        self._serializable = settings.serializable
+        self._contended = WeakKeyDictionary[Any, Contended]()  # by task, from a conflict until its retry
         self.listeners: list[Listener] = [self._polls.forget]
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
         self._commits: set[asyncio.Future[None]] = set()  # running COMMITs
@@ -71,14 +76,21 @@ class Database:
             pool: engine.execution_options(isolation_level="AUTOCOMMIT") for pool, engine in self.engines.items()
         }
 
+    @property
+    def groups_commands(self) -> bool:
+        """Whether concurrent commands may share a transaction. Neither listeners nor the server can tell them apart."""
+        return not (self._serializable or has_listeners(self.engines["api"]))
+
     def token(self, session: CommandTransaction) -> str:
         return token_of(self.cluster.identifier, session.position)
 
-    def transaction(self, boundary: str, cause: Cause | None = None) -> AbstractAsyncContextManager[Transaction]:
+    def transaction(
+        self, boundary: str, cause: Cause | None = None, *, serializable: bool | None = None
+    ) -> AbstractAsyncContextManager[Transaction]:
         """Open a `Transaction` on the primary. The end of the block commits it, and an exception rolls it back.
 
         `boundary` is any short name for the calling code. It only names the crash point `NAME.before_commit`. Without a
-        `cause`, the transaction gets a new correlation id.
+        `cause`, the transaction gets a new correlation id. `serializable` overrides `QS_DATABASE_SERIALIZABLE`.
 
         The block is not retried: `Every` retries a failed job, and other code can use `Database.retrying`. Raises
         SQLAlchemy's errors, or `ConnectError`. If the connection is lost during the commit, its result is unknown.
@@ -90,7 +102,7 @@ class Database:
                 emit(transaction, booking, BookingExpired.of(booking))
         ```
         """
-        return self._begin(Transaction, "primary", boundary, cause)
+        return self._begin(Transaction, "primary", boundary, cause, serializable=serializable)
 
     def command(self, cause: Cause | None = None) -> AbstractAsyncContextManager[CommandTransaction]:
         """The transaction of an HTTP command. It uses the pool of HTTP, and has a consistency token."""
@@ -98,18 +110,29 @@ class Database:
 
     @asynccontextmanager
     async def _begin(
-        self, kind: type[TransactionT], pool: Pool, boundary: str, cause: Cause | None
+        self,
+        kind: type[TransactionT],
+        pool: Pool,
+        boundary: str,
+        cause: Cause | None,
+        *,
+        serializable: bool | None = None,
     ) -> AsyncIterator[TransactionT]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
-        transaction = kind(self._access(pool), boundary, cause, **common)
+        serializable, task = self._serializable if serializable is None else serializable, asyncio.current_task()
+        transaction = kind(DriverAccess(self.engines[pool], serializable=serializable), boundary, cause, **common)
+        transaction.contended = self._contended.pop(task, {})
         try:
             yield transaction
             await transaction.commit()
+        except Exception as error:
+            if is_conflict(error) and transaction.has_committed and pool == "api":  # a retry would repeat that part
+                raise DomainError("a concurrent request has changed the data; only a part was saved") from error
+            if transient(error):
+                self._contended[task] = transaction.contended
+            raise
         finally:
             await transaction.end()
-
-    def _access(self, pool: Pool, *, autocommit: bool = False) -> Access:
-        return DriverAccess(self.engines[pool], autocommit=autocommit)
 
     async def fetch(
         self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, pool: Pool = "primary"
@@ -123,12 +146,16 @@ class Database:
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
+        return await self._fetch(statement, parameters or {}, pool, needs_reset=True)
+
+    async def _fetch(self, statement: Statement, values: Mapping[str, Any], pool: Pool, *, needs_reset: bool) -> Rows:
         if compiled(statement) is None:
             access: Access = SessionAccess(AsyncSession(self._queries[pool], **SESSION_OPTIONS))
         else:
-            access = self._access(pool, autocommit=True)
+            access = DriverAccess(self.engines[pool], autocommit=True)
+        access.needs_reset |= needs_reset
         try:
-            return await access.fetch(statement, parameters or {})
+            return await access.fetch(statement, values)
         finally:
             await access.close()
 
@@ -155,7 +182,8 @@ class Database:
             pending = await query.scalar(select(func.count()).where(Booking.status == "pending"))
         ```
         """
-        query = Query(AsyncSession(self._queries[pool], close_resets_only=False, **SESSION_OPTIONS))
+        session = AsyncSession(self._queries[pool], close_resets_only=False, **SESSION_OPTIONS)
+        query = Query(session, has_listeners=has_listeners(self.engines[pool]))
         try:
             yield query
         except DRIVER_ERRORS as error:
@@ -189,7 +217,7 @@ class Database:
     async def writable(self) -> bool:
         """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""
         try:
-            async with self.transaction("maintenance") as transaction:
+            async with self.transaction("maintenance", serializable=False) as transaction:
                 await transaction.execute(HEARTBEAT)
         except Exception as error:
             if unavailable(error):

@@ -13,6 +13,7 @@ from typing import Any
 import asyncpg
 from asyncpg.exceptions import InvalidCachedStatementError
 from asyncpg.pgproto.pgproto import BufferError as BrokenMessageError
+from sqlalchemy.orm.exc import StaleDataError
 
 # Everything that a call of the driver itself may raise.
 DRIVER_ERRORS = (
@@ -70,10 +71,11 @@ class ParkError(Exception):
 
 
 class NeedsOwnTransactionError(Exception):
-    """A command or a handler cannot share its transaction. Its boundary runs it again, apart from the others."""
+    """A command or a handler cannot share its transaction, and runs again alone. If `lasting`, it never can."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, lasting: bool = False) -> None:
         super().__init__("this needs a transaction of its own: take a `Transaction` instead of `Changes`")
+        self.lasting = lasting
 
 
 class ClosedError(RuntimeError):
@@ -112,6 +114,11 @@ def lock_timed_out(error: BaseException) -> bool:
     """Whether a lock was not available in time."""
     state = getattr(getattr(error, "orig", error), "sqlstate", None)
     return isinstance(error, RowLockedError) or state == LOCK_NOT_AVAILABLE
+
+
+def is_conflict(error: BaseException) -> bool:
+    """Whether optimistic locking, or the isolation level, has found a concurrent change."""
+    return isinstance(error, StaleDataError) or getattr(getattr(error, "orig", None), "sqlstate", None) == "40001"
 
 
 def passes(error: BaseException | None) -> bool:

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from chassis.compat.sessions import SessionType
 from chassis.data.transaction import Transaction
 
 if TYPE_CHECKING:
@@ -10,5 +11,5 @@ if TYPE_CHECKING:
     Session: TypeAlias = Transaction | Any
 else:
 
-    class Session(Transaction):
+    class Session(Transaction, metaclass=SessionType):
         """Deprecated: take `Changes`, or a `Transaction` to run SQL."""

@@ -10,13 +10,12 @@ from contextlib import suppress
 from typing import Any, NoReturn
 from uuid import UUID
 
-from sqlalchemy import Row
+from sqlalchemy import Row, TypeDecorator
 
 from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Base
 from chassis.data.changes import AggregateT, Cause, Changes, Rule
 from chassis.data.consistency import Position, written
-from chassis.data.driver.access import SESSION_LISTENERS
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.transaction import Transaction
 from chassis.data.writes import Write
@@ -104,7 +103,7 @@ class Loader:
         self._asked: dict[type[Base], set[Any]] = {}
         self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
         self._reads: list[asyncio.Task[Any]] = []
-        self.opaque_tables = transaction.access.opaque_tables
+        self.catalog = transaction.access.catalog
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """The rows that exist, by key."""
@@ -142,7 +141,7 @@ class Member(Changes, FormerSession):
 
     @property
     def session(self) -> NoReturn:
-        raise self.unconnected()
+        raise self.unconnected(lasting=True)
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Members would overwrite each other's changes of a row, and all would wait for its lock."""
@@ -152,12 +151,8 @@ class Member(Changes, FormerSession):
         """Read rows by primary key, in one query for all commands that ask at the same time."""
         self._require_open()
         wanted = list(keys)
-        if self._buffer.affects(model, wanted, self._loader.opaque_tables):
+        if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):  # it may need this context
+            raise self.unconnected(lasting=True)
+        if self._buffer.affects(model, wanted, self._loader.catalog, self._buffer.used):
             raise self.unconnected()
         return await self._loader.find(model, wanted)
-
-    def create(self, row: AggregateT) -> AggregateT:
-        """As `Changes.create`. Listeners of all sessions expect to hear of every row."""
-        if any(SESSION_LISTENERS):
-            raise self.unconnected()
-        return super().create(row)

@@ -5,20 +5,21 @@ transaction first does its own bookkeeping, such as writing the inbox, and only 
 that point is raised. After it, the item that fails is found and set aside.
 """
 
-import sys
+import math
 import time
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Hashable, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
-from uuid import UUID
+from itertools import takewhile
+from typing import Generic, TypeVar
 
-from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient, unavailable
-from chassis.data.errors import lock_timed_out
+from chassis.data.errors import NeedsOwnTransactionError, is_conflict, lock_timed_out
 from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.transaction import Transaction
+from chassis.runtime.contexts import in_own_context
 
 ATTEMPTS = 3  # of a batch whose items meet a transient error, such as a deadlock or a lost connection
+CONFLICT_ATTEMPTS = 6
 
 T = TypeVar("T")
 
@@ -30,35 +31,25 @@ class Progress:
     lock_seconds: float = LOCK_SECONDS  # how long it may wait for a row lock
     at_items: bool = False  # its own bookkeeping has succeeded
     position: int | None = None  # of the item whose code has failed
-    session_seconds: float = 0.0  # that its handlers have needed, if they used the session
 
 
-class BatchLimit:
-    """The size of one boundary's batches, if its handlers lock rows by themselves.
+class Batcher(Generic[T]):
+    """Divides one boundary's items into batches. `kind_of` identifies an item's handler."""
 
-    A batch holds its locks until its commit, and takes them in the sequence of its items. So it can block another
-    instance, or deadlock with it, where its items alone would not.
-    """
+    alone_seconds = 10.0  # for a reason that may pass
 
-    hold_seconds = LOCK_SECONDS / 5  # the aim for one batch, so that a few instances can queue for a row
-    contended_seconds = 10.0  # after a conflict, each item has its own transaction for so long
+    def __init__(self, kind_of: Callable[[T], Hashable] = type) -> None:
+        self._kind_of = kind_of
+        self._alone_until: dict[Hashable, float] = {}
 
-    def __init__(self) -> None:
-        self._items = sys.maxsize
-        self._contended_until = 0.0
+    def first(self, items: Sequence[T]) -> Sequence[T]:
+        """The first item, and the following ones that may share its transaction."""
+        now = time.monotonic()
+        return [*takewhile(lambda item: self._alone_until.get(self._kind_of(item), 0) < now, items)] or items[:1]
 
-    @property
-    def items(self) -> int:
-        return 1 if time.monotonic() < self._contended_until else self._items
-
-    def committed(self, items: int, session_seconds: float) -> None:
-        if session_seconds:
-            self._items = max(1, int(items * self.hold_seconds / session_seconds))
-        elif items >= self._items:
-            self._items *= 2
-
-    def conflicted(self) -> None:
-        self._contended_until = time.monotonic() + self.contended_seconds
+    def separate(self, item: T, *, lasting: bool) -> None:
+        """Give each item of this kind its own transaction."""
+        self._alone_until[self._kind_of(item)] = math.inf if lasting else time.monotonic() + self.alone_seconds
 
 
 Commit = Callable[[Sequence[T], Progress], Awaitable[None]]
@@ -66,34 +57,27 @@ SetAside = Callable[[T, Exception], Awaitable[None]]
 
 
 async def run_batch(
-    transaction: Transaction,
-    model: type[Aggregate],
-    ids: Mapping[int, UUID],
-    handler: Callable[[int], Awaitable[None]],
-    progress: Progress,
+    transaction: Transaction, positions: Collection[int], handler: Callable[[int], Awaitable[None]], progress: Progress
 ) -> None:
-    """Call the handler with each item's position, as if it had the transaction to itself. Raises the first error.
+    """Call the handler with each position, as if it had the transaction to itself. Raises the first error."""
+    rows = transaction.rows
+    rows.is_shared = len(positions) > 1
 
-    `ids` has the row that was locked for each position. If a handler could notice the others, the error has no
-    position, so that `isolating` divides the batch.
-    """
-    for index, (position, id_) in enumerate(ids.items()):
+    async def run(position: int) -> None:
+        async with transaction.atomic():
+            await handler(position)
+
+    for index, position in enumerate(positions):
         if index:
             await transaction.end_handler()
-        transaction.rows.begin_handler(model, id_)
-        began = time.monotonic()
         try:
-            async with transaction.atomic():
-                await handler(position)
-        except Exception:
-            if transaction.interference is None:
+            # A lone handler keeps the context of its transaction, which the listeners of the commit may need.
+            await (in_own_context(run(position)) if rows.is_shared else run(position))
+        except Exception as error:  # noqa: BLE001  it is raised again
+            if rows.error is None or isinstance(rows.error, NeedsOwnTransactionError):  # else a write of several
                 progress.position = position
-                raise
-        if error := transaction.interference:
-            raise error
-        if transaction.rows.in_session:
-            progress.session_seconds += time.monotonic() - began
-    transaction.end_batch()
+            raise rows.error or error  # noqa: B904  each keeps its own cause
+    rows.end_batch()
 
 
 async def isolating(
@@ -103,9 +87,9 @@ async def isolating(
     *,
     outage_seconds: float | None,
     lock_seconds: float = LOCK_SECONDS,
-    limit: BatchLimit | None = None,
+    batcher: Batcher[T] | None = None,
 ) -> None:
-    """Commit the items in order, in as few transactions as `limit` allows. Each that fails goes to `set_aside`.
+    """Commit the items in order, in as few transactions as possible. Each that fails goes to `set_aside`.
 
     If the position of a failure is unknown, the batch is bisected. After a lock timeout each half may wait half as
     long, so that finding one locked row takes at most twice `lock_seconds`.
@@ -113,22 +97,23 @@ async def isolating(
     Raises the errors of the bookkeeping, and of `set_aside`. An unavailable database is retried for `outage_seconds`;
     `None` is no limit.
     """
+    batcher = batcher or Batcher()
     while items:
-        batch, progress = items[: limit.items if limit else None], Progress(lock_seconds)
+        batch, progress = batcher.first(items), Progress(lock_seconds)
         if (error := await _failure(batch, commit, progress, outage_seconds)) is None:
-            if limit:
-                limit.committed(len(batch), progress.session_seconds)
             items = items[len(batch) :]
             continue
-        if limit and len(batch) > 1 and progress.position is not None and lock_timed_out(error):
-            limit.conflicted()
+        # A batch holds its locks until its commit, so it can deadlock with another where its items alone would not.
+        need = NeedsOwnTransactionError() if lock_timed_out(error) else error
+        if len(batch) > 1 and progress.position is not None and isinstance(need, NeedsOwnTransactionError):
+            batcher.separate(batch[progress.position], lasting=need.lasting)
             continue
         culprit = 0 if len(batch) == 1 else progress.position
         split = len(batch) // 2 if culprit is None else culprit
         if lock_timed_out(error):
             lock_seconds /= 2
         await isolating(
-            items[:split], commit, set_aside, outage_seconds=outage_seconds, lock_seconds=lock_seconds, limit=limit
+            items[:split], commit, set_aside, outage_seconds=outage_seconds, lock_seconds=lock_seconds, batcher=batcher
         )
         if culprit is not None:
             await set_aside(items[culprit], error)
@@ -146,12 +131,12 @@ async def _failure(
         nonlocal failures
         if not progress.at_items:
             return unavailable(error)
-        failures += 1
-        return failures < ATTEMPTS and transient(error) and not lock_timed_out(error)
+        failures, attempts = failures + 1, CONFLICT_ATTEMPTS if is_conflict(error) else ATTEMPTS
+        return failures < attempts and transient(error) and not lock_timed_out(error)
 
     async def attempt() -> None:
-        progress.at_items, progress.position, progress.session_seconds = False, None, 0.0
-        await commit(items, progress)
+        progress.at_items, progress.position = False, None
+        await in_own_context(commit(items, progress))
 
     try:
         try:

@@ -1,11 +1,11 @@
 """Parts for periodic work, and for code that runs after commits."""
 
 from collections.abc import Awaitable, Callable
-from functools import partial
 
 from chassis.data.changes import Listener
 from chassis.data.database import Database
 from chassis.runtime import Loop, Looping, Part, Shared, Stage
+from chassis.runtime.contexts import in_own_context
 
 
 class Every(Looping):
@@ -34,7 +34,8 @@ class Every(Looping):
         self._name = name
 
     def join(self, shared: Shared) -> None:
-        self.loops = [Loop(self._name, partial(self._work, shared.get(Database)), self._seconds)]
+        database = shared.get(Database)
+        self.loops = [Loop(self._name, lambda: in_own_context(self._work(database)), self._seconds)]
 
 
 class OnCommit(Part):

@@ -2,19 +2,21 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
-from functools import cache
+from contextlib import suppress
+from functools import cache, partial
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm import DeclarativeBase, Session
 from sqlalchemy.orm.attributes import set_committed_value
 
 from chassis.compat.sessions import FormerQuery
-from chassis.data.driver.access import SESSION_LISTENERS, SessionAccess
+from chassis.data.driver.access import SessionAccess
 from chassis.data.driver.compiled import DIALECT, converts_input, needs_server_type
 from chassis.data.driver.internals import attach_loaded
+from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
 from chassis.data.orm.rows import find
 
@@ -28,9 +30,15 @@ Read = Callable[["Query"], Awaitable[T]]
 
 def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
     async def method(self: "Query", *args: Any, **options: Any) -> Any:
-        return await self._run(lambda query: getattr(query._session, name)(*args, **options))  # noqa: SLF001  its class
+        return await self._read(lambda query: getattr(query.expose(), name)(*args, **options))
 
     return method
+
+
+def announce_begin(session: Session) -> None:
+    """Call the listeners of `after_begin` again."""
+    connection = session.connection()
+    session.dispatch.after_begin(session, session.get_transaction(), connection)
 
 
 class Query(FormerQuery):
@@ -42,9 +50,10 @@ class Query(FormerQuery):
     A route gets a query as `CurrentQuery` or `FreshQuery`, and other code from `Database.query`.
     """
 
-    def __init__(self, session: AsyncSession) -> None:
+    def __init__(self, session: AsyncSession, *, has_listeners: bool = True) -> None:
         self._session = session
         self._driver: Any = None
+        self.needs_reset = self._has_listeners = has_listeners  # whether the service's code may have left a setting
         self._busy = asyncio.Lock()
         self._reads = 0  # in flight, or waiting for the lock
         self._released = False
@@ -59,7 +68,7 @@ class Query(FormerQuery):
 
         Each call reads the database. A row that is already loaded gets current columns, and keeps its relationships.
         """
-        return await self._run(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
+        return await self._read(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
 
     async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
         """As `get`, but raises `NoResultFound` if there is no such row."""
@@ -70,12 +79,20 @@ class Query(FormerQuery):
     async def find(self, model: type[DeclarativeBase], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key. Returns read-only rows by key, and omits keys without a row."""
         wanted = list(keys)  # the read may be retried
-        return await self._run(lambda query: find(SessionAccess(query._session), model, wanted))  # noqa: SLF001  this class
+        return await self._read(lambda query: find(SessionAccess(query._session), model, wanted))  # noqa: SLF001  this class
 
     async def driver(self) -> Any:
         """Return the underlying asyncpg connection. It is valid until the endpoint returns or the block ends."""
         self.require_session("driver")
+        return await self.connect()
+
+    async def connect(self) -> Any:
+        """As `driver`, for the chassis' own statements."""
         return await self._run(Query._connect)
+
+    def expose(self) -> AsyncSession:
+        self.needs_reset = True
+        return self._session
 
     @property
     def is_lost(self) -> bool:
@@ -91,8 +108,28 @@ class Query(FormerQuery):
 
     async def _close(self) -> None:
         async with self._busy:
+            if self._driver is not None:
+                self._driver.needs_reset = self.needs_reset
             self._driver = None
             await self._session.close()
+
+    async def _read(self, read: Read[T]) -> T:
+        is_announced = self._session.sync_session.dispatch.after_begin
+        return await self._run(partial(Query._in_transaction, read=read) if is_announced else read)
+
+    async def _in_transaction(self, read: Read[T]) -> T:
+        """Autocommit would end what the listeners of `after_begin` set, such as a tenant, before the read."""
+        driver = await self._connect()
+        await (transaction := driver.transaction()).start()
+        try:
+            await self._session.run_sync(announce_begin)
+            result = await read(self)
+        except Exception:  # after a cancellation, the pool closes the connection
+            with suppress(*DRIVER_ERRORS):
+                await transaction.rollback()
+            raise
+        await transaction.commit()
+        return result
 
     async def _run(self, read: Read[T]) -> T:
         if not self._released:
@@ -110,6 +147,7 @@ class Query(FormerQuery):
     def require_session(self, name: str) -> None:
         if self._released:
             raise RuntimeError(CLOSED if self.borrow is None else NO_CONNECTION.format(name=name))
+        self.expose()
 
     async def _connect(self) -> Any:
         if self._driver is None:
@@ -119,7 +157,7 @@ class Query(FormerQuery):
     async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
         mapper: Any = inspect(model)
         session = self._session.sync_session
-        is_simple = not options and mapper.is_mapper and is_loadable(model) and not any(SESSION_LISTENERS)
+        is_simple = not options and mapper.is_mapper and is_loadable(model) and not self._has_listeners
         reader = _reader(mapper) if is_simple else None
         if reader is None or not isinstance(key, reader.key_type):
             loaded = len(session.identity_map)

@@ -118,7 +118,7 @@ class Reading:
         self._deadline.reschedule(deadline)
         try:
             async with self._reads.database.query("replica") as query:
-                terminating = loop.call_at(deadline + CANCEL_SECONDS, (await query.driver()).terminate)
+                terminating = loop.call_at(deadline + CANCEL_SECONDS, (await query.connect()).terminate)
                 try:
                     yield query
                 finally:
@@ -136,7 +136,7 @@ class Reading:
 
     async def _unfit(self, query: Query) -> str | None:
         """Why this query of the read pool cannot be used, or `None`. To be called before its transaction."""
-        driver = await query.driver()
+        driver = await query.connect()
         if role_of(driver) == "primary":
             return "away"  # the pool found no replica
         if self.need == ANYTHING:

@@ -9,7 +9,6 @@ from weakref import ref
 
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.util import greenlet_spawn
 
 from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Aggregate, Base
@@ -17,6 +16,7 @@ from chassis.data.changes import AggregateT, Cause, Changes, Listener
 from chassis.data.driver.access import Access, SessionAccess
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.orm import rows
+from chassis.data.orm.session import Contended
 from chassis.data.orm.unit_of_work import UnitOfWork
 from chassis.data.writes import Write
 from chassis.runtime import crash_points
@@ -55,12 +55,17 @@ class Transaction(Changes, FormerSession):
         self._ending = False
         self.is_atomic = False  # whether `commit` is left to the boundary
         self._commit_asked = False  # since then
-        self._reads_past_hooks = self._follows_hooks = False
+        self.has_committed = False
+        self.contended: Contended = {}
+        self._is_batch = self._follows_hooks = False
         super().__init__(cause, shared)
 
     @property
     def session(self) -> AsyncSession:
-        """SQLAlchemy's session, with autoflush. It holds the rows that this handler has locked or created."""
+        """SQLAlchemy's session, with autoflush, and the rows that this handler has locked or created.
+
+        No other handler shares it. A handler that first asks for it in a batch is run again, in its own transaction.
+        """
         self._require_open()
         return self.rows.session()
 
@@ -72,7 +77,8 @@ class Transaction(Changes, FormerSession):
     async def reader(self, model: type[Base], keys: Collection[Any]) -> Access:
         """The access for a statement that reads these rows. It sees all changes of them."""
         self._require_open()
-        self._reads_past_hooks = self._follows_hooks
+        if self._follows_hooks:  # their writes are still missing
+            self.rows.require_alone(lasting=False)
         return await self.rows.reader(model, keys)
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None) -> None:
@@ -125,22 +131,9 @@ class Transaction(Changes, FormerSession):
         await self._flush()
 
     async def end_handler(self) -> None:
-        """Another handler of the batch follows. Raises `NeedsOwnTransactionError` if it could notice this one."""
-        if self._has_hooks and self.rows.in_session:  # a hook may need the rows that the session is about to drop
-            raise NeedsOwnTransactionError
-        self._follows_hooks = self._has_hooks
+        """Another handler of the batch follows."""
+        self._is_batch, self._follows_hooks = True, self._has_hooks
         await self.rows.end_handler()
-
-    @property
-    def interference(self) -> Exception | None:
-        """An error if earlier handlers of the batch may have changed the result of the current one."""
-        if self._reads_past_hooks or (self._follows_hooks and self.rows.in_session):  # their writes are still missing
-            return NeedsOwnTransactionError()
-        return self.rows.error
-
-    def end_batch(self) -> None:
-        self._follows_hooks = False
-        self.rows.end_batch()
 
     def savepoint(self) -> Callable[[], None]:
         """The session begins a savepoint. Returns the function that undoes what is deferred from now on."""
@@ -173,11 +166,7 @@ class Transaction(Changes, FormerSession):
     async def _flush(self) -> None:
         if self._half_undone:
             raise RuntimeError(HALF_UNDONE)
-        if self.rows.in_session:
-            await greenlet_spawn(self._validate)  # it may load expired attributes
-        else:
-            self._validate()
-        await self.rows.flush()
+        await self.rows.flush(self._validate)
 
     def _take_writes(self) -> list[Write]:
         return self.rows.take_writes()
@@ -193,9 +182,7 @@ class Transaction(Changes, FormerSession):
         for rule in rules:
             for refused in (await rule(self, [self])).values():
                 raise refused
-        if (
-            rules and self.rows.is_shared and self.rows.in_session
-        ):  # their SQL has not seen the rows of earlier handlers
+        if rules and self._is_batch and self.rows.in_session:  # their SQL has not seen the rows of earlier handlers
             raise NeedsOwnTransactionError
         await self.rows.write()
         if rules:  # they may have changed more
@@ -208,8 +195,7 @@ class Transaction(Changes, FormerSession):
     async def rollback(self) -> None:
         """Roll the transaction back, with its pending events, effects and timers.
 
-        A handler shares its transaction, and fails with `RuntimeError` if it calls this. It can raise an exception or
-        use a savepoint instead.
+        A handler fails with `RuntimeError` if it calls this. It can raise an exception or use a savepoint instead.
         """
         await self.rows.rollback()
         self.rolled_back()
@@ -230,6 +216,7 @@ class Transaction(Changes, FormerSession):
             self._ending = False
         crash_points.reach(f"{self._boundary}.before_commit")
         await self._commit_uncancelled()
+        self.has_committed = True
         for changes in self.committed:
             for listener in self._listeners:
                 listener(changes)

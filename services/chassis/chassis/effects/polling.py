@@ -181,7 +181,7 @@ class Polling:
     async def _make_due(self) -> None:
         """End the backoff of effects whose dependency has recovered."""
         if recovered := set(self._recovered):
-            async with self._database.transaction("lease") as transaction:
+            async with self._database.transaction("lease", serializable=False) as transaction:
                 kinds = [kind for dependency in recovered for kind in dependency.kinds]
                 await make_due(transaction, kinds, self.backoff_seconds)
             self._recovered -= recovered

@@ -17,7 +17,7 @@ from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient
 from chassis.data.errors import lock_timed_out
-from chassis.data.isolation import BatchLimit, Progress, isolating, run_batch
+from chassis.data.isolation import Batcher, Progress, isolating, run_batch
 from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
 from chassis.effects import metrics
@@ -65,7 +65,7 @@ class Results:
         self, database: Database, performers: Mapping[str, Performer[Any, Any]], aggregate: type[Aggregate]
     ) -> None:
         self._database = database
-        self._limit = BatchLimit()
+        self._batcher = Batcher[Result](lambda result: result.attempt.kind)
         self.fault = database.faults["effects"]
         self._performers = performers
         self._aggregate = aggregate
@@ -168,7 +168,7 @@ class Results:
         Waits while the database is unavailable. Raises a systemic error if the table `effects` cannot be written.
         """
         await isolating(
-            batch, self._commit, self._set_aside, outage_seconds=None, lock_seconds=lock_seconds, limit=self._limit
+            batch, self._commit, self._set_aside, outage_seconds=None, lock_seconds=lock_seconds, batcher=self._batcher
         )
 
     async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
@@ -177,14 +177,10 @@ class Results:
             await transaction.access.connect()
             progress.at_items = True
             ids = {result.attempt.aggregate_id for result in batch}
-            await transaction.lock(self._aggregate, ids, progress.lock_seconds)
+            await transaction.rows.lock_ahead(self._aggregate, ids, progress.lock_seconds)
             current = await _fence(transaction, batch, self.retry_base_seconds)
-            final = {
-                n: result.attempt.aggregate_id
-                for n, result in enumerate(batch)
-                if result.attempt.token in current and result.later is None
-            }
-            await run_batch(transaction, self._aggregate, final, lambda n: self._apply(transaction, batch[n]), progress)
+            final = [n for n, each in enumerate(batch) if each.attempt.token in current and each.later is None]
+            await run_batch(transaction, final, lambda n: self._apply(transaction, batch[n]), progress)
         for result in batch:
             self._held.pop(result.attempt.token, None)
             if result.later is None:

@@ -88,13 +88,24 @@ class Commands:
     def __init__(self, shared: Shared) -> None:
         self._shared = shared
         self._waiting: deque[Command] = deque()
+        self._alone: set[str] = set()  # the routes that have asked for the session
         self.pacing = DutyCycle(BATCH)
         self._working: asyncio.Task[None] | None = None
 
     async def answer(self, command: Command) -> Response:
-        """The response, after the commit. Raises the command's own error, or the error of the transaction."""
+        """The response, after the commit. Raises the error of the command or of its transaction.
+
+        After `NeedsOwnTransactionError`, the route runs the command alone.
+        """
+        if command.key.route in self._alone or not self._shared.get(Database).groups_commands:
+            raise NeedsOwnTransactionError
         self._add(command)
-        return await command.response
+        try:
+            return await command.response
+        except NeedsOwnTransactionError as error:
+            if error.lasting:
+                self._alone.add(command.key.route)
+            raise
 
     def _add(self, command: Command) -> None:
         self._waiting.append(command)
@@ -184,9 +195,7 @@ async def _run(members: Mapping[Command, Changes], rows: Mapping[Command, Row[An
     for outcome in outcomes.values():
         if isinstance(outcome, DBAPIError):
             raise outcome
-    return outcomes | {
-        command: NeedsOwnTransactionError() for command in members if members[command].needs_own_transaction
-    }
+    return outcomes | {command: error for command in members if (error := members[command].needs_own_transaction)}
 
 
 def _succeeded(outcome: Outcome | None) -> bool:

@@ -140,5 +140,5 @@ async def _each(database: Database, which: TextClause, values: dict[str, int], d
     reraise=True,
 )
 async def _briefly(database: Database, statement: TextClause, values: dict[str, Any]) -> bool:
-    async with database.transaction("maintenance") as transaction:
+    async with database.transaction("maintenance", serializable=False) as transaction:
         return bool(await transaction.scalar(statement, values))

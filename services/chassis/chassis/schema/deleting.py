@@ -24,5 +24,5 @@ async def delete_all(database: Database, statement: TextClause, days: int) -> No
     """Repeat a `deletion`, each time in a new transaction, until a batch is not full."""
     deleted = BATCH
     while deleted == BATCH:
-        async with database.transaction("maintenance") as transaction:
+        async with database.transaction("maintenance", serializable=False) as transaction:
             deleted = (await transaction.execute(statement, {"days": days, "batch": BATCH})).scalar_one()

@@ -12,6 +12,7 @@ async def test_a_held_slot_confirms_the_booking(transaction: Transaction) -> Non
 
 import json
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from types import ModuleType
 from typing import TYPE_CHECKING, Any, TypeVar
 from uuid import UUID
@@ -25,6 +26,7 @@ from chassis.messaging import Consumer, Envelope, Event, emitted
 from chassis.messaging.consuming.handling import handle
 from chassis.messaging.payloads import dump
 from chassis.testing.routes import Answer, call
+from chassis.testing.transactions import as_new
 
 if TYPE_CHECKING:  # importing it declares the table `timers`, which most services do not have
     from chassis.timers import Timers
@@ -83,10 +85,12 @@ async def apply_outcome(
 
     Take `attempt` from `requests()` or `attempt_at()`. Raises what the performer raises.
     """
-    await session.rows.refresh()
-    async with session.atomic():
-        await performer.apply_outcome(attempt, outcome, session)
-    await session.prepare()
+
+    async def apply() -> None:
+        async with session.atomic():
+            await performer.apply_outcome(attempt, outcome, session)
+
+    await as_new(session, apply)
 
 
 async def settle(
@@ -102,9 +106,10 @@ async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timede
     Raises what a handler raises.
     """
     await transaction.prepare()
-    fired = await timers.firing.fire_early(transaction, after)
-    await transaction.prepare()
-    return fired
+    fired = []
+    for key in await timers.firing.advance(transaction, after):
+        fired += await as_new(transaction, partial(timers.firing.fire, transaction, [key], Progress()))
+    return [kind for _, kind in fired]
 
 
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
@@ -115,7 +120,5 @@ async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> l
     """
     results = []
     for event in events:
-        await session.rows.refresh()
-        results += await handle(consumer, session, [_received(event)], Progress())
-    await session.prepare()
+        results += await as_new(session, partial(handle, consumer, session, [_received(event)], Progress()))
     return results

@@ -8,7 +8,7 @@ import asyncio
 import json as jsonlib
 import time
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from contextvars import Context
 from dataclasses import dataclass
 from pathlib import Path
@@ -20,16 +20,11 @@ import jwt
 from cryptography.hazmat.primitives.asymmetric import ec
 from fastapi import APIRouter
 from jwt.algorithms import ECAlgorithm
-from pydantic import SecretStr
 from pydantic_core import to_json, to_jsonable_python
-from sqlalchemy.exc import InvalidRequestError
-from sqlalchemy.ext.asyncio import AsyncConnection, AsyncSession
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message
 
-from chassis.data import Changes, Database, DatabaseSettings, Transaction
-from chassis.data.database import Pool
-from chassis.data.driver.access import SESSION_OPTIONS, SessionAccess
+from chassis.data import Changes, Database, Transaction
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
 from chassis.effects.requests import Request, Requests
@@ -39,6 +34,7 @@ from chassis.messaging import Emission, Partitions, emitted
 from chassis.messaging.publishing.outbox import Declared
 from chassis.runtime import BaseProcessSettings, Shared
 from chassis.schema.tables import PARTITIONS
+from chassis.testing.transactions import NestedDatabase, refresh
 
 AUDIENCE = "tests"
 
@@ -85,18 +81,15 @@ async def call(
     `content` is a body that is not JSON, such as a form; name its `Content-Type` in `headers`. Pass an `Http` as the
     router to include its middleware and exception handlers. A streamed response is read to its end, so it must end.
     """
-    await transaction.prepare()
-    connection = await transaction.session.connection()
-    database, committed = _Inside(connection), list[Changes]()
+    database, committed = await NestedDatabase.inside(transaction), list[Changes]()
     database.shared[Declared] = transaction.state(Declared)
     database.listeners.append(committed.append)
     with _bearer(caller, scope, claims) as (tokens, authorization):
         sent = {"content-type": "application/json", "idempotency-key": str(uuid7()), **authorization}
         sent |= {name.lower(): value for name, value in (headers or {}).items()}
-        # Inside a savepoint, each session of SQLAlchemy makes one of its own.
-        async with _http(router, database, tokens, *provide).application() as api, connection.begin_nested():
+        async with _http(router, database, tokens, *provide).application() as api:
             start, *parts = await exchange(api, method, path, sent, content if json is None else to_json(json))
-    await _read_again(transaction)
+    await refresh(transaction)
     return Answer(
         status=start["status"],
         headers=Headers(raw=start["headers"]),
@@ -104,17 +97,6 @@ async def call(
         emitted=[emission for changes in committed for emission in emitted(changes)],
         requests=[request for changes in committed for request in changes.state(Requests).all],
     )
-
-
-class _Inside(Database):
-    """A database all of whose transactions and queries use one connection."""
-
-    def __init__(self, connection: AsyncConnection) -> None:
-        super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
-        self.engines = self._queries = dict.fromkeys(self.engines, connection)
-
-    def _access(self, pool: Pool, *, autocommit: bool = False) -> SessionAccess:
-        return SessionAccess(AsyncSession(self.engines[pool], **SESSION_OPTIONS))
 
 
 @contextmanager
@@ -135,13 +117,6 @@ def _bearer(
         keys = Path(directory, "keys.json")
         keys.write_bytes(to_json({"keys": [ECAlgorithm.to_jwk(key.public_key(), as_dict=True) | {"kid": AUDIENCE}]}))
         yield TokenSettings(keys_file=keys, audience=AUDIENCE), {} if caller is None else header
-
-
-async def _read_again(transaction: Transaction) -> None:
-    """The route may have changed, created or deleted rows that the transaction remembers."""
-    for row in list(transaction.session):
-        with suppress(InvalidRequestError):  # it was deleted
-            await transaction.session.refresh(row)
 
 
 def _http(router: APIRouter | Http, database: Database, *others: object) -> Http:

@@ -9,7 +9,8 @@ timers fail, three batches take turns: the oldest untried timers, the newest one
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import asynccontextmanager
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -18,7 +19,8 @@ from sqlalchemy import Row, TextClause, text
 
 from chassis.data import Cause, Database, Transaction
 from chassis.data.aggregate import Aggregate
-from chassis.data.isolation import BatchLimit, Progress, isolating, run_batch
+from chassis.data.isolation import Batcher, Progress, isolating, run_batch
+from chassis.data.orm.rows import find
 from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -30,6 +32,12 @@ MAX_FAILURES = 2  # of a batch
 
 Key = tuple[UUID, str]  # a row's id, and a kind
 Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awaitable[None]]]]
+Setup = Callable[[Any, Transaction], Awaitable[None]]
+
+HIDDEN = (
+    "row-level security or a loader criterion hides the {model} of this timer:"
+    " choose its tenant in the `setup` of `Timers`"
+)
 
 ANY = text("SELECT true FROM timers LIMIT 1")
 SELECT = """
@@ -54,6 +62,7 @@ THESE = """
     aggregate_id = ANY(CAST(:ids AS uuid[])) AND next_attempt_at <= now()
     AND (aggregate_id, kind) IN (SELECT * FROM unnest(CAST(:ids AS uuid[]), CAST(:kinds AS text[])))
 """
+PEEK = text(f"SELECT CAST(payload AS text) FROM timers WHERE {THESE}")  # noqa: S608  a constant of this module
 TAKE = text(f"""
     DELETE FROM timers WHERE {THESE}
     RETURNING aggregate_id, kind, CAST(payload AS text) AS payload, correlation_id, traceparent
@@ -66,6 +75,7 @@ POSTPONE = text(f"""
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
     RETURNING true
 """)  # noqa: S608  a constant of this module
+IS_SECURED = text("SELECT bool_or(row_security_active(oid)) FROM pg_class WHERE relname = ANY(:tables)")
 ADVANCE = text("""
     WITH advanced AS (UPDATE timers SET next_attempt_at = next_attempt_at - make_interval(secs => :seconds))
     SELECT now()
@@ -82,10 +92,13 @@ class Firing:
     min_backoff_seconds = 1.0
     max_backoff_seconds = 60.0
 
-    def __init__(self, aggregate: type[Aggregate], handlers: Handlers, timeout_seconds: float) -> None:
+    def __init__(
+        self, aggregate: type[Aggregate], handlers: Handlers, timeout_seconds: float, setup: Setup | None = None
+    ) -> None:
+        self._setup = setup
         self._aggregate = aggregate
         self._handlers = handlers
-        self._limit = BatchLimit()
+        self._batcher = Batcher[Key](lambda key: key[1])
         self._failing = True  # in the last step; after a repair, a backlog drains without `RETRIES`
         self.timeout_seconds = timeout_seconds
 
@@ -111,6 +124,8 @@ class Firing:
         """Fire these timers. Returns whether there may be more, and whether failures have cut the batch short."""
         due = [(timer.aggregate_id, timer.kind) for timer in timers]
         ours, failures = True, 0
+        for key in due if self._setup else ():
+            self._batcher.separate(key, lasting=True)
 
         async def commit(keys: Sequence[Key], progress: Progress) -> None:
             nonlocal ours
@@ -118,7 +133,7 @@ class Firing:
                 [turn] = await transaction.access.fetch(TURN, {"names": " ".join(sorted(self._handlers))})
                 transaction.now, ours = turn.now, turn.ours
                 if ours:
-                    await self._fire(transaction, keys, progress)
+                    await self.fire(transaction, keys, progress)
 
         async def postpone(key: Key, error: Exception) -> None:
             nonlocal failures
@@ -131,16 +146,22 @@ class Firing:
                 raise TooManyFailuresError
 
         try:
-            await isolating(due, commit, postpone, outage_seconds=database.patience_seconds, limit=self._limit)
+            await isolating(due, commit, postpone, outage_seconds=database.patience_seconds, batcher=self._batcher)
         except TooManyFailuresError:
             return True, True
         return ours and len(due) == BATCH, False
 
-    async def _fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:
+    async def fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:
         """Fire those of these timers that are still due, in order. Returns them. Raises what a handler raises."""
         progress.at_items = True
-        ids = {position: id_ for position, (id_, _) in enumerate(keys)}
-        await transaction.lock(self._aggregate, ids.values(), progress.lock_seconds)
+        await transaction.rows.lock_ahead(self._aggregate, [id_ for id_, _ in keys], progress.lock_seconds)
+        if self._setup:
+            [(id_, kind)] = keys
+            if not (due := await transaction.access.fetch(PEEK, _columns(keys))):
+                return []
+            async with self._limited(), transaction.atomic():
+                await self._setup(parse(self._handlers[kind][0], due[0].payload), transaction)
+            await transaction.lock(self._aggregate, [id_], progress.lock_seconds)
         taken = {(row.aggregate_id, row.kind): row for row in await transaction.access.fetch(TAKE, _columns(keys))}
         fired = []
 
@@ -150,35 +171,46 @@ class Firing:
                 await self._call(transaction, taken[key])
                 fired.append(key)
 
-        await run_batch(transaction, self._aggregate, ids, fire, progress)
+        await run_batch(transaction, range(len(keys)), fire, progress)
         return fired
 
-    async def fire_early(self, transaction: Transaction, by: timedelta) -> list[str]:
-        """For tests: make all timers due so much earlier, and fire a batch in this transaction. Returns its kinds."""
+    async def advance(self, transaction: Transaction, by: timedelta) -> list[Key]:
+        """For tests: make all timers due so much earlier. Returns a batch of those that are then due."""
         transaction.state(Schedule).all.clear()
-        [[transaction.now]] = await transaction.execute(ADVANCE, {"seconds": by.total_seconds()})
-        fired = []
-        for id_, kind, _ in await transaction.execute(DUE, {"kinds": [*self._handlers], "batch": BATCH}):
-            await transaction.rows.refresh()
-            fired += await self._fire(transaction, [(id_, kind)], Progress())
-        return [kind for _, kind in fired]
+        [[transaction.now]] = await transaction.access.fetch(ADVANCE, {"seconds": by.total_seconds()})
+        due = await transaction.access.fetch(DUE, {"kinds": [*self._handlers], "batch": BATCH})
+        return [(timer.aggregate_id, timer.kind) for timer in due]
 
     async def _call(self, transaction: Transaction, stored: Row[Any]) -> None:
-        row = await transaction.locked(self._aggregate, stored.aggregate_id)
+        model = self._aggregate
+        row = await transaction.locked(model, stored.aggregate_id)
         if row is None:
-            return  # a deleted row's timers end with it
+            # Under row-level security, a hidden row cannot be told from a deleted one.
+            tables = [each.name for each in model.__mapper__.tables]
+            [[is_secured]] = await transaction.access.fetch(IS_SECURED, {"tables": tables})
+            may_exist = not self._setup if is_secured else await find(transaction.access, model, [stored.aggregate_id])
+            if may_exist:
+                raise LookupError(HIDDEN.format(model=model.__name__))
+            log = get_logger().warning if is_secured else get_logger().info
+            log("dropped a timer whose row was not found", row=stored.aggregate_id, timer=stored.kind)
+            return
         kind, handler = self._handlers[stored.kind]
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
         fields = {"subject": row.subject, "timer": stored.kind, "correlation_id": stored.correlation_id}
         with bound(**fields), tracing.resumed(stored.traceparent):
-            try:
-                async with asyncio.timeout(self.timeout_seconds) as timeout:
-                    with failing_on_foreign_cancellation():
-                        await handler(parse(kind, stored.payload), row, transaction)
-            except TimeoutError as error:
-                if timeout.expired():
-                    raise TimeoutError(f"the handler did not end within {self.timeout_seconds:g} s") from error
-                raise
+            async with self._limited():
+                await handler(parse(kind, stored.payload), row, transaction)
+
+    @asynccontextmanager
+    async def _limited(self) -> AsyncIterator[None]:
+        try:
+            async with asyncio.timeout(self.timeout_seconds) as timeout:
+                with failing_on_foreign_cancellation():
+                    yield
+        except TimeoutError as error:
+            if timeout.expired():
+                raise TimeoutError(f"the handler did not end within {self.timeout_seconds:g} s") from error
+            raise
 
 
 def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:

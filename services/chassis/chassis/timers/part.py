@@ -10,7 +10,7 @@ from chassis.data import Database, Transaction
 from chassis.data.changes import AggregateT
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.timers import metrics
-from chassis.timers.firing import Firing
+from chassis.timers.firing import Firing, Setup
 from chassis.timers.scheduling import Timer
 from chassis.timers.table import StoredTimer
 
@@ -61,12 +61,17 @@ class Timers(TimerPart, Generic[AggregateT]):
 
     A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While
     it runs, this model's other timers wait. The service needs the table `timers`, and does not start without it.
+
+    `await setup(timer, transaction)` runs before the timer's row is read, for example to choose the tenant for
+    row-level security. Each timer then has its own transaction.
     """
 
-    def __init__(self, aggregate: type[AggregateT], *, timeout_seconds: float = 1.0) -> None:
+    def __init__(
+        self, aggregate: type[AggregateT], *, timeout_seconds: float = 1.0, setup: Setup | None = None
+    ) -> None:
         self._handlers: dict[str, tuple[type[Timer], Handler[Any, AggregateT]]] = {}
         self._aggregate = aggregate
-        self.firing = Firing(aggregate, self._handlers, timeout_seconds)
+        self.firing = Firing(aggregate, self._handlers, timeout_seconds, setup)
 
     def on(self, timer: type[TimerT]) -> Callable[[Handler[TimerT, AggregateT]], Handler[TimerT, AggregateT]]:
         """Register the decorated function as the handler of this timer. Its changes are committed once.

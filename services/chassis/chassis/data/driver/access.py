@@ -5,20 +5,23 @@ driver. A session can join the same connection and transaction, and both raise t
 """
 
 import asyncio
+import time
 from collections.abc import Mapping, Sequence
-from operator import methodcaller
+from operator import attrgetter, methodcaller
 from typing import Any
 from weakref import WeakSet
 
 from sqlalchemy import Connection, Engine, Row, text
+from sqlalchemy.engine.events import ConnectionEvents
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm import Session, SessionEvents
 from sqlalchemy.util import greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
+from chassis.data.driver.catalog import CATALOG, CATALOG_SECONDS, Catalog
 from chassis.data.driver.compiled import Statement, compiled, rows_of
-from chassis.data.driver.internals import call_driver
+from chassis.data.driver.internals import GuardedConnection, call_driver
 from chassis.data.errors import ClosedError
 
 SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
@@ -26,28 +29,28 @@ SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": Fa
 SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
-# A trigger without statements and without calls, other than of the clock, can only change its own row.
-OPAQUE_TABLES = r"""
-    SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
-        SELECT ev_class FROM pg_rewrite WHERE oid >= 16384
-        UNION SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal AND NOT EXISTS (
-            SELECT FROM pg_proc WHERE oid = tgfoid AND prosrc ~* 'return new'
-              AND regexp_replace(prosrc, '\m(now|clock_timestamp)\(\)', '', 'gi')
-                  !~* '\(|\m(select|insert|update|delete|merge|truncate|execute|perform|from)\M'))))
-"""
+CONNECTION_LISTENERS = attrgetter(*(name for name in vars(ConnectionEvents) if not name.startswith(("_", "dispatch"))))
 PROBE = text("SELECT 1")
 
 failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each on which a statement has failed
 
 
+def has_listeners(engine: AsyncEngine) -> bool:
+    """Whether code of the service listens to sessions or connections. One `checkout` listener is the chassis' own."""
+    on_pool = len(engine.pool.dispatch.checkout) > 1
+    return on_pool or any(SESSION_LISTENERS) or any(CONNECTION_LISTENERS(engine.sync_engine.dispatch))
+
+
 class SessionAccess:
     """The connection and the transaction of a session."""
+
+    has_listeners = needs_reset = True
+    catalog = Catalog()
 
     def __init__(self, session: AsyncSession) -> None:
         self._session = session
         self.engine = session.bind
         self.driver: Any = None
-        self.opaque_tables: frozenset[str] = frozenset()
 
     def bind(self) -> Connection | Engine:
         session = self._session.sync_session
@@ -76,14 +79,14 @@ class DriverAccess:
     """One connection of the engine's pool, taken at the first statement and kept until `close`.
 
     With `autocommit`, each `fetch` is a transaction of its own, and takes only statements that can be `compiled`.
-
-    `opaque_tables` is set by `connect`: views, and tables whose triggers or rules may use other rows.
+    Without it, `connect` sets `catalog`. Whoever runs SQL of the service must set `needs_reset`.
     """
 
-    def __init__(self, engine: AsyncEngine, *, autocommit: bool = False) -> None:
+    def __init__(self, engine: AsyncEngine, *, autocommit: bool = False, serializable: bool = False) -> None:
         self.engine = engine
-        self.opaque_tables: frozenset[str] = frozenset()
-        self._autocommit = autocommit
+        self.catalog = Catalog()
+        self.has_listeners = self.needs_reset = has_listeners(engine)
+        self._autocommit, self._serializable = autocommit, serializable
         self._connection: Connection | None = None
         self._connecting = self._closed = False
 
@@ -94,7 +97,9 @@ class DriverAccess:
                 raise InvalidRequestError("a transaction runs one statement at a time: await each before the next")
             self._connecting = True
             try:
-                self._connection = self.engine.sync_engine.connect()
+                self._connection = GuardedConnection(self.engine.sync_engine)
+                if self._serializable:
+                    self._connection.execution_options(isolation_level="SERIALIZABLE")
             finally:
                 self._connecting = False
             if self._closed:  # a task has outlived its transaction while it waited for the pool
@@ -119,10 +124,10 @@ class DriverAccess:
             await greenlet_spawn(lambda: connection.connection)
         if not self._autocommit:
             info = connection.info  # lasts as long as the socket
-            if "opaque_tables" not in info:
-                names = await call_driver(connection, methodcaller("fetchval", OPAQUE_TABLES), begin=False)
-                info["opaque_tables"] = frozenset(names)
-            self.opaque_tables = info["opaque_tables"]
+            if time.monotonic() > info.get("catalog_until", 0):
+                names = await call_driver(connection, methodcaller("fetchrow", CATALOG), begin=False)
+                info.update(catalog=Catalog(*map(frozenset, names)), catalog_until=time.monotonic() + CATALOG_SECONDS)
+            self.catalog = info["catalog"]
         return connection
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
@@ -143,7 +148,7 @@ class DriverAccess:
             failed_connections.discard(self._connection)
 
     async def commit(self) -> None:
-        if self._connection is not None:
+        if self._connection is not None and self._connection.get_transaction() is not None:
             await greenlet_spawn(self._connection.commit)
 
     async def rollback(self) -> None:
@@ -152,6 +157,8 @@ class DriverAccess:
 
     async def close(self) -> None:
         """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        if not self.needs_reset and (driver := self.driver):
+            driver.needs_reset = False
         connection, self._connection, self._closed = self._connection, None, True
         if connection is None:
             return

@@ -31,6 +31,7 @@ class Connection(asyncpg.Connection):
     """
 
     _known: ClassVar[dict[frozenset[int], Any]] = {}
+    needs_reset = False  # whether its last user may have left a setting
 
     async def _introspect_types(self, typeoids: Any, timeout: float) -> Any:  # noqa: ASYNC109  asyncpg's own
         wanted = frozenset(typeoids)
@@ -73,6 +74,22 @@ class Connection(asyncpg.Connection):
         """Whether a `fetch` of the driver is in flight, or any statement whose cancellation has not completed."""
         driver: Any = self
         return bool(driver._stmt_exclusive_section._acquired or driver._cancellations)
+
+
+class GuardedConnection(sqlalchemy.Connection):
+    """Calls `guard` before each COMMIT and ROLLBACK. Listeners for these two would slow every statement."""
+
+    guard: Callable[[str], None] | None = None
+
+    def _commit_impl(self) -> None:
+        if self.guard:
+            self.guard("commit")
+        super()._commit_impl()
+
+    def _rollback_impl(self) -> None:
+        if self.guard:
+            self.guard("rollback")
+        super()._rollback_impl()
 
 
 class Pool(sqlalchemy.AsyncAdaptedQueuePool):

@@ -10,8 +10,16 @@ from sqlalchemy.util import await_only
 
 from chassis.data import metrics
 from chassis.data.driver.internals import Connection, Pool, is_executing
+from chassis.data.errors import DRIVER_ERRORS
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import child
+
+# A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
+# the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
+# `reports` exempts the queries that read whole tables.
+PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
+SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
+RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; {SET_PLANNER}"  # DISCARD ALL would drop prepared statements
 
 
 class FairPool(Pool):
@@ -22,6 +30,7 @@ class FairPool(Pool):
 
     It never hands out a connection that is in a transaction or has a statement in flight, whatever its last user did.
     Such a connection is closed, and the engine's checkout listener replaces it. The checks need no round trip.
+    Settings are reset, unless the last user has cleared `needs_reset` because it ran only the chassis' own SQL.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -45,6 +54,14 @@ class FairPool(Pool):
         driver = _open_driver(record)
         if driver and (driver.has_transaction or driver.has_statement or is_executing(record)):
             self._discard(driver)
+        elif driver and driver.needs_reset:
+            try:
+                await_only(driver.execute(RESET))
+            except BaseException as error:
+                driver.terminate()
+                if not isinstance(error, DRIVER_ERRORS):
+                    self.release(record)
+                    raise
         return record
 
     async def _turn(self) -> None:

@@ -1,4 +1,4 @@
-"""Lets reporting queries use sequential scans, which a service's connections otherwise avoid (`connect.PLANNER`)."""
+"""Lets reporting queries use sequential scans, which a service's connections otherwise avoid (`pool.PLANNER`)."""
 
 import re
 from contextlib import suppress

@@ -8,6 +8,7 @@ from sqlalchemy.orm import ClassManager
 from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
+from chassis.data.driver.catalog import Catalog
 from chassis.data.driver.internals import mark_stored
 from chassis.data.orm import plain
 from chassis.data.orm.rows import Found, Model
@@ -74,28 +75,28 @@ class Buffer:
                     found[key] = snapshot.row
         return found
 
-    def can_write(self, keys: Iterable[Key]) -> bool:
+    def can_write(self, keys: Iterable[Key], catalog: Catalog) -> bool:
         """Whether the pending changes of these rows are plain. A change in place always is."""
         for key in keys:
             if (snapshot := self.used.get(key)) and instance_state(row := snapshot.row).modified:
                 has_same_id = vars(row).get("id") == key[1]
-                if not (has_same_id and plain.has_plain_values(row)):
+                if not (has_same_id and plain.has_plain_values(row, catalog)):
                     return False
         return True
 
-    def affects(self, model: Model, ids: Collection[Any], opaque_tables: frozenset[str]) -> bool:
-        """Whether a read of these rows could observe a pending change."""
+    def affects(self, model: Model, ids: Collection[Any], catalog: Catalog, own: Iterable[Key]) -> bool:
+        """Whether a read of these rows could observe a pending change. An autoflush also fills in `own` timestamps."""
         if not self.used:
             return False
-        if self.pending((model, id_) for id_ in ids):
+        if self.pending((model, id_) for id_ in ids) or self.pending(key for key in own if plain.timestamps(key[0])):
             return True
         misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
-        return (misspelt or self.is_opaque(opaque_tables, model)) and bool(self.pending(self.used))
+        return (misspelt or self.is_opaque(catalog, model)) and bool(self.pending(self.used))
 
-    def is_opaque(self, opaque_tables: frozenset[str], *read: Model) -> bool:
+    def is_opaque(self, catalog: Catalog, *read: Model) -> bool:
         """Whether a model that is read is a view, or a write of the buffer may fire a trigger."""
         tables = (each.__table__.description for each in (*read, *self._models))
-        return bool(opaque_tables) and not opaque_tables.isdisjoint(tables)
+        return bool(catalog.opaque) and not catalog.opaque.isdisjoint(tables)
 
     def take_writes(self) -> list[Write]:
         """The statements for all pending rows, which count as written from now on."""

@@ -7,32 +7,32 @@ Whatever this module does not know is not plain, and is left to the session.
 import math
 import zlib
 from collections.abc import Callable, Iterable
-from datetime import MAXYEAR, MINYEAR, date, datetime, time
+from contextlib import suppress
+from datetime import MAXYEAR, MINYEAR, UTC, date, datetime, time
 from decimal import Decimal
 from enum import Enum
-from functools import cache
+from functools import cache, partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
 from pydantic_core import to_json
-from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
+from chassis.data.driver.catalog import Catalog
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import mark_stored, previous_values
 from chassis.data.orm.rows import Model
 from chassis.data.orm.session import has_load_listeners
-from chassis.data.writes import RowWrite, Write
+from chassis.data.writes import Rows, RowWrite, Write
+from chassis.telemetry import get_logger
 
 
 def _is_datetime(value: object, kind: sa.DateTime) -> bool:
-    """The driver takes a naive value as local time, and the first and last one as infinity."""
-    if type(value) is not datetime or not MINYEAR < value.year < MAXYEAR:
-        return False
-    offset = value.utcoffset()
-    return (offset is not None and offset.total_seconds() % 60 == 0) if kind.timezone else offset is None
+    """The driver takes the first and the last value as infinity."""
+    return type(value) is datetime and MINYEAR < value.year < MAXYEAR and (kind.timezone or value.tzinfo is None)
 
 
 # By column type: whether a value is plain.
@@ -41,14 +41,16 @@ ACCEPTS: dict[type, Callable[[Any, Any], bool]] = {
     **dict.fromkeys((sa.String, sa.Text), lambda value, _: isinstance(value, str)),
     **dict.fromkeys((sa.Float, sa.Double), lambda value, _: type(value) is float and math.isfinite(value)),
     **dict.fromkeys((sa.JSON, JSONB), lambda value, _: isinstance(value, dict | list | str | int | float)),
+    **dict.fromkeys((sa.DateTime, sa.TIMESTAMP, TIMESTAMP), _is_datetime),
     sa.Boolean: lambda value, _: type(value) is bool,
     sa.Date: lambda value, _: type(value) is date and MINYEAR < value.year < MAXYEAR,
-    sa.DateTime: _is_datetime,
     sa.Enum: lambda value, _: isinstance(value, Enum | str),
     sa.Numeric: lambda value, _: type(value) in (Decimal, int),
     sa.Time: lambda value, kind: type(value) is time and value.tzinfo is None and not kind.timezone,
     sa.Uuid: lambda value, _: isinstance(value, UUID),
 }
+COMPUTED = object()  # as a column's default
+CLOCKS = {"now()", "current_timestamp", "clock_timestamp()"}  # the SQL that a timestamp may have as its default
 # The rows are passed as JSON, so that the server knows their types from the table.
 ROWS = """unnest(CAST(:{name}_rows AS text[])) AS given (text)
     CROSS JOIN LATERAL json_populate_record(CAST(NULL AS "{table}"), CAST(given.text AS json)) AS row"""
@@ -72,56 +74,109 @@ def is_plain(model: Model) -> bool:
     """Whether the model's rows can be loaded and written without a session, given plain values."""
     on = model.__mapper__.dispatch
     listened = on.before_insert or on.after_insert or on.before_update or on.after_update
-    return not listened and is_loadable(model) and bool(columns_of(model))
+    if listened or not is_loadable(model):
+        return _not_plain(model, "it has a listener, a relationship, inheritance, or a renamed or deferred column")
+    return bool(columns_of(model))
 
 
-def has_plain_values(row: Aggregate) -> bool:
-    """Whether `take_writes` can write this row of a plain model. An SQL expression, for example, is not plain."""
-    values, columns = vars(row), columns_of(type(row))
-    usual = _usual_types(type(row))
-    for name in previous_values(row) if instance_state(row).key else columns:
+@cache
+def _not_plain(model: Model, reason: str) -> bool:
+    get_logger().info("a model needs the session, so its handlers are not batched", model=model.__name__, reason=reason)
+    return False
+
+
+def has_plain_values(row: Aggregate, catalog: Catalog) -> bool:
+    """Whether `take_writes` can write this row of a plain model. An SQL expression, for example, is not plain.
+
+    It also calls the functions that set the row's timestamps, because they may need the context of its handler.
+    """
+    model, values, columns, is_new = type(row), vars(row), columns_of(type(row)), not instance_state(row).key
+    for column in timestamps(model):
+        default = column.default if is_new else column.onupdate
+        is_due = values.get(column.name) is None if is_new else (names := _changed(row)) and column.name not in names
+        if is_due and default and default.is_callable:
+            setattr(row, column.name, default.arg(None))
+    usual = _usual_types(model)
+    for name in columns if is_new else previous_values(row):
         value = values.get(name)
         if not (value is None or type(value) is usual.get(name) or columns[name].accepts(value, columns[name].kind)):
-            return False
+            return _not_plain(model, f"{name} is assigned an SQL expression, or an unusual value")
+        # The server checks these constraints row by row, so the result depends on the sequence of the writes.
+        if not is_new and f"{model.__table__.description}.{name}" in catalog.unique:
+            return _not_plain(model, f"{name} is updated, and a unique or exclusion constraint depends on it")
     return True
 
 
 def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
     """The INSERTs of new rows and the UPDATEs of changed columns. From now on the rows count as written."""
     texts: dict[tuple[str, str], list[str]] = {}
+    stamped: dict[tuple[str, str], dict[str, Aggregate]] = {}
     for row in rows:
-        model, values = type(row), vars(row)
-        columns = columns_of(model)
-        if instance_state(row).has_identity:
-            if names := _changed(row):
-                changed = {name: values.get(name) for name in ("id", *names)}
-                texts.setdefault(_update(model, names), []).append(_encoded(changed, columns))
-        else:
-            given = _set_defaults(values, columns)
-            texts.setdefault(_insert(model, tuple(given)), []).append(_encoded(given, columns))
+        model, values, is_new = type(row), vars(row), not instance_state(row).key
+        given = _set_defaults(values, model) if is_new else {name: values.get(name) for name in ("id", *_changed(row))}
+        if is_new or len(given) > 1:
+            write = _statement(model, tuple(given), is_new=is_new)
+            texts.setdefault(write, []).append(_encoded(given, columns_of(model)))
+            if timestamps(model):
+                stamped.setdefault(write, {})[str(row.id)] = row
         mark_stored(row)
-    return [RowWrite(name, sql, {"rows": rows}) for (name, sql), rows in texts.items()]
+    return [
+        RowWrite(
+            *write, {"rows": rows}, partial(_set_timestamps, stamped[write]) if write in stamped else Write.returned
+        )
+        for write, rows in texts.items()
+    ]
+
+
+def _set_timestamps(rows: dict[str, Aggregate], returned: Rows) -> None:
+    for values in returned:
+        for column in timestamps(type(row)) if (row := rows.get(values["id"])) else ():
+            with suppress(TypeError, ValueError):  # NULL or infinity, which the row has already
+                value = datetime.fromisoformat(values[column.name])
+                vars(row)[column.name] = value.astimezone(UTC) if value.tzinfo else value
+
+
+@cache
+def timestamps(model: Model) -> list[Any]:
+    """The columns that are set automatically. In a plain model these are timestamps, such as `updated_at`."""
+    columns: Any = model.__table__.c
+    by_server = {each for each in columns if each.server_default or each.server_onupdate or each.system}
+    return [
+        each for each in columns if each in by_server or each.onupdate or (each.default and not each.default.is_scalar)
+    ]
+
+
+def _is_clock(default: Any) -> bool:
+    if default.is_callable:
+        return hasattr(default.arg, "__wrapped__")  # SQLAlchemy wraps a function that needs no execution context
+    return default.is_clause_element and str(default.arg).lower() in CLOCKS
 
 
 @cache
 def columns_of(model: Model) -> dict[str, Column]:
     """The model's columns in the table's sequence; none if one has another type, or a value that is computed."""
-    table, columns = model.__table__, {}
-    if (
-        table.schema
-        or model.__mapper__.version_id_generator
-        or [key.name for key in model.__mapper__.primary_key] != ["id"]
-    ):
+    table, mapper, columns = model.__table__, model.__mapper__, {}
+    if table.schema or mapper.version_id_generator or [key.name for key in mapper.primary_key] != ["id"]:
+        _not_plain(model, "it has a schema, a version counter, or another primary key than `id`")
         return {}
     column: Any
     for column in table.c:
-        kind, default = column.type, column.default
-        computed = column.server_default or column.onupdate or column.server_onupdate or column.system
-        if type(kind) not in ACCEPTS or computed or not (default is None or default.is_scalar):
+        kind, is_computed = column.type, column in {*timestamps(model)}
+        accepts = ACCEPTS.get(type(kind))
+        is_timestamp = accepts is _is_datetime and all(map(_is_clock, filter(None, (column.default, column.onupdate))))
+        if accepts is None or (is_computed and not is_timestamp):
+            _not_plain(model, f"{column.name} has {'a computed value' if accepts else f'the type {kind!r}'}")
             return {}
         encode = kind.dialect_impl(DIALECT).bind_processor(DIALECT) if isinstance(kind, sa.JSON | sa.Enum) else None
-        columns[column.name] = Column(kind, ACCEPTS[type(kind)], encode, default and default.arg)
+        encode = _in_utc if accepts is _is_datetime and kind.timezone else encode
+        columns[column.name] = Column(
+            kind, accepts, encode, COMPUTED if is_computed else column.default and column.default.arg
+        )
     return columns
+
+
+def _in_utc(value: datetime | None) -> datetime | None:
+    return value and value.astimezone(UTC)  # a naive value is local time, as for the driver
 
 
 @cache
@@ -146,13 +201,13 @@ def _changed(row: Aggregate) -> tuple[str, ...]:
     return tuple(sorted(name for name in previous if (values.get(name) == previous[name]) is not True))
 
 
-def _set_defaults(values: dict[str, Any], columns: dict[str, Column]) -> dict[str, Any]:
-    """Complete a new row as a flush does. Returns the values to insert: unset JSON is left to the server."""
+def _set_defaults(values: dict[str, Any], model: Model) -> dict[str, Any]:
+    """Complete a new row as a flush does. Returns the values to insert, without unset JSON and timestamps."""
     given = {}
-    for name, column in columns.items():
+    for name, column in columns_of(model).items():
         if values.get(name) is None and not (name in values and column.kind.should_evaluate_none):
-            values[name] = column.default
-            if column.default is None and column.kind.should_evaluate_none:
+            values[name] = None if column.default is COMPUTED else column.default
+            if column.default is COMPUTED or (column.default is None and column.kind.should_evaluate_none):
                 continue
         given[name] = values[name]
     return given
@@ -173,23 +228,20 @@ def _source(model: Model, name: str) -> str:
     return f'row."{name}"'
 
 
-def _write_name(verb: str, *identity: object) -> str:
-    """A name that is unique although the server keeps only 63 characters of it."""
-    return f"{verb}_{zlib.crc32(repr(identity).encode()):x}"
-
-
 @cache
-def _insert(model: Model, names: tuple[str, ...]) -> tuple[str, str]:
-    """The name and the SQL of the write."""
-    table, name = model.__table__.description, _write_name("new", model, names)
-    targets, sources = ", ".join(f'"{each}"' for each in names), ", ".join(_source(model, each) for each in names)
+def _statement(model: Model, names: tuple[str, ...], *, is_new: bool) -> tuple[str, str]:
+    """The name and the SQL of a write. The name is a hash, because the server keeps only 63 characters of it."""
+    table = model.__table__.description
+    name = f"{'new' if is_new else 'changed'}_{zlib.crc32(repr((model, names)).encode()):x}"
+    defaults = {each.name: each.default if is_new else each.onupdate for each in timestamps(model)}
+    values = {f'"{each}"': str(sql.arg) for each, sql in defaults.items() if sql and sql.is_clause_element}
+    values |= {f'"{each}"': _source(model, each) for each in names if is_new or each != "id"}
     rows = ROWS.format(name=name, table=table)
-    return name, f'INSERT INTO "{table}" ({targets}) SELECT {sources} FROM {rows}'  # noqa: S608  names from the code
-
-
-@cache
-def _update(model: Model, names: tuple[str, ...]) -> tuple[str, str]:
-    """The name and the SQL of the write."""
-    table, name = model.__table__.description, _write_name("changed", model, names)
-    values = ", ".join(f'"{each}" = {_source(model, each)}' for each in names)
-    return name, f'UPDATE "{table}" SET {values} FROM {ROWS.format(name=name, table=table)} WHERE "{table}".id = row.id'  # noqa: S608  names from the code
+    if is_new:
+        sql = f'INSERT INTO "{table}" ({", ".join(values)}) SELECT {", ".join(values.values())} FROM {rows}'  # noqa: S608  names from the code
+    else:
+        sql = (
+            f'UPDATE "{table}" SET {", ".join(map(" = ".join, values.items()))} FROM {rows} WHERE "{table}".id = row.id'  # noqa: S608  likewise
+        )
+    returned = ", ".join(f'"{table}"."{each}"' for each in ("id", *defaults))
+    return name, f"{sql} RETURNING {returned}" if defaults else sql

@@ -1,20 +1,29 @@
 """The session of a transaction: SQLAlchemy's own, with autoflush, and two protections against lost updates.
 
-- An aggregate that was read without a lock is compared with its row before it is written (*optimistic locking*).
-  `version` alone cannot do that, because it only counts events.
+- An object that was read without a lock is compared with its row before it is written (*optimistic locking*). After a
+  conflict, the retry locks the row before it reads it, so that it cannot lose again.
 - A dict or list of a locked row that is changed in place is written.
 """
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import islice
 from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import ARRAY, BigInteger, Connection, Engine, any_, event, literal, literal_column, select, text
+from sqlalchemy import Connection, Engine, event, literal_column, select, text, tuple_
+from sqlalchemy.exc import ProgrammingError
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import InstanceState, Mapper, QueryContext, Session, SessionTransaction, UOWTransaction
+from sqlalchemy.orm import (
+    InstanceState,
+    Mapper,
+    ORMExecuteState,
+    QueryContext,
+    Session,
+    SessionTransaction,
+    UOWTransaction,
+)
 from sqlalchemy.orm.attributes import flag_modified, instance_state
 from sqlalchemy.orm.exc import StaleDataError
 from sqlalchemy.schema import sort_tables
@@ -23,13 +32,14 @@ from sqlalchemy.types import Indexable, TypeDecorator
 from sqlalchemy.util import await_only, greenlet_spawn
 
 from chassis.compat.values import coerce_values
-from chassis.data.aggregate import Aggregate, Base
-from chassis.data.driver.access import SESSION_LISTENERS
+from chassis.data.aggregate import Aggregate
+from chassis.data.driver.access import Access, DriverAccess
 from chassis.data.driver.compiled import DIALECT
-from chassis.data.driver.internals import lock_clause, save_in_sequence
+from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
 
 RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
+KEYS_PER_STATEMENT = 1000  # the protocol limits the number of parameters
 ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
 # A visible row whose writer is still in progress was written by this transaction, maybe within a savepoint.
 IS_OWN_WRITE = text("""
@@ -39,12 +49,15 @@ IS_OWN_WRITE = text("""
 """)
 
 State = InstanceState[Any]
+Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # primary keys
 
 
 class Owner(Protocol):
     """The transaction to which a session belongs."""
 
+    access: Access
     is_atomic: bool  # whether only its boundary may commit
+    contended: Contended  # the rows whose conflicts have ended its earlier attempts
 
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
@@ -85,27 +98,35 @@ class Snapshot:
 
 
 class TrackingSession(Session):
-    """Knows which rows the transaction has locked, and what the other aggregates were when they were read."""
+    """Knows which rows the transaction has locked, and what the others were when they were read."""
 
-    def __init__(
-        self, *, connect: Callable[[], Connection | Engine], owner: Owner, held: dict[Any, None], **options: Any
-    ):
-        super().__init__(**options)
+    def __init__(self, *, owner: Owner, held: dict[Any, None], **options: Any):
+        joining: Any = "control_fully" if isinstance(owner.access, DriverAccess) else "create_savepoint"
+        super().__init__(expire_on_commit=False, join_transaction_mode=joining, **options)
         self.owner = owner
         self.closed = False
-        self.created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
-        self._connect = connect
+        self._created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
         self._mutable: dict[State, Snapshot] = {}  # those of them that have a dict or a list
-        self._listeners = self._count_listeners()
         self._unlocked: WeakKeyDictionary[State, dict[str, str]] = WeakKeyDictionary()
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
+        if owner.contended:
+            event.listen(self, "do_orm_execute", self._lock_contended)
 
     def get_bind(self, *_: Any, **__: Any) -> Connection | Engine:
-        return self._connect()
+        bind, self.owner.access.needs_reset = self.owner.access.bind(), True
+        if isinstance(bind, GuardedConnection):
+            bind.guard = self._guard
+        return bind
 
     # The owner ends the transaction, so that rows and their events are committed together.
+
+    def _guard(self, ending: str) -> None:
+        if self.owner.is_atomic:
+            if ending == "commit":
+                raise RuntimeError("a handler is one transaction, so it must not commit its connection: use `flush`")
+            self.owner.rolled_back()
 
     def commit(self) -> None:
         await_only(self.owner.commit())
@@ -123,14 +144,12 @@ class TrackingSession(Session):
 
     reset = close
 
-    @property
-    def is_customized(self) -> bool:
-        """Whether it differs from a new session by more than its rows."""
-        changed = self.info or not self.autoflush or self._count_listeners() != self._listeners
-        return bool(changed) or self.in_nested_transaction()
-
-    def _count_listeners(self) -> int:
-        return sum(len(getattr(self.dispatch, each.name)) for each in SESSION_LISTENERS)
+    def adopt(self, snapshot: Snapshot) -> None:
+        """Add a row that was locked or created outside of the session."""
+        if (state := instance_state(snapshot.row)).transient:
+            self._created[state.mapper] = None
+        self.add(snapshot.row)
+        self.watch(snapshot)
 
     def watch(self, snapshot: Snapshot) -> None:
         """Write what is changed in place in this locked or new row."""
@@ -163,17 +182,12 @@ class TrackingSession(Session):
             self._watched[instance_state(row)].flag_changes()
         self.flush()
 
-    def flush_all(self) -> None:
-        """Flush, with the changes in place of all locked rows."""
+    def flush_all(self, validate: Callable[[], None] = lambda: None) -> None:
+        """Flush, with the changes in place of all locked rows. `validate` may load expired attributes before that."""
+        validate()
         for snapshot in self._mutable.values():
             snapshot.flag_changes()
         self.flush()
-
-    def expunge_all(self) -> None:
-        super().expunge_all()
-        self._watched.clear()
-        self._mutable.clear()
-        self._unlocked.clear()
 
     def loaded(self, state: State, context: QueryContext | None, names: Iterable[str] | None) -> None:
         """Note that these attributes, or all, were read from the database."""
@@ -191,9 +205,8 @@ class TrackingSession(Session):
             self._remember(state, names)
 
     def _remember(self, state: State, names: Iterable[str] | None = None) -> None:
-        if issubclass(state.class_, Aggregate):
-            columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
-            self._unlocked.setdefault(state, {}).update({name: repr(state.dict[name]) for name in columns})
+        columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
+        self._unlocked.setdefault(state, {}).update({name: repr(state.dict[name]) for name in columns})
 
     def before_flush(self, flush: UOWTransaction, _: object) -> None:
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
@@ -203,33 +216,53 @@ class TrackingSession(Session):
                 by_mapper.setdefault(state.mapper, []).append(state)
         for mapper, states in by_mapper.items():
             self._lock_unchanged(mapper, states)
-        if self.created:  # a set-wise write would check foreign keys at its end
+        if self._created:  # a set-wise write would check foreign keys at its end
             updated = (instance_state(row).mapper for row in self.dirty if isinstance(row, Aggregate))
-            unrelated = (each for each in (*self.created, *updated) if not each.relationships and not each.inherits)
+            unrelated = (each for each in (*self._created, *updated) if not each.relationships and not each.inherits)
             mappers: dict[Any, Mapper[Any]] = {mapper.local_table: mapper for mapper in unrelated}
             if len(mappers) > 1:
                 save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
-        self.created.clear()
+        self._created.clear()
 
     def _lock_unchanged(self, mapper: Mapper[Any], states: list[State]) -> None:
         """Lock these rows. Raises `StaleDataError` if another transaction has changed one since it was read."""
-        model, connection = mapper.class_, self.connection()
-        by_id = {state.identity[0]: state for state in states if state.identity}
+        by_key = {state.identity: state for state in states if state.identity}
         names = sorted({name for state in states for name in self._unlocked[state]})
-        tables = map(DIALECT.identifier_preparer.format_table, mapper.tables)
-        ages = literal_column(f"ARRAY[{', '.join(f'age({table}.xmin)' for table in tables)}]", ARRAY(BigInteger))
-        query = select(model.id, ages, *(getattr(model, name) for name in names))
-        query = query.where(model.id == any_(literal([*by_id], ARRAY(model.id.type)))).order_by(model.id)
-        for id_, age, *values in connection.execute(query.with_for_update(key_share=True, of=mapper.tables)):
-            state, stored = by_id[id_], dict(zip(names, values, strict=True))
+        for key, values in self._lock(mapper, by_key, *(mapper.attrs[name].class_attribute for name in names)):
+            state, stored = by_key[key], dict(zip(names, values, strict=True))
             differs = any(
                 ADDRESS.sub("", read) != ADDRESS.sub("", repr(stored[name]))
                 for name, read in self._unlocked[state].items()
                 if not isinstance(state.dict.get(name), ClauseElement)  # an expression works on the current value
             )
-            if differs and not connection.scalar(IS_OWN_WRITE, {"ages": age}):
-                raise StaleDataError(f"{model.__name__} {id_} was changed by another transaction after it was read")
+            if differs and not self._is_own_write(mapper, key):
+                self.owner.contended.setdefault(mapper.base_mapper, set()).update(by_key)
+                raise StaleDataError(f"a {mapper.class_.__name__} was changed by another transaction after it was read")
             self.hold(state)
+
+    def _is_own_write(self, mapper: Mapper[Any], key: tuple[Any, ...]) -> bool:
+        tables = (DIALECT.identifier_preparer.quote(table.name) for table in mapper.tables)
+        try:
+            [(_, ages)] = self._lock(mapper, [key], *(literal_column(f"age({table}.xmin)") for table in tables))
+        except ProgrammingError:  # a view has no `xmin`; the retry will hold the lock
+            return False
+        return bool(self.connection().scalar(IS_OWN_WRITE, {"ages": ages}))
+
+    def _lock_contended(self, execution: ORMExecuteState) -> None:
+        """Lock as late as possible: the code may have to choose its tenant first."""
+        for mapper in (each.base_mapper for each in execution.all_mappers):
+            identity = mapper.identity_key_from_primary_key
+            keys = [key for key in self.owner.contended.get(mapper, ()) if identity(key) not in self._held]
+            self._held.update((identity(key), None) for key, _ in self._lock(mapper, keys))
+
+    def _lock(self, mapper: Mapper[Any], keys: Iterable[Any], *columns: Any) -> Iterator[tuple[Any, Any]]:
+        """Lock rows by primary key, without a flush. Yields the key and these columns of each."""
+        key, wanted = mapper.primary_key, iter(keys)
+        query = select(*key, *columns).select_from(mapper).order_by(*key)
+        query = query.with_for_update(key_share=True, of=mapper.tables)
+        while some := [*islice(wanted, KEYS_PER_STATEMENT)]:
+            for row in self.connection().execute(query.where(tuple_(*key).in_(some))):
+                yield row[: len(key)], row[len(key) :]
 
     def pending_to_persistent(self, row: object) -> None:
         if isinstance(row, Aggregate):
@@ -271,7 +304,7 @@ class TransactionSession(AsyncSession):
 def has_load_listeners(model: Any) -> bool:
     """Whether code of the service runs when a row is loaded or refreshed."""
     dispatch = model.__mapper__.class_manager.dispatch
-    return len(dispatch.load) + len(dispatch.refresh) > 2 * issubclass(model, Base)
+    return len(dispatch.load) + len(dispatch.refresh) > 2
 
 
 @cache
@@ -286,8 +319,8 @@ def _columns(mapper: Mapper[Any]) -> set[str]:
     return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}
 
 
-@event.listens_for(Base, "load", propagate=True, raw=True)
-@event.listens_for(Base, "refresh", propagate=True, raw=True)
+@event.listens_for(Mapper, "load", raw=True)
+@event.listens_for(Mapper, "refresh", raw=True)
 def _loaded(state: State, context: object, names: Iterable[str] | None = None) -> None:
     if isinstance(session := state.session, TrackingSession) and state.key is not None:
         session.loaded(state, context if isinstance(context, QueryContext) else None, names)

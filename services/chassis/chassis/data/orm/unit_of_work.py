@@ -1,39 +1,32 @@
 """The rows of a transaction. This is the one place that decides between set-wise writes and SQLAlchemy's session.
 
-Each handler begins on the *buffer*: plain rows (`plain`) that are loaded for the whole batch, and written
-with its last statement. They are written earlier if a read could observe them.
+A transaction begins on the *buffer*: plain rows (`plain`) that are loaded for the whole batch, and written with its
+last statement. They are written earlier if a read could observe them.
 
-A handler moves to the *session* when it uses it, or has a row that is not plain. It takes its rows along, and from then
-on only the session writes them. Before the next handler the session is flushed and emptied. So the path of a handler,
-and the objects that it sees, depend on its own code only, never on its batch.
+It moves to the *session*, with its rows, when its code asks for the session or has a row that is not plain. A handler
+cannot do that while it shares the transaction: it gets `NeedsOwnTransactionError`, and runs again alone.
 """
 
 import asyncio
-import re
 from collections.abc import Callable, Collection
 from functools import cache
 from itertools import islice
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Connection, Engine, Select, bindparam, event, select
-from sqlalchemy.exc import InvalidRequestError
+from sqlalchemy import Select, bindparam, select
 from sqlalchemy.orm import Session, selectinload
 from sqlalchemy.orm.attributes import instance_state
-from sqlalchemy.util import await_only, greenlet_spawn
-from sqlalchemy.util.concurrency import in_greenlet
+from sqlalchemy.util import greenlet_spawn
 
 from chassis.data.aggregate import Aggregate
-from chassis.data.driver.access import SESSION_LISTENERS, Access, DriverAccess, SessionAccess
+from chassis.data.driver.access import Access, SessionAccess
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.orm import plain, rows
 from chassis.data.orm.buffer import Buffer, Key
 from chassis.data.orm.rows import Model
 from chassis.data.orm.session import RECENT_ROWS, Owner, Snapshot, TransactionSession
 from chassis.data.writes import Write, write_all
-
-# SQL whose effect lasts until the end of the transaction, so that the next handler would inherit it.
-TRANSACTION_STATE = re.compile(r"^\s*(?:SET|CREATE\s+TEMP)|set_config\(", re.IGNORECASE)
 
 
 class UnitOfWork:
@@ -43,86 +36,53 @@ class UnitOfWork:
         self._access = access
         self._owner = owner  # a weak reference: a cycle would leave every row to the garbage collector
         self._session: TransactionSession | None = None
-        self.in_session = False  # whether the current handler has moved to the session
-        self.error: Exception | None = None  # of an early write; a handler may have caught it, and another caused it
+        self.in_session = False
+        self.is_shared = False  # whether the current code is one of several handlers
+        self.error: Exception | None = None  # which a handler may have caught, and another one may have caused
         self._buffer = Buffer()
-        self._backlog: Buffer | None = None  # what earlier handlers left pending when this one moved
+        self._buffering = not access.has_listeners  # they expect to hear of every row and transaction
         self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
-        self._held: dict[Any, None] = {}  # the identity keys of locked rows
-        self._held_by_batch: dict[Any, None] = {}
+        self.held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
         self.staged: list[Write] = []  # collected for the next `write`; a rule's own changes must follow them
-        self.is_shared = False  # by several handlers
-        self._has_state = False
-        self._connection: Connection | None = None  # once the session has used it
-        # Listeners of all sessions expect to hear of every row and transaction.
-        self._buffering = isinstance(access, DriverAccess) and not any(SESSION_LISTENERS)
 
     def _buffers(self, model: Model) -> bool:
-        return self._buffering and not self.in_session and plain.is_plain(model)
+        return self._buffering and plain.is_plain(model)
 
     @property
     def access(self) -> Access:
         """For a statement that must run inside the current handler's savepoints, and after its autoflush."""
-        return SessionAccess(self.session()) if self.in_session or not self._buffering else self._access
+        return self._access if self._buffering else SessionAccess(self.session())
 
-    def session(self) -> TransactionSession:
-        """The session. The current handler moves there with its rows."""
+    def require_alone(self, *, lasting: bool = True) -> None:
+        """Raise `NeedsOwnTransactionError` in a batch. The need is not `lasting` if it comes from one item's values."""
+        if self.is_shared:
+            self.error = NeedsOwnTransactionError(lasting=lasting)
+            raise self.error
+
+    def session(self, *, lasting: bool = True) -> TransactionSession:
+        """The session, which gets all rows. Raises as `require_alone` does."""
+        self.require_alone(lasting=lasting)
         if self._session is None:
-            joining = "control_fully" if isinstance(self._access, DriverAccess) else "create_savepoint"
-            ours: dict[str, Any] = {"connect": self._connect, "owner": self._owner(), "held": self._held}
-            self._session = TransactionSession(
-                self._access.engine, expire_on_commit=False, join_transaction_mode=joining, **ours
-            )
+            self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self.held)
         if not self.in_session:
-            self.in_session = True
-            buffer, self._buffer = self._buffer, Buffer()
-            for key in self._own:
-                if snapshot := buffer.used.pop(key, None):
-                    self._attach(snapshot)
-            self._backlog, self._own = buffer, {}
+            for snapshot in self._buffer.used.values():
+                self._session.sync_session.adopt(snapshot)
+            if self._buffering:  # those that it has inserted are locked, too
+                self.held.update((_identity(*key), None) for key in self._own)
+            self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
         return self._session
 
-    def _attach(self, snapshot: Snapshot) -> None:
-        session, state = self.session().sync_session, instance_state(snapshot.row)
-        if state.transient:
-            session.created[state.mapper] = None
-        if state.detached and self._buffering:
-            session.hold(state)
-        session.add(snapshot.row)
-        session.watch(snapshot)
+    def leave_session(self) -> None:
+        """For tests, whose handlers continue one transaction: after a flush, move the plain rows back to the buffer."""
+        if self._session and not (self._access.has_listeners or self._session.in_nested_transaction()):
+            for row in [each for each in self._session if isinstance(each, Aggregate) and plain.is_plain(type(each))]:
+                self._session.expunge(row)
+                self._buffer.add(row)
+            self.in_session, self._buffering = False, True
 
-    def _connect(self) -> Connection | Engine:
-        """The session calls this before each statement."""
-        bind = self._access.bind()
-        if isinstance(bind, Connection) and in_greenlet():
-            if self._backlog is not None:
-                await_only(self._write_backlog())
-            if self._connection is None:
-                self._connection = bind
-                event.listen(bind, "before_cursor_execute", self._note_statement)
-                event.listen(bind, "commit", self._reject_commit)
-                event.listen(bind, "rollback", self._note_rollback)
-        return bind
-
-    def _reject_commit(self, _: Connection) -> None:
-        if (owner := self._owner()) and owner.is_atomic:
-            raise RuntimeError("a handler is one transaction, so it must not commit its connection: use `flush`")
-
-    def _note_rollback(self, _: Connection) -> None:
-        if (owner := self._owner()) and owner.is_atomic:
-            owner.rolled_back()
-
-    def _note_statement(self, _: object, __: object, sql: str, *___: object) -> None:
-        self._has_state = self._has_state or bool(TRANSACTION_STATE.search(sql))
-
-    async def _write_backlog(self) -> None:
-        backlog, self._backlog = self._backlog, None
-        if backlog is not None:
-            await self._write(backlog)
-
-    async def _write(self, buffer: Buffer) -> None:
+    async def _write_early(self) -> None:
         try:
-            if writes := buffer.take_writes():
+            if writes := self._buffer.take_writes():
                 await write_all(self._access, self._take_staged())
                 await write_all(self._access, writes)
         except Exception as error:
@@ -135,27 +95,34 @@ class UnitOfWork:
         if not (self._buffering and buffer.used):
             return self.access
         await self._access.connect()
-        opaque = self._access.opaque_tables
-        affected = buffer.affects(model, ids, opaque)
+        catalog, recent = self._access.catalog, [*islice(reversed(self._own), RECENT_ROWS)]
+        affected = buffer.affects(model, ids, catalog, recent)
         is_large = affected and len(self._own) > RECENT_ROWS  # each early write looks at all rows
-        if is_large or not buffer.can_write(islice(reversed(self._own), RECENT_ROWS)):
-            self.session()
+        if is_large or not buffer.can_write(recent, catalog):
+            self.session(lasting=False)
         elif affected:
-            outdated = {*buffer.objects} if buffer.is_opaque(opaque, model) else {*buffer.pending(buffer.used)}
-            await self._write(buffer)
+            outdated = {*buffer.objects} if buffer.is_opaque(catalog, model) else {*buffer.pending(buffer.used)}
+            await self._write_early()
             buffer.current -= outdated
         return self.access
 
     async def lock(self, model: type[Aggregate], ids: Collection[Any], seconds: float | None) -> None:
         """Lock the rows. Plain ones are loaded into the buffer, unless they are there."""
-        access = await self.reader(model, ids)
+        await self._lock(await self.reader(model, ids), model, ids, seconds)
+
+    async def lock_ahead(self, model: type[Aggregate], ids: Collection[Any], seconds: float) -> None:
+        """Lock a batch's rows before its handlers run, without a session. Row-level security needs their tenants."""
+        if self._access.catalog.secured.isdisjoint(table.name for table in model.__mapper__.tables):
+            await self._lock(self._access, model, {*ids}, seconds)
+
+    async def _lock(self, access: Access, model: type[Aggregate], ids: Collection[Any], seconds: float | None) -> None:
         buffered = self._buffers(model)
         wanted = [id_ for id_ in ids if not (buffered and (model, id_) in self._buffer.current)]
         found = await rows.lock(access, model, wanted, seconds) if wanted else {}
         if buffered:
             self._buffer.load(model, wanted, found)
         existing = (id_ for id_ in ids if self._buffer.objects[model, id_] is not None) if buffered else found
-        self._held.update((_identity(model, id_), None) for id_ in existing)
+        self.held.update((_identity(model, id_), None) for id_ in existing)
 
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """The row as it is stored now, locked."""
@@ -164,31 +131,20 @@ class UnitOfWork:
         is_ready = not self._own and key in buffer.current and key not in buffer.used
         if not is_ready and isinstance(id_, UUID) and self._buffers(model):
             await self.lock(model, [id_], None)
-            is_ready = not self.in_session
+            is_ready = self._buffering
         if is_ready:
             self._own[key] = None
             return buffer.use(key)
-        return await self.session().run_sync(self._lock_in_session, model, id_)
-
-    def _lock_in_session(self, session: Any, model: type[Aggregate], id_: Any) -> Aggregate | None:
-        query, key = _locking(model), _identity(model, id_)
-        session.flush_row(key)
-        if (known := session.identity_map.get(key)) is not None:  # `populate_existing` would unload its relationships
-            loaded = (each for each in model.__mapper__.relationships if each.key in vars(known))
-            query = query.options(*(selectinload(each.class_attribute) for each in loaded))
-        row: Aggregate | None = session.scalars(query, {"id": id_}).unique().one_or_none()
-        if row is not None:
-            session.hold(instance_state(row))
-        return row
+        return await self.session().run_sync(_lock_in_session, model, id_)
 
     def create(self, row: Aggregate) -> None:
         if self._buffer.has(row):
             return
-        if self._buffers(type(row)) and self._buffer.accepts(row):
+        if self._buffering and self._buffer.accepts(row):
             self._buffer.add(row)
             self._own[type(row), row.id] = None
         else:
-            self._attach(Snapshot(row))
+            self.session(lasting=not self._buffers(type(row))).sync_session.adopt(Snapshot(row))
 
     def has(self, row: Aggregate) -> bool:
         """Whether this transaction writes the row, or has deleted it."""
@@ -199,60 +155,39 @@ class UnitOfWork:
     def holds(self, row: Aggregate) -> bool:
         """Whether it has the row, and no other transaction can change it."""
         key = instance_state(row).key
-        return self.has(row) and (not self.in_session or key is None or key in self._held)
+        return self.has(row) and (not self.in_session or key is None or key in self.held)
 
-    async def flush(self) -> None:
+    async def flush(self, validate: Callable[[], None]) -> None:
         """Let the session write what is left to it. All rows that are still pending afterwards are plain."""
         if self.error is not None:
             raise self.error
-        if self.in_session or not self._buffering or not self._buffer.can_write(self._own):
-            session = self.session().sync_session
-            await self._write_backlog()
-            await greenlet_spawn(session.flush_all)
-
-    def begin_handler(self, model: Model, id_: Any) -> None:
-        """Of the rows that the batch has locked, only this one counts as locked by the next handler."""
-        self._held_by_batch |= self._held
-        self._held.clear()
-        if (key := _identity(model, id_)) in self._held_by_batch:
-            self._held[key] = None
+        if self._buffering:
+            validate()
+            if self._buffer.can_write(self._own, self._access.catalog):
+                return
+        session = self.session(lasting=not self._buffering).sync_session
+        await greenlet_spawn(session.flush_all, validate)
 
     async def end_handler(self) -> None:
-        """After `flush`: forget what a new transaction would not know. Raises `NeedsOwnTransactionError`."""
-        self.is_shared = True
-        if self.in_session:
-            session = self.session().sync_session
-            if self._has_state or session.is_customized:
-                raise NeedsOwnTransactionError
-            session.expunge_all()
-        elif self._buffer.is_opaque(self._access.opaque_tables):
-            await self._write(self._buffer)
+        """Another handler of the batch follows: forget what a new transaction would not know."""
+        if self._buffer.is_opaque(self._access.catalog):
+            await self._write_early()
             self._buffer.current.clear()
         self._buffer.forget_unmapped(self._own)
-        self.in_session, self._own = False, {}
-
-    async def refresh(self) -> None:
-        """For tests, which keep their objects from one handler to the next: read the columns of all of them again."""
-        await self.flush()
-        for row in list(self.session()) if self.in_session else ():
-            try:
-                await self.session().refresh(row, instance_state(row).mapper.column_attrs.keys())
-            except InvalidRequestError:  # it was deleted
-                self.session().expunge(row)
+        self._own = {}
 
     def end_batch(self) -> None:
-        """The code that runs from now on, such as deferred hooks, may have the rows of all handlers."""
-        self._own = dict.fromkeys(self._buffer.used)
-        self._held |= self._held_by_batch
-        self._held_by_batch = {}
+        """The hooks that run from now on may have the rows of all handlers, and the session."""
+        self._own, self.is_shared = dict.fromkeys(self._buffer.used), False
 
     def take_writes(self) -> list[Write]:
         """After `flush`: the set-wise writes, for `write`."""
         return self._buffer.take_writes()
 
     async def write(self) -> None:
-        """Send the staged writes."""
-        await write_all(self.access, self._take_staged())
+        """Send the staged writes. The driver is faster, but knows neither the session's listeners nor savepoints."""
+        is_direct = not (self._access.has_listeners or (self._session and self._session.in_nested_transaction()))
+        await write_all(self._access if is_direct else self.access, self._take_staged())
         self._buffer.current.clear()
 
     def _take_staged(self) -> list[Write]:
@@ -263,19 +198,19 @@ class UnitOfWork:
         if self._session is not None:
             await greenlet_spawn(Session.commit, self._session.sync_session)
         await self._access.commit()
-        self._held.clear()
+        self.held.clear()
         self._buffering = False  # its rows are not locked any more, so only the session may write them
 
     async def rollback(self) -> None:
+        self.require_alone(lasting=False)
         if self._session is not None or self._own:
             await greenlet_spawn(Session.rollback, self.session().sync_session)  # it expires the rows
         await self._access.rollback()
-        if not self.is_shared:
-            self.error = None
+        self.error = None
 
     def rolled_back(self) -> None:
-        self._buffer, self._backlog, self._own, self.staged = Buffer(), None, {}, []
-        self._held.clear()
+        self._buffer, self._own, self.staged = Buffer(), {}, []
+        self.held.clear()
 
     async def close(self) -> None:
         """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
@@ -294,6 +229,18 @@ class UnitOfWork:
 
 def _identity(model: Model, id_: Any) -> Any:
     return model.__mapper__.identity_key_from_primary_key((id_,))
+
+
+def _lock_in_session(session: Any, model: type[Aggregate], id_: Any) -> Aggregate | None:
+    query, key = _locking(model), _identity(model, id_)
+    session.flush_row(key)
+    if (known := session.identity_map.get(key)) is not None:  # `populate_existing` would unload its relationships
+        loaded = (each for each in model.__mapper__.relationships if each.key in vars(known))
+        query = query.options(*(selectinload(each.class_attribute) for each in loaded))
+    row: Aggregate | None = session.scalars(query, {"id": id_}).unique().one_or_none()
+    if row is not None:
+        session.hold(instance_state(row))
+    return row
 
 
 @cache

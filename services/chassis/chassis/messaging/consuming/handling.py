@@ -129,14 +129,14 @@ async def _call_all(
     consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
 ) -> None:
     progress.at_items = bool(events)
-    ids = {position: consumer.key(envelope) for position, envelope in events.items()}
-    await transaction.lock(consumer.aggregate, ids.values(), progress.lock_seconds)
+    ids = [consumer.key(envelope) for envelope in events.values()]
+    await transaction.rows.lock_ahead(consumer.aggregate, ids, progress.lock_seconds)
 
     async def call(position: int) -> None:
         with batch.message(position):
             await handle_one(consumer, transaction, events[position])
 
-    await run_batch(transaction, consumer.aggregate, ids, call, progress)
+    await run_batch(transaction, events, call, progress)
 
 
 async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 
 from chassis.data import Database
 from chassis.data.database import retrying, unavailable
-from chassis.data.isolation import BatchLimit, Progress, isolating
+from chassis.data.isolation import Batcher, Progress, isolating
 from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
@@ -31,7 +31,7 @@ class Processor:
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
-        self._limit = BatchLimit()
+        self._batcher = Batcher[Envelope](lambda envelope: envelope.type)
         self.listeners: list[Callable[[], None]] = []
 
     async def process(self, envelopes: Sequence[Envelope]) -> None:
@@ -41,7 +41,11 @@ class Processor:
         written, or if another instance has taken over a partition. Then all events can be handled again.
         """
         await isolating(
-            envelopes, self._commit, self._set_aside, outage_seconds=self._database.patience_seconds, limit=self._limit
+            envelopes,
+            self._commit,
+            self._set_aside,
+            outage_seconds=self._database.patience_seconds,
+            batcher=self._batcher,
         )
 
     async def park(self, envelope: Envelope, reason: str) -> None:

@@ -21,6 +21,7 @@ from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, rehandle
 from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import described
+from chassis.runtime.contexts import in_own_context
 
 EFFECT = "effect"  # the `source` of a parked effect
 LOCK_SECONDS = 5.0  # no other event shares the transaction
@@ -95,7 +96,9 @@ async def replay(database: Database, consumer: Consumer, id_: UUID | None = None
         if (subject := row.subject or row.id) in stuck:
             continue
         try:
-            replayed: bool = await retrying(database.patience_seconds)(_replay_one, database, consumer, row)
+            replayed: bool = await in_own_context(
+                retrying(database.patience_seconds)(_replay_one, database, consumer, row)
+            )
             if replayed:
                 done.append(row.id)
         except Exception as error:  # noqa: BLE001  no error may stop the replay of other subjects

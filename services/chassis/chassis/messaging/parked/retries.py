@@ -18,7 +18,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database
 from chassis.data.database import retrying
-from chassis.data.isolation import BatchLimit, Progress, isolating
+from chassis.data.isolation import Batcher, Progress, isolating
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming.handling import Consumer, labels, rehandle
 from chassis.messaging.consuming.processing import BATCH
@@ -70,7 +70,7 @@ class Retries:
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
-        self._limit = BatchLimit()
+        self._batcher = Batcher[Due](lambda due: due.envelope.type)
         self._handled = self._failures = 0  # events in this step
         self.schedule = Schedule(database)
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
@@ -98,7 +98,9 @@ class Retries:
             if not allowed:
                 await self._record(due[0].row, Outcome("dead", LETHAL))
             patience = self._database.patience_seconds
-            await isolating(due[: len(allowed)], self._commit, self._failed, outage_seconds=patience, limit=self._limit)
+            await isolating(
+                due[: len(allowed)], self._commit, self._failed, outage_seconds=patience, batcher=self._batcher
+            )
 
     async def _parsed(self, rows: Sequence[Row[Any]]) -> list[Due]:
         due = []

@@ -105,7 +105,7 @@ async def read(database: Database) -> View:
 
 async def take(database: Database, name: str, partition: int, lease: Lease) -> int | None:
     """Take a partition whose lease was read like this. Returns the new generation, or `None` if another was first."""
-    async with database.transaction("partitions") as transaction:
+    async with database.transaction("partitions", serializable=False) as transaction:
         values = {"name": name, "number": partition, "generation": lease.generation}
         generation: int | None = await transaction.scalar(TAKE, values)
         return generation
@@ -113,11 +113,11 @@ async def take(database: Database, name: str, partition: int, lease: Lease) -> i
 
 async def give(database: Database, heir: str, partition: int, lease: Lease) -> None:
     """Give a partition whose lease was read like this to another member. Does nothing if the lease was lost."""
-    async with database.transaction("partitions") as transaction:
+    async with database.transaction("partitions", serializable=False) as transaction:
         await transaction.execute(GIVE, {"number": partition, "generation": lease.generation, "heir": heir})
 
 
 async def leave(database: Database, name: str) -> None:
     """End the membership, and give all its leases back."""
-    async with database.transaction("partitions") as transaction:
+    async with database.transaction("partitions", serializable=False) as transaction:
         await transaction.execute(LEAVE, {"name": name})

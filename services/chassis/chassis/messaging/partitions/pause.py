@@ -83,7 +83,7 @@ class AwaitBackfill(Part):
         self._database = shared.get(Database)
 
     async def open(self) -> None:
-        async with self._database.transaction("partitions") as transaction:
+        async with self._database.transaction("partitions", serializable=False) as transaction:
             if not any(row.generation for row in await transaction.access.fetch(LOCK_LEASES, {})):
                 await take(transaction, BACKFILL)
                 get_logger().warning("consuming nothing until quicksand backfill has run")

@@ -1,0 +1,26 @@
+"""What the server knows about a service's tables, and its models may not say."""
+
+from typing import NamedTuple
+
+# A trigger without statements and without calls, other than of the clock, can only change its own row.
+CATALOG = r"""
+    SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
+        SELECT ev_class FROM pg_rewrite WHERE oid >= 16384
+        UNION SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal AND NOT EXISTS (
+            SELECT FROM pg_proc WHERE oid = tgfoid AND prosrc ~* 'return new'
+              AND regexp_replace(prosrc, '\m(now|clock_timestamp)\(\)', '', 'gi')
+                  !~* '\(|\m(select|insert|update|delete|merge|truncate|execute|perform|from)\M')))),
+    ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid >= 16384 AND row_security_active(oid)),
+    ARRAY(SELECT concat((SELECT relname FROM pg_class WHERE oid = indrelid), '.', attname)
+        FROM pg_index JOIN pg_attribute ON attrelid = indrelid
+        WHERE indrelid >= 16384 AND (indisunique OR indisexclusion) AND NOT indisprimary AND (attnum = ANY(indkey)
+            OR attnum IN (SELECT refobjsubid FROM pg_depend
+                          WHERE classid = CAST('pg_class' AS regclass) AND objid = indexrelid)))
+"""
+CATALOG_SECONDS = 30.0  # then it is read again, because migrations run while the service does
+
+
+class Catalog(NamedTuple):
+    opaque: frozenset[str] = frozenset()  # views, and tables whose triggers or rules may use other rows
+    secured: frozenset[str] = frozenset()  # tables whose row-level security applies to this role
+    unique: frozenset[str] = frozenset()  # as `table.column`: what a unique or exclusion constraint depends on

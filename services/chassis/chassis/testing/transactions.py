@@ -1,0 +1,132 @@
+"""Runs a service's transactions inside that of a test, on the same code as in production."""
+
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
+from typing import Any, TypeVar
+
+from pydantic import SecretStr
+from sqlalchemy import NullPool, event
+from sqlalchemy.exc import InvalidRequestError
+from sqlalchemy.ext.asyncio import create_async_engine
+from sqlalchemy.orm import Session
+from sqlalchemy.orm.attributes import instance_state
+from sqlalchemy.util.concurrency import in_greenlet
+
+from chassis.data import Database, DatabaseSettings, Transaction
+from chassis.data.driver.access import PROBE, failed_connections
+from chassis.data.driver.compiled import dump_json
+from chassis.data.query import announce_begin
+from chassis.runtime.contexts import in_own_context
+
+T = TypeVar("T")
+
+
+class Borrowed:
+    """An asyncpg connection with an open transaction, inside which asyncpg turns each further one into a savepoint."""
+
+    def __init__(self, driver: Any) -> None:
+        self._driver = driver
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._driver, name)
+
+    def transaction(self, **_: object) -> Any:
+        return self._driver.transaction()
+
+    async def close(self, **_: object) -> None:
+        """Its owner closes it."""
+
+    async def set_type_codec(self, *_: object, **__: object) -> None:
+        """It has SQLAlchemy's codecs already."""
+
+
+class NestedDatabase(Database):
+    """A database whose transactions and queries are savepoints of one connection."""
+
+    def __init__(self, driver: Any) -> None:
+        super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
+
+        async def borrow() -> Borrowed:
+            return Borrowed(driver)
+
+        engine = create_async_engine(
+            "postgresql+asyncpg://", async_creator=borrow, poolclass=NullPool, json_serializer=dump_json
+        )
+        event.listen(engine.sync_engine, "handle_error", _note_failure)
+        self.engines = self._queries = dict.fromkeys(self.engines, engine)
+
+    @classmethod
+    async def inside(cls, transaction: Transaction) -> "NestedDatabase":
+        await transaction.prepare()
+        await transaction.rows.access.fetch(PROBE, {})  # it sends BEGIN, and a pending SAVEPOINT
+        return cls(transaction.access.driver)
+
+
+def _note_failure(context: Any) -> None:
+    if context.connection is not None:
+        failed_connections.add(context.connection)
+
+
+@asynccontextmanager
+async def without_commits(database: Database) -> AsyncIterator[Database]:
+    """Yield a view of the database all of whose commits are rolled back at the end."""
+    async with database.transaction("test") as outer:
+        nested = await NestedDatabase.inside(outer)
+        nested.shared, nested.listeners = database.shared, database.listeners
+        yield nested
+        await outer.rollback()
+
+
+async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) -> T:
+    """Run a handler as in a new transaction: with current rows, its own context, and set-wise writes."""
+
+    async def run() -> T:
+        result = await handler()
+        await transaction.prepare()
+        return result
+
+    await transaction.prepare()
+    await transaction.rows.access.fetch(PROBE, {})  # it sends a pending SAVEPOINT
+    had_session = transaction.rows.in_session
+    await _read_columns(transaction)
+    _begin_again(transaction)
+    transaction.rows.leave_session()
+    try:
+        return await in_own_context(run())
+    finally:
+        if had_session:
+            transaction.rows.session()
+        _begin_again(transaction)
+
+
+async def refresh(transaction: Transaction) -> None:
+    """Read the test's objects again, because a nested transaction may have changed or deleted their rows."""
+    session = transaction.session
+    _begin_again(transaction)
+    for row in list(session):
+        with suppress(InvalidRequestError):  # it was deleted
+            await session.refresh(row)
+
+
+async def _read_columns(transaction: Transaction) -> None:
+    for row in list(transaction.session) if transaction.rows.in_session else ():
+        try:
+            await transaction.session.refresh(row, instance_state(row).mapper.column_attrs.keys())
+        except InvalidRequestError:  # it was deleted
+            transaction.session.expunge(row)
+
+
+def _begin_again(transaction: Transaction) -> None:
+    """Call the listeners of `after_begin` at the session's next use, which may be for another tenant."""
+    if not transaction.rows.in_session:
+        return
+    session: Session = transaction.session.sync_session
+
+    def get_bind(*_: Any, **__: Any) -> Any:
+        if in_greenlet():
+            del vars(session)["get_bind"]
+            announce_begin(session)
+        return type(session).get_bind(session)
+
+    if session.dispatch.after_begin:
+        vars(session)["get_bind"] = get_bind

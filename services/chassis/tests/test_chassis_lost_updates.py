@@ -1,0 +1,136 @@
+"""Code that reads without a lock, and then writes, loses no update."""
+
+import asyncio
+
+import pytest
+from chassis_kit import Noted, Thing, contract_of, envelope, eventually, make
+from chassis_requests import post
+from sqlalchemy import func, select
+from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
+
+from chassis.data import Database
+from chassis.data.ids import uuid7
+from chassis.http import CurrentTransaction, idempotent
+from chassis.messaging import Consumer
+from chassis.messaging.consuming.processing import Processor
+from chassis.messaging.parked.retries import Retries
+
+KEY = ("ann", 1)
+BALANCE = "SELECT sum(cents) FROM purses"
+
+
+class OtherBase(DeclarativeBase):
+    pass
+
+
+class Purse(OtherBase):
+    __tablename__ = "purses"
+    owner: Mapped[str] = mapped_column(primary_key=True)
+    number: Mapped[int] = mapped_column(primary_key=True)
+    balance: Mapped[int] = mapped_column("cents")
+
+
+class PurseView(OtherBase):
+    __tablename__ = "purse_view"
+    number: Mapped[int] = mapped_column(primary_key=True)
+    balance: Mapped[int] = mapped_column("cents")
+
+
+@pytest.fixture(autouse=True)
+async def purses(lone_sql):
+    await lone_sql.execute("""
+        CREATE TABLE purses (owner text, number int, cents int, PRIMARY KEY (owner, number));
+        CREATE VIEW purse_view AS TABLE purses;
+        INSERT INTO purses VALUES ('ann', 1, 0), ('ann', 2, 0)
+    """)
+    yield
+    await lone_sql.execute("DROP TABLE purses CASCADE")
+
+
+@pytest.fixture
+async def instances(lone_settings, serializable):
+    two = [Database(lone_settings.model_copy(update={"pool_size": 5, "serializable": serializable})) for _ in "ab"]
+    yield two
+    for database in two:
+        await database.close()
+
+
+async def by_route(database, work):
+    @idempotent
+    async def endpoint(transaction: CurrentTransaction) -> None:
+        await work(transaction)
+
+    assert await post(database, endpoint, str(uuid7())) == [200]
+
+
+async def by_handler(database, work):
+    consumer = Consumer(contract_of("alone"), Thing)
+    consumer.on(Noted)(lambda _, transaction: work(transaction))
+    await Processor(consumer, database).process([envelope()])
+    return consumer
+
+
+@pytest.mark.parametrize("serializable", [False, pytest.param(True, marks=pytest.mark.long)])
+async def test_300_increments_by_routes_and_handlers_of_two_instances_all_count(instances, lone_sql):
+    async def increment(transaction):
+        (await transaction.session.get(Purse, KEY)).balance += 1
+
+    async def client(number):
+        for _ in range(30):
+            consumer = await (by_route if number < 6 else by_handler)(instances[number % 2], increment)
+        return consumer
+
+    *_, consumer = await asyncio.gather(*map(client, range(10)))
+    retries = Retries(consumer, instances[0])
+
+    async def is_drained():  # a handler that waits long for a lock makes way for other subjects
+        await retries.step()
+        return not await lone_sql.fetchval("SELECT count(*) FROM parked")
+
+    await eventually(is_drained, 120)
+    assert await lone_sql.fetchval(BALANCE) == 300
+
+
+@pytest.mark.parametrize(("model", "key"), [(Purse, KEY), (PurseView, 1)])
+@pytest.mark.parametrize("run", [by_route, by_handler])
+async def test_the_retry_beats_a_writer_that_is_always_faster(lone, lone_sql, run, model, key):
+    overtaken = []
+
+    async def increment(transaction):
+        purse = await transaction.session.get(model, key)
+        free = "SELECT number FROM purses WHERE number = 1 FOR UPDATE SKIP LOCKED"
+        overtaken.append(await lone_sql.execute(f"UPDATE purses SET cents = cents + 10 WHERE number = ({free})"))  # noqa: S608
+        purse.balance += 1
+
+    await run(lone, increment)
+    assert (overtaken, await lone_sql.fetchval(BALANCE)) == (["UPDATE 1", "UPDATE 0"], 11)
+
+
+async def test_a_conflict_does_not_repeat_what_a_route_has_committed(lone, lone_sql):
+    async def endpoint(transaction: CurrentTransaction) -> None:
+        make(transaction)
+        await transaction.session.commit()
+        purse = await transaction.session.get(Purse, KEY)
+        await lone_sql.execute("UPDATE purses SET cents = 5")
+        purse.balance += 1
+
+    assert (await post(lone, endpoint, ""), await lone_sql.fetchval("SELECT count(*) FROM things")) == ([409], 1)
+
+
+@pytest.mark.parametrize(("serializable", "total"), [(False, 2), (True, 1)])
+@pytest.mark.parametrize("other", [by_route, by_handler])
+async def test_serializable_prevents_write_skew(instances, lone_sql, other, total):
+    has_read = {1: asyncio.Event(), 2: asyncio.Event()}
+
+    def granting(number):
+        async def grant(transaction):
+            granted = await transaction.scalar(select(func.sum(Purse.balance)))
+            has_read[number].set()
+            await has_read[3 - number].wait()
+            if not granted:
+                (await transaction.session.get(Purse, ("ann", number))).balance = 1
+
+        return grant
+
+    await asyncio.gather(by_handler(instances[0], granting(1)), other(instances[1], granting(2)))
+    assert (await lone_sql.fetchval(BALANCE), await lone_sql.fetch("SELECT reason FROM parked")) == (total, [])

@@ -1,0 +1,117 @@
+"""Which rows are written set-wise, in production and in unit tests."""
+
+from datetime import UTC, datetime
+from uuid import UUID
+
+import pytest
+from chassis_kit import Noted, contract_of, envelope, round_trips
+from chassis_requests import post
+from fastapi import APIRouter
+from sqlalchemy import Index, func, select, text
+from sqlalchemy.orm import Mapped, mapped_column
+from structlog.testing import capture_logs
+
+from chassis.data import Aggregate
+from chassis.data.ids import uuid7
+from chassis.data.orm.plain import is_plain
+from chassis.http import CurrentChanges, ServiceRoute, idempotent
+from chassis.messaging import Consumer
+from chassis.messaging.consuming.processing import Processor
+from chassis.testing import call, deliver
+from chassis.testing.transactions import without_commits
+
+ID = UUID(int=1)
+
+
+class Tariff(Aggregate):
+    __tablename__ = "tariffs"
+    __table_args__ = (Index("one_tariff", "partition", unique=True, postgresql_where=text("active")),)
+    active: Mapped[bool] = mapped_column(default=False)
+    word: Mapped[str] = mapped_column(default="")
+    created_at: Mapped[datetime] = mapped_column(server_default=func.now())
+    updated_at: Mapped[datetime] = mapped_column(default=func.now(), onupdate=func.now())
+    touched_at: Mapped[datetime] = mapped_column(default=datetime.now, onupdate=lambda: datetime.now(UTC))
+
+
+consumer = Consumer(contract_of("alone"), Tariff)
+
+
+@consumer.on(Noted)
+async def rename(event, changes):
+    (await changes.locked(Tariff, event.subject)).word = event.word
+
+
+def tariff(**values):
+    return Tariff(**{"id": uuid7(), "partition": 0} | values)
+
+
+@pytest.fixture(autouse=True)
+async def tariffs(lone, lone_sql):
+    async with lone.engines["primary"].begin() as connection:
+        await connection.run_sync(Tariff.__table__.create)
+    yield
+    await lone_sql.execute("DROP TABLE tariffs")
+
+
+async def test_timestamps_are_written_set_wise_and_only_for_changed_rows(lone, lone_sql):
+    async with lone.transaction("test") as transaction:
+        rows = [transaction.create(tariff()) for _ in range(3)]
+    with round_trips() as statements:
+        await Processor(consumer, lone).process([*map(envelope, (row.id for row in rows), ("a", "", "c"))])
+    assert len(statements) == 3
+    compare = "SELECT created_at = $2, updated_at > $3, touched_at > $4 FROM tariffs WHERE id = $1"
+    found = [await lone_sql.fetchrow(compare, row.id, row.created_at, row.updated_at, row.touched_at) for row in rows]
+    assert found == [(True, True, True), (True, False, False), (True, True, True)]
+
+
+async def test_any_read_fills_in_timestamps_as_an_autoflush_does_and_given_ones_stay(lone):
+    given = datetime(2001, 2, 3, tzinfo=UTC)
+    async with lone.transaction("test") as transaction:
+        row = transaction.create(tariff(created_at=given))
+        await transaction.find(Tariff, [ID])
+        assert row.created_at == given < row.updated_at
+        row.updated_at = row.touched_at = given
+    assert await lone.fetch(select(Tariff.updated_at, Tariff.touched_at)) == [(given, given)]
+
+
+async def test_a_row_is_replaced_under_a_partial_unique_index(lone, lone_sql):
+    async with lone.transaction("test") as transaction:
+        transaction.create(tariff(id=ID, active=True))
+
+    @idempotent
+    async def replace(changes: CurrentChanges) -> None:
+        (await changes.locked(Tariff, ID)).active = False
+        changes.create(tariff(active=True))
+
+    assert await post(lone, replace, "key") == [200]
+    assert await lone_sql.fetchval("SELECT array_agg(active ORDER BY id) FROM tariffs") == [False, True]
+
+
+def test_a_model_that_needs_the_session_is_logged_once_with_the_reason():
+    class Scan(Aggregate):
+        __tablename__ = "set_wise_scans"
+        content: Mapped[bytes]
+
+    with capture_logs() as lines:
+        assert [is_plain(Scan), is_plain(Scan)] == [False, False]
+    assert [(line["model"], line["reason"]) for line in lines] == [("Scan", "content has the type LargeBinary()")]
+
+
+async def test_unit_tests_write_set_wise_after_a_factory_has_committed_and_leave_nothing(lone, lone_sql):
+    router = APIRouter(route_class=ServiceRoute)
+
+    @router.post("/")
+    @idempotent
+    async def create(changes: CurrentChanges) -> None:
+        changes.create(tariff())
+
+    async with without_commits(lone) as database, database.transaction("test") as transaction:
+        transaction.session.add(row := tariff())
+        await transaction.session.commit()
+        with round_trips() as statements:
+            assert (await call(transaction, router, "POST", "/", caller="ann")).status == 200
+            await deliver(transaction, consumer, Noted(subject=row.id, word="new"))
+        assert sum("json_populate_record" in each for each in statements) == 2
+        row.word += "er"
+        assert sorted(await transaction.scalars(select(Tariff.word))) == ["", "newer"]
+    assert await lone_sql.fetchval("SELECT count(*) FROM tariffs") == 0
