@@ -7,19 +7,23 @@ import struct
 import subprocess
 from collections import Counter
 from contextlib import ExitStack, closing, contextmanager
+from functools import partial
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from socketserver import BaseRequestHandler, UDPServer
 from threading import Thread
 
 import pytest
+from fastapi import APIRouter
+from fastapi.routing import iter_route_contexts
 
+from chassis.http import ServiceRoute, idempotent
 from quicksand.base import services
 from quicksand.base.checkout import KIT
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.services import Service
 from quicksand.base.waiting import until
-from quicksand.dev.generate import edge
+from quicksand.dev.generate import edge, retries
 from quicksand.dev.generate.services import fill
 from quicksand.runtimes.native import free_base
 from quicksand.stack import probes
@@ -259,3 +263,48 @@ def test_a_wrong_table_edge_is_named(tmp_path, old, new, sentence):
     (tmp_path / "order" / "service.toml").write_text(MANIFEST.replace(old, new))
     with pytest.raises(DeclarationError, match=sentence):
         services.read(tmp_path)
+
+
+router = APIRouter(prefix="/plain", route_class=ServiceRoute)
+ATTEMPTS = {
+    "POST /plain": 3,
+    "POST /plain/": 3,
+    "POST /plain/7?a=b": 3,
+    "POST /plain/7/l'%C3%A9t%C3%A9.v1": 3,
+    "POST /plain/files/a/b": 3,
+    "PUT /plain/8": 1,
+    "POST /plain/7/top-up": 1,
+    "POST /plain/import": 1,
+    "POST /plain/%69mport/": 1,
+}
+
+
+@router.post("/import")
+@router.post("/{name}/top-up")
+@router.put("/{name}")
+async def unsafe(): ...
+
+
+@router.post("")
+@router.post("/{name}")
+@router.post("/{name}/l'été.v1")
+@router.post("/files/{name:path}")
+@idempotent
+async def safe(): ...
+
+
+def hang_up(handler):
+    handler.server.seen[f"{handler.command} {handler.path}"] += 1
+
+
+def test_a_key_alone_does_not_make_the_edge_repeat_a_write(tmp_path, monkeypatch):
+    rules = [*retries.rules(iter_route_contexts(router.routes))]
+    monkeypatch.setattr(edge, "regions", partial(edge.regions, retry_rules=rules))
+    for method in ("do_POST", "do_PUT"):
+        monkeypatch.setattr(Upstream, method, hang_up, raising=False)
+    with running(tmp_path) as (port, seen):
+        for request in ATTEMPTS:
+            with closing(HTTPConnection("127.0.0.1", port, timeout=30)) as connection:
+                connection.request(*request.split(), headers={"Idempotency-Key": "key"})
+                assert connection.getresponse().status == 502
+    assert seen == ATTEMPTS

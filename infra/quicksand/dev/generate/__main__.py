@@ -18,7 +18,7 @@ from quicksand.base.frontends import FRONTENDS
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.contracts import committed
-from quicksand.dev.generate import conflicts, contracts
+from quicksand.dev.generate import conflicts, contracts, openapi
 from quicksand.dev.project import files as project_files
 from quicksand.dev.scaffold import dependency
 from quicksand.runtimes.kubernetes import chart_files
@@ -69,7 +69,7 @@ def main() -> None:
 def _check_contracts(accept: list[str]) -> None:
     """First, so that a breaking change leaves all files as they are."""
     snapshot, warnings = contracts.checked(accept)
-    for warning in warnings:
+    for warning in (*warnings, *openapi.warnings()):
         print(warning)
     if accept:
         _update(CHECKOUT / committed.FILE, snapshot.dump().encode())

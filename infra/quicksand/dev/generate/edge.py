@@ -31,7 +31,9 @@ LOAD_TABLE = "stick-table type integer size 10 expire 10s store http_req_rate(1s
 
 
 def regions(
-    services: Collection[Service] = SERVICES.values(), frontends: Collection[Frontend] = FRONTENDS.values()
+    services: Collection[Service] = SERVICES.values(),
+    frontends: Collection[Frontend] = FRONTENDS.values(),
+    retry_rules: Collection[str] = (),
 ) -> dict[str, dict[str, str]]:
     """The text of each region, by file and name. Raises `StackError` for a file that cannot be used."""
     names = [service.name for service in services]
@@ -50,6 +52,8 @@ def regions(
                 f" || {{ path {dashboards} }} || {{ path_beg /room/ {dashboards}/ }}"
             ),
             "rules": rules and _indented(FINAL_SLASHES) + rules,
+            "idempotent": _indented(*retry_rules),
+            "retried": _indented(*retry_rules),
             "cached": _indented(*_cached([path for service in services for path in service.cache])),
             "shielded": _indented(*(line for name in shielded for line in _shield(name))),
             "tables": "".join(f"backend {name}_load from common\n{_indented(LOAD_TABLE)}" for name in shielded),

@@ -11,7 +11,7 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.passwords import FILES
 from quicksand.base.services import SERVICES, Service
 from quicksand.cli.environment import source_directories
-from quicksand.dev.generate import compose, edge, monitoring
+from quicksand.dev.generate import compose, edge, monitoring, openapi, retries
 from quicksand.dev.generate.conflicts import REGION
 
 SECRETS = "infra/compose/secrets"  # development's own passwords
@@ -23,9 +23,10 @@ PATTERNS = [f"{SECRETS}/{server}/*" for server in ("postgres", "rabbitmq", "redi
 
 def files() -> dict[str, str]:
     """Each file by its path below the repository."""
+    routes = [route for name in SERVICES for route in openapi.routes_of(name)]
     parts = {
         **compose.regions(),
-        **edge.regions(),
+        **edge.regions(retry_rules=[*retries.rules(routes)]),
         **monitoring.regions(),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
         "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, SERVICES.values()))},

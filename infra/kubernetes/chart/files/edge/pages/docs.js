@@ -79,7 +79,7 @@ for (const [path, operations] of Object.entries(api.paths)) {
     const made = $("operations").appendChild(element("details", "", { id: operation.operationId }));
     const head = made.appendChild(element("summary"));
     head.append(element("strong", `${method.toUpperCase()} ${path}`), ` ${(operation.description ?? "").split("\n")[0]} `);
-    if (operation.security?.[0].bearer.includes("admin")) head.append(element("small", "Administrators only."));
+    if (operation.security?.[0]?.bearer?.includes("admin")) head.append(element("small", "Administrators only."));
     unfold(made, path, method.toUpperCase(), operation);
   }
 }
