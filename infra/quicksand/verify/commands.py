@@ -7,10 +7,8 @@ import json
 import re
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
-from itertools import islice
+from itertools import chain, islice
 from typing import NamedTuple
-
-import asyncpg
 
 from quicksand.base import text
 from quicksand.base.checkout import INFRA
@@ -34,6 +32,13 @@ STORED = """
         SELECT status, body FROM idempotency
         WHERE (caller, route, key) = (wanted.caller, wanted.route, wanted.key) LIMIT 1) AS stored
 """
+# This one scans the table. After a line break, a stored key names its tenant.
+OF_ANY_CALLER = """
+    SELECT caller, route, split_part(key, chr(10), 1) AS key, status, body FROM idempotency
+    WHERE split_part(key, chr(10), 1) IN (SELECT unnest($1::text[]))
+"""
+
+Responses = set[tuple[int, str | None]]  # the status and the field `id` of each
 
 
 class Identity(NamedTuple):
@@ -51,11 +56,10 @@ async def check_commands(snapshot: Snapshot) -> Result:
     result.counts["not comparable"] = snapshot.history.commands
     commands = _comparable(snapshot, await _routes(snapshot))
     while batch := list(islice(commands, AT_A_TIME)):
-        found = await from_each(snapshot.databases, STORED, *zip(*(identity for identity, _ in batch), strict=True))
-        stored = {(row["caller"], row["route"], row["key"]): row for rows in found.values() for row in rows}
+        stored = await _responses(snapshot, dict(batch))
         for identity, attempts in batch:
             result.counts["not comparable"] -= len(attempts)
-            _compare(attempts, stored.get(identity), snapshot, result)
+            _compare(attempts, stored[identity], snapshot, result)
     return result
 
 
@@ -104,18 +108,38 @@ def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Itera
                 yield Identity(first.caller or "", route, first.key or ""), attempts
 
 
-def _compare(attempts: Sequence[Command], stored: asyncpg.Record | None, snapshot: Snapshot, result: Result) -> None:
-    committed = stored is not None and succeeded(stored["status"] or 0)
+async def _responses(snapshot: Snapshot, commands: dict[Identity, list[Command]]) -> dict[Identity, Responses]:
+    """The stored responses of these commands.
+
+    A service's own authentication may store a key under a principal or tenant that the client does not know. So an
+    acknowledged response is also searched under other callers, unless they have sent the same key themselves.
+    """
+    stored: dict[Identity, Responses] = {identity: set() for identity in commands}
+    for row in chain(*(await from_each(snapshot.databases, STORED, *zip(*commands, strict=True))).values()):
+        stored[Identity(*row[:3])].add((row["status"] or 0, _id(row["body"])))
+    missing: dict[str, list[Identity]] = {}
+    for identity, attempts in commands.items():
+        if any(succeeded(line.status) and (line.status, line.id) not in stored[identity] for line in attempts):
+            missing.setdefault(identity.key, []).append(identity)
+    found = await from_each(snapshot.databases, OF_ANY_CALLER, [*missing]) if missing else {}
+    for caller, route, key, status, body in chain(*found.values()):
+        for identity in missing[key]:
+            if route == identity.route and (caller == identity.caller or not snapshot.history.has(caller, key)):
+                stored[identity].add((status or 0, _id(body)))
+    return stored
+
+
+def _compare(attempts: Sequence[Command], stored: Responses, snapshot: Snapshot, result: Result) -> None:
+    committed = any(succeeded(status) for status, _ in stored)
     if acknowledged := [line for line in attempts if succeeded(line.status)]:
         result.counts["acknowledged"] += 1
         judged = [line for line in acknowledged if line.id not in snapshot.explained]
         if not judged:
             result.counts["explained"] = result.counts.get("explained", 0) + 1
-        elif stored is None:
+        elif not stored:
             result.blame("acknowledged, but not committed", map(_shown, judged))
         else:
-            response = stored["status"], _id(stored["body"])
-            other = [line for line in judged if (line.status, line.id) != response]
+            other = [line for line in judged if (line.status, line.id) not in stored]
             result.blame("acknowledged with a response that differs from the committed one", map(_shown, other))
     elif any(unknown(line.status) for line in attempts):
         result.counts["without a response"] += 1

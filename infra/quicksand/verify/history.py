@@ -32,6 +32,11 @@ class History:
         rows = ((ascii((line.caller, line.key)), dump(line)) for line in keyed)
         self._database.executemany("INSERT INTO commands VALUES (?, ?)", rows)
 
+    def has(self, caller: str, key: str) -> bool:
+        """Whether this caller has sent a command with this idempotency key."""
+        found = self._database.execute("SELECT 1 FROM commands WHERE identity = ?", [ascii((caller, key))])
+        return found.fetchone() is not None
+
     def attempts(self) -> Iterator[list[Command]]:
         """The commands under each caller's idempotency key."""
         rows = self._database.execute("SELECT identity, line FROM commands ORDER BY identity, rowid")
@@ -47,4 +52,5 @@ def history(lines: Iterable[Line], store: Callable[[Sequence[Line], Spool], None
         while batch := list(islice(remaining, AT_A_TIME)):
             stored.add(batch)
             store(batch, spool)
+        database.execute("CREATE INDEX identities ON commands (identity)")
         yield stored
