@@ -1,5 +1,6 @@
 -- One service: its database, the owner who makes the tables, the app that uses them. The verifier looks, nobody else gets in.
--- Called by services.sql with :service and :database. If :keep_passwords is defined, only a role without a password gets one.
+-- Called by services.sql with :service, :database and, optionally, :extensions with commas between them.
+-- If :keep_passwords is defined, only a role without a password gets one.
 
 \set owner :service _owner
 \set app :service _app
@@ -50,4 +51,11 @@ ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" IN SCHEMA public GRANT USAGE ON SEQUE
 ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
 ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" IN SCHEMA public GRANT EXECUTE ON FUNCTIONS TO :"app";
 ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" IN SCHEMA public GRANT SELECT ON TABLES TO verifier;
+
+-- Most extensions need a superuser, which a migration is not.
+\if :{?extensions}
+    SELECT format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', name) FROM unnest(string_to_array(:'extensions', ',')) name
+    WHERE NOT EXISTS (SELECT FROM pg_extension WHERE extname = name) \gexec
+    \unset extensions
+\endif
 COMMIT;

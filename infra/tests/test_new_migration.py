@@ -6,6 +6,7 @@ import json
 import sys
 from datetime import timedelta
 from enum import Enum
+from types import SimpleNamespace
 
 import asyncpg
 import pytest
@@ -77,6 +78,21 @@ async def value_of(database_address, query):
         return await connection.fetchval(query)
     finally:
         await connection.close()
+
+
+def test_a_librarys_type_for_an_extension_is_imported(draft, tmp_path, monkeypatch):
+    class Cube(sa.types.UserDefinedType):
+        __module__, cache_ok = "cubes", True
+
+        def get_col_spec(self):
+            return "cube"
+
+    monkeypatch.setitem(sys.modules, "cubes", SimpleNamespace(Cube=Cube))
+    monkeypatch.setitem(sa.dialects.postgresql.base.ischema_names, "cube", Cube)  # as such libraries do
+    (tmp_path / "service.toml").write_text('extensions = ["cube"]\ntest_with_roles = true')
+    file, notes = draft(rooms(shape=sa.Column(Cube)))
+    assert "import cubes\n" in file.read_text()
+    assert not notes
 
 
 def test_what_migrations_alone_say_of_types_indexes_and_constraints_is_no_difference(draft):

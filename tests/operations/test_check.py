@@ -13,7 +13,7 @@ from chassis.data import Database, DatabaseSettings
 from chassis.data.cluster import Cluster
 from chassis.data.connect import PLANNER, Connector
 from chassis.runtime.settings import SecretFile
-from chassis.schema.migrations import upgrade
+from chassis.schema.migrations import migrate, upgrade
 from outside.managed import WRITABLE, Postgres, open_directory, own_postgres, paste, pooler, run
 from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.base.ports import HOST
@@ -86,6 +86,21 @@ async def test_what_is_taken_away_is_named_and_given_back(prepared: Postgres, da
     assert sentence in await missing(settings(prepared.port))
     await repair(prepared)
     assert await missing(settings(prepared.port)) == ""
+
+
+async def test_a_missing_extension_stops_the_migration_until_the_printed_sql_has_run(
+    prepared: Postgres, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    given = settings(prepared.port).model_copy(update={"extensions": "plpgsql,uuid-ossp"})
+    for name in ("hosts", "name", "owner", "extensions"):
+        monkeypatch.setenv(f"QS_DATABASE_{name.upper()}", getattr(given, name))
+    monkeypatch.setenv("QS_OWNER_PASSWORD", PASSWORDS["order_owner"])
+    with pytest.raises(SystemExit, match="lacks the extension uuid-ossp: "):
+        await asyncio.to_thread(migrate, "order")
+    assert await missing(given) == f"{NAME} lacks the extension uuid-ossp: run the SQL below"
+    paste("\n".join(lines("order", await database.check("order", given))), **administrator(prepared))
+    assert await missing(given) == ""
+    await asyncio.to_thread(migrate, "order")
 
 
 async def test_a_reader_is_made_cannot_write_and_gets_back_what_it_lacks(prepared: Postgres) -> None:

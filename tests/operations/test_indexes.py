@@ -8,12 +8,13 @@ from sqlalchemy import text
 from chassis.data import Database
 from chassis.runtime import Shared
 from chassis.schema.indexes import Indexes
+from chassis.testing.databases import as_owner
 
 
 async def test_a_dropped_index_is_missed_unless_the_schema_is_newer_than_the_code(
     database_of: Callable[[str], Awaitable[Database]],
 ) -> None:
-    database, shared, indexes = await database_of("order"), Shared(), Indexes("order")
+    database, shared, indexes = as_owner(await database_of("order")), Shared(), Indexes("order")
     shared.put(database)
     indexes.join(shared)
     await indexes.open()

@@ -22,6 +22,7 @@ from sqlalchemy.sql import Executable
 from chassis.data import Database
 from chassis.effects import leases
 from chassis.messaging.publishing import relay
+from chassis.testing.databases import settings_at
 from chassis.timers.table import StoredTimer
 
 FEW, SMALL, LARGE = 100, 500, 4_000  # rows, half of them finished
@@ -210,9 +211,10 @@ class Tables:
 
 @pytest.mark.parametrize(("service", "packages"), [("order", ("chassis", "order")), ("payment", ("payment",))])
 async def test_a_statement_reads_no_more_rows_because_its_table_has_grown(
-    database_of: Callable[[str], Awaitable[Database]], service: str, packages: tuple[str, ...]
+    database_of: Callable[[str], Awaitable[Database]], database_address: str, service: str, packages: tuple[str, ...]
 ) -> None:
-    database = await database_of(service)
+    await (await database_of(service)).close()
+    database = Database(settings_at(database_address, f"test_{service}"))  # auto_explain needs the superuser
     async with database.engines["primary"].begin() as connection:
         await connection.run_sync(StoredTimer.metadata.create_all, [StoredTimer.__table__])
     async with database.engines["primary"].connect() as connection:

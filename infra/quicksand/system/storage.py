@@ -14,7 +14,9 @@ from pydantic import SecretStr
 from chassis.data import Database, DatabaseSettings
 from chassis.schema.migrations import upgrade
 from chassis.schema.tables import TABLES as CHASSIS_SQL
+from chassis.testing.provisioning import Logins, ProvisioningError, connected, drop, provision
 from quicksand.base.errors import StackError
+from quicksand.base.services import SERVICES
 from quicksand.clients.database import Connection
 from quicksand.system import state
 from quicksand.system.clock import EPOCH
@@ -26,6 +28,10 @@ CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", CHASSIS_SQL), "timers", "al
 
 # Functions in the schema `virtual` hide those of `pg_catalog`. Defaults bind to them when the migrations run.
 SETTINGS = ("search_path = public, virtual, pg_catalog", "synchronous_commit = off", "timezone = 'UTC'", "jit = off")
+CLOCK = """
+    CREATE SCHEMA virtual; GRANT USAGE ON SCHEMA virtual TO PUBLIC;
+    CREATE SEQUENCE virtual.clock; GRANT SELECT ON virtual.clock TO PUBLIC
+"""
 CLOCK_FUNCTIONS = ("now", "transaction_timestamp", "statement_timestamp", "clock_timestamp")
 CLOCK_FUNCTION = """
     CREATE FUNCTION virtual.{name}() RETURNS timestamptz STABLE LANGUAGE plpgsql
@@ -40,6 +46,7 @@ TABLES = """
          LEFT JOIN pg_index ON indrelid = pg_class.oid AND indisprimary
     WHERE relkind IN ('r', 'p') AND NOT relispartition
       AND CAST(CAST(relnamespace AS regnamespace) AS text) !~ '^(pg_|information_schema$|virtual$)'
+      AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
     GROUP BY 1 ORDER BY 1
 """
 SEQUENCES = """
@@ -51,10 +58,11 @@ DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(i
 
 
 class Storage:
-    """`connection` is separate from the service's own pools."""
+    """`settings` are the service's. `connection` is that of the server's administrator, who sees all rows."""
 
-    def __init__(self, settings: DatabaseSettings, connection: Connection) -> None:
-        self.settings = settings
+    def __init__(self, logins: Logins, connection: Connection) -> None:
+        self.settings = logins.app
+        self._owner = logins.owner
         self.connection = connection
         self.watched: dict[str, Table] = {}
         self._now: datetime | None = None
@@ -62,9 +70,9 @@ class Storage:
 
     async def migrate(self, service: str) -> None:
         functions = (CLOCK_FUNCTION.format(name=name) for name in CLOCK_FUNCTIONS)
-        await self.connection.execute(";".join(["CREATE SCHEMA virtual", "CREATE SEQUENCE virtual.clock", *functions]))
+        await self.connection.execute(";".join([CLOCK, *functions]))
         await self.set_time(EPOCH)
-        await asyncio.to_thread(upgrade, service, Database(self.settings))
+        await asyncio.to_thread(upgrade, service, Database(self._owner))
         if days := await self.connection.fetchval(DAYS):  # partitions for real dates, which only cost planning time
             await self.connection.execute(f"DROP TABLE {days}")
 
@@ -117,7 +125,7 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
             user=unquote(url.username or "postgres"),
             password=SecretStr(unquote(url.password or "")),
         )
-        async with _connected(settings, "postgres") as server:
+        async with connected(settings, "postgres") as server:
             await server.execute(f"CREATE DATABASE {name}")
             await server.execute(";".join(f"ALTER DATABASE {name} SET {setting}" for setting in SETTINGS))
     except (ValueError, OSError, asyncpg.PostgresError) as error:
@@ -126,21 +134,14 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
             " postgresql://user:password@host:port, with a user who may create databases"
         ) from None
     try:
-        async with _connected(settings, name) as connection:
-            yield Storage(settings, connection)
+        declared = SERVICES[service]
+        logins = await provision(settings, service, declared.extensions, roles=declared.test_with_roles)
+        async with connected(settings) as connection:
+            yield Storage(logins, connection)
+    except ProvisioningError as error:
+        raise StackError(str(error)) from None
     finally:
-        async with _connected(settings, "postgres") as server:
-            await server.execute(f"DROP DATABASE {name} WITH (FORCE)")
-
-
-@asynccontextmanager
-async def _connected(settings: DatabaseSettings, database: str) -> AsyncIterator[Connection]:
-    [(host, port)], password = settings.nodes, settings.password.get_secret_value()
-    connection = await asyncpg.connect(host=host, port=port, user=settings.user, password=password, database=database)
-    try:
-        yield connection
-    finally:
-        connection.terminate()
+        await drop(settings)
 
 
 def _at_once(statements: list[str]) -> str:

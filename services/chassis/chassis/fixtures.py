@@ -28,8 +28,8 @@ def database_address() -> str:
     """The URL of the Postgres server in which the tests create their databases.
 
     It is `TEST_DATABASE_URL`, as in `postgresql://user:password@host:port`, whose user must be allowed to create
-    databases. Without that variable, `quicksand.dev.fixtures` starts a temporary server. Without either, the test
-    fails.
+    databases, and roles for `test_with_roles`. Without that variable, `quicksand.dev.fixtures` starts a temporary
+    server. Without either, the test fails.
     """
     address = os.environ.get("TEST_DATABASE_URL")
     if address is None:
@@ -68,7 +68,8 @@ async def database(
     """A newly migrated `Database` of the service in whose folder `tests` the test file is.
 
     The tests of one file share it, so they see each other's commits. Use it for code that opens its own transactions,
-    such as an `Every` job.
+    such as an `Every` job. With `test_with_roles = true` in `service.toml`, it has the privileges of the deployed
+    service, and row-level security applies.
 
     ```python
     async def test_purge_leaves_no_expired_booking(database: Database) -> None:
@@ -81,6 +82,27 @@ async def database(
     database = await database_of(tests.parent.name)
     yield database
     await database.close()
+
+
+@pytest.fixture(scope="module")
+async def owner_database(database: "Database") -> "AsyncIterator[Database]":
+    """The fixture `database` as the role that owns the tables, for setup that the service may not do.
+
+    It can truncate and alter tables, and is exempt from row-level security unless a table forces it. It has separate
+    connections: it does not see the rows of the fixture `transaction`, waits for its locks, and is not rolled back.
+
+    ```python
+    @pytest.fixture(autouse=True)
+    async def no_bookings(owner_database: Database) -> None:
+        async with owner_database.transaction("setup") as transaction:
+            await transaction.execute(text("TRUNCATE bookings"))
+    ```
+    """
+    from chassis.testing.databases import as_owner  # noqa: PLC0415  as above
+
+    owner = as_owner(database)
+    yield owner
+    await owner.close()
 
 
 @asynccontextmanager

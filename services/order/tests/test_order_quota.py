@@ -15,9 +15,9 @@ LIMIT = 4
 
 
 @pytest.fixture(autouse=True)
-async def products(database: Database) -> None:
+async def products(owner_database: Database) -> None:
     await execute(
-        database,
+        owner_database,
         "TRUNCATE orders, stock, products",
         "INSERT INTO products VALUES ('few', 'Ticket', 500, 'EUR', 1)",
         "INSERT INTO products SELECT n, 'Ticket', 500, 'EUR', 1 FROM generate_series(0, 19) AS n",

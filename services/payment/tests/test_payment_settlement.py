@@ -20,7 +20,7 @@ from sqlalchemy import text
 from chassis.data import Database
 from chassis.effects import RetryableError
 from chassis.testing import uuid7
-from chassis.testing.databases import settings_at
+from chassis.testing.databases import as_owner, settings_at
 from payment.gateway import Charge, LedgerEntry, RejectedError
 from payment.provider import Provider
 from payment.settlement import books
@@ -295,16 +295,17 @@ async def slow(running: RunningProvider, milliseconds: int) -> AsyncIterator[Non
 @asynccontextmanager
 async def configured(database: Database, setting: str, value: str) -> AsyncIterator[None]:
     """Connections that are made meanwhile have this setting."""
-    async with database.transaction("maintenance") as transaction:
+    owner = as_owner(database)
+    async with owner.transaction("maintenance") as transaction:
         await transaction.execute(text(f"ALTER DATABASE test_payment SET {setting} = {value}"))
     await database.close()
     try:
         yield
     finally:
-        await database.close()
-        async with database.transaction("maintenance") as transaction:
+        async with owner.transaction("maintenance") as transaction:
             await transaction.execute(text("SET TRANSACTION READ WRITE"))
             await transaction.execute(text(f"ALTER DATABASE test_payment RESET {setting}"))
+        await owner.close()
         await database.close()
 
 

@@ -108,7 +108,7 @@ def _service(file: Path) -> Service:
         toml_file.check(file, declared, EXTERNAL_FIELDS)
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
-    declared = {"pass_env": [], "extensions": [], "test_with_roles": False} | declared
+    declared = {"pass_env": [], "extensions": [], "test_with_roles": False, **declared}
     toml_file.check(file, declared, FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}

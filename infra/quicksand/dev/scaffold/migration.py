@@ -12,6 +12,7 @@ import subprocess
 import sys
 from collections.abc import Collection
 from contextlib import ExitStack, nullcontext
+from functools import partial
 from pathlib import Path
 from typing import Any, Literal
 
@@ -40,14 +41,17 @@ CHASSIS_TABLES = {
     *re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?(\w+)", CHASSIS_SQL),
     *("alembic_version", "applied_migrations", "chassis_migrations"),
 }
-PARTITIONS = sa.text("SELECT relname FROM pg_class WHERE relispartition")
+# Partitions, and the tables of extensions.
+WITHOUT_MODEL = sa.text("""
+    SELECT relname FROM pg_class WHERE relispartition OR oid IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
+""")
 MAX_DESCRIPTION = 110  # characters: it is the first line of the file
 TEMPLATE = '''"""{description}"""
 
 import sqlalchemy as sa
 from alembic import op
 from sqlalchemy.dialects import postgresql
-
+{imports}
 revision = "{revision}"
 down_revision = "{previous}"
 {compatibility}
@@ -83,14 +87,16 @@ def write(
     revisions = migrations.revisions(service)
     previous, oldest = [*revisions.items()][-1]
     revision = f"{max([len(revisions), *map(int, filter(str.isdecimal, revisions))]) + 1:04}"
+    operations, modules = _rendered(found.operations)
     source = TEMPLATE.format(
+        imports="".join(f"import {module}\n" for module in modules),
         description=(what[0].upper() + what[1:].rstrip(".") + ".").replace("\\", "\\\\").replace('"', '\\"'),
         revision=revision,
         previous=previous,
         compatibility="# No `compatible_from`: older instances are stopped before it is applied."
         if found.contracts
         else f'compatible_from = "{oldest}"',
-        operations=_rendered(found.operations),
+        operations=operations,
     )
     file = Path(importlib.import_module(service).__path__[0], "migrations", f"{revision}_{slug}.py")
     file.write_text(_tidied(source, file), encoding="utf-8")
@@ -104,11 +110,11 @@ def write(
 
 async def _compare(service: str, models: sa.MetaData, address: str, intent: Intent) -> Differences:
     def compare(connection: sa.Connection) -> Differences:
-        ignored = {*CHASSIS_TABLES, *connection.scalars(PARTITIONS)}
+        ignored = {*CHASSIS_TABLES, *connection.scalars(WITHOUT_MODEL)}
         return Differences.find(connection, models, ignored, intent)
 
     try:
-        database = await databases.create(address, service)
+        database = databases.as_owner(await databases.create(address, service))
     except pytest.fail.Exception as error:
         raise StackError(str(error)) from None
     except sa.exc.DBAPIError as error:
@@ -123,13 +129,16 @@ async def _compare(service: str, models: sa.MetaData, address: str, intent: Inte
         await database.close()
 
 
-def _rendered(operations: list[ops.MigrateOperation]) -> str:
+def _rendered(operations: list[ops.MigrateOperation]) -> tuple[str, set[str]]:
+    """The code, and the modules of the column types that it takes from other libraries, such as pgvector."""
+    modules: set[str] = set()
+    render_item = partial(_render_type, modules)
     context = MigrationContext.configure(dialect=DIALECT)
-    code = render_python_code(ops.UpgradeOps(operations), render_item=_render_type, migration_context=context)
-    return "\n".join(line for line in code.splitlines() if not line.strip().startswith("# ###"))
+    code = render_python_code(ops.UpgradeOps(operations), render_item=render_item, migration_context=context)
+    return "\n".join(line for line in code.splitlines() if not line.strip().startswith("# ###")), modules
 
 
-def _render_type(kind: str, item: Any, context: Any) -> str | Literal[False]:
+def _render_type(modules: set[str], kind: str, item: Any, context: Any) -> str | Literal[False]:
     """`str` becomes text. A migration imports nothing of the service, so a custom type becomes the one it stores."""
     if kind != "type":
         return False
@@ -138,6 +147,8 @@ def _render_type(kind: str, item: Any, context: Any) -> str | Literal[False]:
     if (enum := enums.native(item)) is not None:  # an earlier statement creates it, once for all columns
         existing = f"postgresql.ENUM(name={enum.name!r}, create_type=False)"
         return existing if enum is item else f"sa.ARRAY({existing})"
+    if not (module := type(item).__module__).startswith("sqlalchemy."):
+        modules.add(module)
     return "sa.Text()" if type(item) is sa.String and item.length is None else False
 
 

@@ -62,6 +62,7 @@ class Change:
         self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
         self._prepare_new_services()
+        self._create_extensions()
         self._replace_services()
 
     def reread(self, outdated: Sequence[Container]) -> None:
@@ -124,6 +125,11 @@ class Change:
         if {f"{service}_owner" for service in SERVICES} - {*self.stack.sql(MAY_LOG_IN).split()}:
             self._while_serving("topology")
             self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
+
+    def _create_extensions(self) -> None:
+        if any(service.extensions for service in SERVICES.values()):
+            options = ("-Xq", "-v", "ON_ERROR_STOP=1", "-v", "keep_passwords=1")
+            self.stack.execute("psql", *options, "-f", "/etc/quicksand/services.sql")
 
     def _replace_services(self) -> None:
         """Only a container that Compose has made tells how it wants one: `config --hash` leaves `env_file` out."""

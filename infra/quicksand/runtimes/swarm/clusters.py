@@ -61,7 +61,7 @@ def _postgres(one: Row) -> Row:
         "PATRONI_ETCD3_KEY": KEY,
     }
     return one | {
-        "environment": one["environment"] | etcd,
+        "environment": one["environment"] | etcd | {"POSTGRES_BOOTSTRAP_ON_PROMOTE": "1"},  # for added extensions
         "secrets": one["secrets"] + PROOFS,
         "mem_limit": POSTGRES_MEMORY,
     }

@@ -189,7 +189,10 @@ class _Check:
         lacks += await self._unset(session)
         for lack in lacks:
             yield self._made_by_sql(lack)
-        if not lacks:
+        installed = [row[0] for row in await session.fetch(migrations.EXTENSIONS.text)]
+        if missing := migrations.missing_extensions(self._settings, installed):
+            yield self._made_by_sql(f"{self._settings.name} lacks the extension {' and '.join(missing)}")
+        elif not lacks:
             yield await self._schema(session)
 
     async def _positions(self, session: Session) -> Finding | None:
@@ -290,7 +293,7 @@ class _ReaderCheck(_Check):
 
 
 def repair(service: str, settings: DatabaseSettings) -> str:
-    """A call of psql that makes the roles, the database and the rights, as far as they are missing."""
+    """A call of psql that makes the roles, the database, the rights and the extensions, as far as they are missing."""
     roles = {"owner": settings.owner_of(service), "app": settings.user}
     files = {kind: f"postgres/{service}_{kind}" for kind in roles}
     owner, app, database = map(_name, (roles["owner"], roles["app"], settings.name))
@@ -327,6 +330,8 @@ def repair(service: str, settings: DatabaseSettings) -> str:
             f"GRANT {rights} ON ALL {things} IN SCHEMA public TO {app};",
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
+    for extension in migrations.missing_extensions(settings, installed=()):
+        statements.append(f"CREATE EXTENSION IF NOT EXISTS {_name(extension)} CASCADE;  -- may need a superuser")
     return _psql(service, files.values(), statements)
 
 

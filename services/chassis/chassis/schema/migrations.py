@@ -28,7 +28,7 @@ from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_f
 from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
-from chassis.data.settings import MigrationSettings
+from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
 from chassis.schema import branches, chassis_migrations, drift, first_format
 from chassis.telemetry import get_logger
@@ -52,6 +52,7 @@ WRITE_DOWN = text("""
     ON CONFLICT (revision) DO NOTHING
 """)
 
+EXTENSIONS = text("SELECT extname FROM pg_extension")
 TABLES = text("""
     SELECT relname FROM pg_class
     WHERE relnamespace = CAST('public' AS regnamespace) AND relkind IN ('r', 'p')
@@ -88,6 +89,12 @@ class NoDatabaseError(NotYetError):
 
     def __init__(self, error: Exception, secret: str) -> None:
         super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'")
+
+
+class NoExtensionError(NotYetError):
+    """The database lacks an extension that the service's manifest names."""
+
+    dependency = "database"
 
 
 class UnreadableError(NotYetError):
@@ -128,17 +135,32 @@ def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 
 
     `while_serving`: if the code that made the schema could not work with the new one, only print the migration's name.
     `NoDatabaseError` is retried for `wait_seconds`: a database that is created at the same time has no roles at first.
+    So is `NoExtensionError`.
     """
     for attempt in Retrying(
-        retry=retry_if_exception_type(NoDatabaseError),
+        retry=retry_if_exception_type((NoDatabaseError, NoExtensionError)),
         stop=stop_after_delay(wait_seconds),
         wait=wait_fixed(1),
         reraise=True,
     ):
         with attempt:
             owner = MigrationSettings.load().database(service, database_of(service))
+            if owner.extensions:
+                _run(service, Database(owner), partial(_require_extensions, owner))
             if left := upgrade(service, Database(owner), while_serving=while_serving, check_models=True):
                 print(left)
+
+
+def missing_extensions(settings: DatabaseSettings, installed: Collection[str]) -> list[str]:
+    return [name for name in settings.extensions.replace(",", " ").split() if name not in installed]
+
+
+def _require_extensions(settings: DatabaseSettings, connection: Any) -> None:
+    if missing := missing_extensions(settings, connection.scalars(EXTENSIONS).all()):
+        raise NoExtensionError(
+            f"database {settings.name} lacks the extension {' and '.join(missing)}: deploy this version's Postgres"
+            " image, or run CREATE EXTENSION there as an administrator"
+        )
 
 
 def database_of(service: str) -> str:
@@ -155,8 +177,12 @@ def upgrade(service: str, database: Database, *, while_serving: bool = False, ch
     if check_models:
         drift.import_models(service)
     work = _migrate_checked if check_models and drift.is_enforced(service) else _migrate_in
+    return _run(service, database, partial(work, service=service, while_serving=while_serving))
+
+
+def _run(service: str, database: Database, work: Callable[[Any], str | None]) -> str | None:
     try:
-        return asyncio.run(_upgrade(database, partial(work, service=service, while_serving=while_serving)))
+        return asyncio.run(_upgrade(database, work))
     except DBAPIError as error:
         if not transient(error):
             raise

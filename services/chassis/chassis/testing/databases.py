@@ -2,6 +2,10 @@
 
 import asyncio
 import importlib.util
+import json
+import tomllib
+from pathlib import Path
+from typing import Any
 from urllib.parse import unquote
 
 import pytest
@@ -15,6 +19,7 @@ from chassis.data.connect import Connector
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.migrations import upgrade
+from chassis.testing.provisioning import Logins, ProvisioningError, provision
 
 
 async def create(address: str, service: str) -> Database:
@@ -23,7 +28,8 @@ async def create(address: str, service: str) -> Database:
     `address` is postgresql://user:password@host:port. The host may be a socket's directory, with %2F for each slash.
     If the server cannot be used, the test fails with one sentence.
 
-    As in the running service, `emit` accepts only what `CONTRACT` in its `events.py` publishes.
+    As in the running service, `emit` accepts only what `CONTRACT` in its `events.py` publishes. Its
+    `service.toml` names the extensions, and says whether production's roles are used.
     """
     settings = settings_at(address, f"test_{service}")
     try:
@@ -34,11 +40,34 @@ async def create(address: str, service: str) -> Database:
             f" {type(error).__name__}: {error}",
             pytrace=False,
         )
-    await asyncio.to_thread(upgrade, service, Database(settings))
-    database = Database(settings)
+    manifest = _manifest(service)
+    extensions, roles = manifest.get("extensions", ()), manifest.get("test_with_roles", False)
+    try:
+        logins = await provision(settings, service, extensions, roles=roles)
+    except ProvisioningError as error:
+        raise pytest.fail.Exception(str(error), pytrace=False) from None
+    await asyncio.to_thread(upgrade, service, Database(logins.owner))
+    database = Database(logins.app)
+    database.shared[Logins] = logins
     if importlib.util.find_spec(events := f"{service}.events"):
         database.shared[Declared] = Declared(getattr(importlib.import_module(events), "CONTRACT", None))
     return database
+
+
+def as_owner(database: Database) -> Database:
+    """Connect to a database of `create` as the role that has migrated it. The caller closes the result."""
+    logins = database.shared[Logins]
+    assert isinstance(logins, Logins)
+    return Database(logins.owner)
+
+
+def _manifest(service: str) -> dict[str, Any]:
+    """The `service.toml` beside the service's package. Empty if there is none."""
+    for package in importlib.import_module(service).__path__:
+        if (file := Path(package).with_name("service.toml")).is_file():
+            content = file.read_bytes()
+            return tomllib.loads(content.decode(json.detect_encoding(content)))  # Windows writes a BOM, or UTF-16
+    return {}
 
 
 def settings_at(address: str, name: str) -> DatabaseSettings:

@@ -1,0 +1,130 @@
+"""Gives a scratch database the roles, privileges and extensions that a service has in production.
+
+The roles have production's names, because migrations name them in grants and policies. The server may already have
+them, so they are never altered. Each database gets two login roles instead, whose sessions act as those roles.
+"""
+
+import secrets
+import warnings
+from collections.abc import AsyncIterator, Iterable
+from contextlib import asynccontextmanager
+from typing import Any, NamedTuple
+
+import asyncpg
+from pydantic import SecretStr
+
+from chassis.data import DatabaseSettings
+
+KINDS = ("owner", "app")
+PASSWORD = secrets.token_hex()  # one per process, so that an open pool can connect to a database that was created again
+# As infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
+PRIVILEGES = """
+    ALTER DATABASE "{database}" OWNER TO "{service}_owner";
+    REVOKE ALL ON DATABASE "{database}" FROM PUBLIC;
+    GRANT CONNECT ON DATABASE "{database}" TO "{service}_app";
+    ALTER SCHEMA public OWNER TO "{service}_owner";
+    REVOKE ALL ON SCHEMA public FROM PUBLIC;
+    GRANT USAGE ON SCHEMA public TO "{service}_app";
+    ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public
+        GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO "{service}_app";
+    ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public GRANT USAGE ON SEQUENCES TO "{service}_app";
+    ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
+    ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public GRANT EXECUTE ON FUNCTIONS TO "{service}_app";
+"""
+
+
+class ProvisioningError(Exception):
+    """The server cannot provide what the service's manifest asks for. The message says what to do."""
+
+
+class Logins(NamedTuple):
+    """The connection settings for the migrations, and those for the service."""
+
+    owner: DatabaseSettings
+    app: DatabaseSettings
+
+
+@asynccontextmanager
+async def connected(settings: DatabaseSettings, database: str = "") -> "AsyncIterator[asyncpg.Connection[Any]]":
+    [(host, port)], password = settings.nodes, settings.password.get_secret_value()
+    name = database or settings.name
+    connection = await asyncpg.connect(host=host, port=port, user=settings.user, password=password, database=name)
+    try:
+        yield connection
+    finally:
+        connection.terminate()
+
+
+async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[str], *, roles: bool) -> Logins:
+    """Prepare the empty database that `admin` has created. Raises `ProvisioningError`.
+
+    Without `roles`, both logins are `admin`. So they are, with a warning, if `admin` may not create roles.
+    """
+    for extension in extensions:
+        await _create_extension(admin, service, extension)
+    if not roles:
+        return Logins(admin, admin)
+    try:
+        logins = await _create_roles(admin, service)
+    except asyncpg.InsufficientPrivilegeError:
+        warnings.warn(
+            f"user {admin.user} may not create or grant the roles of {service}, so its tests run as the tables' owner,"
+            " without row-level security: name a user with CREATEROLE in TEST_DATABASE_URL",
+            stacklevel=1,
+        )
+        return Logins(admin, admin)
+    try:
+        async with connected(admin) as connection:
+            await connection.execute(PRIVILEGES.format(database=admin.name, service=service))
+        async with connected(logins.app):  # pg_hba.conf may admit only `admin`
+            return logins
+    except asyncpg.PostgresError as error:
+        raise ProvisioningError(
+            f"the tests of {service} cannot use their roles ({error.message}): allow that on the server of"
+            " TEST_DATABASE_URL, or set test_with_roles = false in its service.toml"
+        ) from None
+
+
+async def drop(admin: DatabaseSettings) -> None:
+    """Drop the database and its login roles."""
+    async with connected(admin, "postgres") as server:
+        await server.execute(f'DROP DATABASE "{admin.name}" WITH (FORCE)')
+        for login in _login_names(admin):
+            if await _exists(server, login):  # IF EXISTS needs CREATEROLE, too
+                await server.execute(f'DROP ROLE "{login}"')
+
+
+async def _create_extension(admin: DatabaseSettings, service: str, extension: str) -> None:
+    async with connected(admin) as connection:
+        try:
+            await connection.execute(f'CREATE EXTENSION IF NOT EXISTS "{extension}" CASCADE')
+        except asyncpg.PostgresError as error:
+            advice = "install it on the tests' Postgres server, or name a server that has it in TEST_DATABASE_URL"
+            if isinstance(error, asyncpg.InsufficientPrivilegeError):
+                advice = "name a superuser in TEST_DATABASE_URL, or have one create it in the database template1"
+            raise ProvisioningError(f"{service} needs the extension {extension} ({error.message}): {advice}") from None
+
+
+async def _create_roles(admin: DatabaseSettings, service: str) -> Logins:
+    roles, logins = [f"{service}_{kind}" for kind in KINDS], _login_names(admin)
+    async with connected(admin, "postgres") as server, server.transaction():
+        await server.execute("SELECT pg_advisory_xact_lock(hashtext('test roles'))")  # parallel runs share the roles
+        for role in (*roles, *logins, "verifier"):
+            if not await _exists(server, role):
+                await server.execute(f'CREATE ROLE "{role}"')
+        for role, login in zip(roles, logins, strict=True):
+            await server.execute(f"""
+                GRANT "{role}" TO "{login}";
+                GRANT "{login}" TO CURRENT_USER;
+                ALTER ROLE "{login}" LOGIN PASSWORD '{PASSWORD}';
+                ALTER ROLE "{login}" SET role = '{role}';
+            """)
+    return Logins(*(admin.model_copy(update={"user": login, "password": SecretStr(PASSWORD)}) for login in logins))
+
+
+def _login_names(admin: DatabaseSettings) -> list[str]:
+    return [f"{kind}_of_{admin.name}" for kind in KINDS]
+
+
+async def _exists(server: "asyncpg.Connection[Any]", role: str) -> bool:
+    return bool(await server.fetchval("SELECT to_regrole(quote_ident($1)) IS NOT NULL", role))
