@@ -20,8 +20,9 @@ from chassis.timers.table import StoredTimer
 
 NIGHTLY = "0 3 * * *"
 VIRTUAL_TIME = (
-    "CREATE TABLE clock AS SELECT now() AS at",
-    "CREATE FUNCTION public.now() RETURNS timestamptz LANGUAGE sql STABLE AS 'SELECT at FROM clock'",
+    "CREATE TABLE clock AS SELECT now() AS at, INTERVAL '0' AS stall",
+    "CREATE FUNCTION public.clock_timestamp() RETURNS timestamptz LANGUAGE sql AS 'SELECT at FROM clock'",
+    "CREATE FUNCTION public.now() RETURNS timestamptz LANGUAGE sql STABLE AS 'SELECT at - stall FROM clock'",
     "ALTER DATABASE test_maker SET search_path = public, pg_catalog",
 )
 
@@ -47,9 +48,13 @@ class Site:
         cron.join(shared)
         return cron
 
-    async def at(self, time, *instances):
-        """Set the clock, and let the instances work until they are idle. Returns the runs."""
-        await self.database.fetch(text("UPDATE clock SET at = :at"), {"at": datetime.fromisoformat(f"2030-01-{time}Z")})
+    async def at(self, time, *instances, stall_seconds=0):
+        """Set the clock, and let the instances work until they are idle. Returns the runs.
+
+        Each transaction began `stall_seconds` earlier.
+        """
+        clock = {"at": datetime.fromisoformat(f"2030-01-{time}Z"), "stall": timedelta(seconds=stall_seconds)}
+        await self.database.fetch(text("UPDATE clock SET at = :at, stall = :stall"), clock)
         while any(await asyncio.gather(*(each.firing.step(self.database) for each in instances))):
             pass
         rows = await self.database.fetch(text("DELETE FROM outbox RETURNING seq, data ->> 'word'"))
@@ -148,6 +153,41 @@ async def test_a_new_schedule_counts_from_its_deployment_and_keeps_a_run_that_is
     assert await site.at("02 06:00", site.instance("0 7 * * *")) == ["02 05:00"]
 
 
+async def test_a_due_time_that_two_old_instances_take_back_runs_once(site):
+    first, second, new = site.instance(), site.instance(), site.instance("0 0 1 7 *")
+    for instance in (first, second, new, new, first, second):
+        await site.at("01 12:00", instance)
+    await site.at("02 03:00")
+    assert await first.firing.step(site.database)  # takes the job back
+    assert await site.at("02 03:00", new) == ["02 03:00"]  # and stores July again
+    assert await site.at("02 03:00", second) == []
+    assert await site.at("03 03:00", second) == ["03 03:00"]
+
+
+async def test_a_new_schedule_does_not_repeat_a_run_that_ended_during_its_transaction(site):
+    old, new = site.instance(), site.instance("0 * * * *")
+    await site.at("01 12:00", old)
+    assert await site.at("02 03:00", old) == ["02 03:00"]
+    await site.at("02 03:00:01", new, stall_seconds=2)
+    assert await site.at("02 03:00:02", new) == []
+    assert await site.at("02 04:00", new) == ["02 04:00"]
+
+
+@pytest.mark.parametrize(
+    ("nicknames", "due"),
+    [
+        ("@hourly", "2030-01-02 13:00"),
+        ("@daily @midnight", "2030-01-03 00:00"),
+        ("@weekly", "2030-01-06 00:00"),
+        ("@monthly", "2030-02-01 00:00"),
+        ("@yearly @annually", "2031-01-01 00:00"),
+    ],
+)
+def test_crons_nicknames_are_schedules(nicknames, due):
+    now = datetime(2030, 1, 2, 12, 30, tzinfo=UTC)
+    assert {Schedule(each, "UTC").after(now) for each in nicknames.split()} == {datetime.fromisoformat(f"{due}Z")}
+
+
 async def test_the_schedule_of_a_version_that_is_gone_does_not_silence_a_job(site):
     survivors = site.instance(), site.instance()
     for instances in (survivors, [site.instance("0 0 1 * *")], survivors):
@@ -205,7 +245,7 @@ def test_daylight_saving_time(expression, day, expected):
 @pytest.mark.parametrize(
     ("timezone", "schedule", "options", "message"),
     [
-        ("UTC", "@daily", {}, "wrong number of fields"),
+        ("UTC", "@reboot", {}, "wrong number of fields"),
         ("UTC", "0 24 * * *", {}, "bad hour"),
         ("UTC", "0 0 */31 * MON#2", {}, "it is never due"),
         ("Europe", NIGHTLY, {}, "'Europe' is not a time zone"),

@@ -13,7 +13,7 @@ class Firing:
     def __init__(self, jobs: Mapping[str, Job]) -> None:
         self._jobs = jobs
         self._adopted: set[str] = set()  # once for each start, or two versions would take turns during a rollout
-        self._foreign: dict[str, tuple[datetime, datetime]] = {}  # another version's next run, and this one's
+        self._foreign: dict[str, tuple[int, datetime]] = {}  # the row's version, and our first due time since
 
     async def create(self, database: Database) -> None:
         """Store the first run of each new job."""
@@ -38,19 +38,20 @@ class Firing:
             elif job.kind not in self._adopted:
                 await job.reschedule(database)
             elif stored.schedule != str(job.schedule):
-                more |= await self._reclaim(database, job, stored.next_attempt_at, stored.now)
+                more |= await self._reclaim(database, job, stored.version, stored.read_at)
         return more
 
-    async def _reclaim(self, database: Database, job: Job, theirs: datetime, now: datetime) -> bool:
+    async def _reclaim(self, database: Database, job: Job, row_version: int, now: datetime) -> bool:
         """Take the job back from another version, which may be gone, once it is due by this version's schedule.
 
-        Not sooner, or an instance that is being replaced would leave a run of its schedule behind.
+        Not sooner, or an instance that is being replaced would leave a run of its schedule behind. Any write to the
+        row starts the wait again, because another instance may have run that due time.
         """
-        if job.kind not in self._foreign or self._foreign[job.kind][0] != theirs:
-            self._foreign[job.kind] = theirs, job.schedule.after(now)
+        if job.kind not in self._foreign or self._foreign[job.kind][0] != row_version:
+            self._foreign[job.kind] = row_version, job.schedule.after(now)
         _, ours = self._foreign[job.kind]
         if ours > now:
             return False
-        await job.bring_forward(database, theirs, ours)
+        await job.bring_forward(database, row_version, ours)
         del self._foreign[job.kind]
         return True

@@ -25,8 +25,11 @@ Missed = Literal["latest", "all"]
 NO_ROW = "'00000000-0000-0000-0000-000000000000'"
 NEVER = "'9999-01-01Z'"  # Postgres before 17 cannot subtract 'infinity'
 THIS = f"aggregate_id = {NO_ROW} AND kind = :kind"
+# `read_at` is later than every run that the row reflects. `now()` may not be: it is the transaction's start.
+# `version` changes with every write, also if the row gets its earlier content back.
+READ = "now() AS now, clock_timestamp() AS read_at, timers.xmin AS version, next_attempt_at"
 STORED = text(f"""
-    SELECT wanted.kind, now() AS now, next_attempt_at, payload ->> 'schedule' AS schedule
+    SELECT wanted.kind, {READ}, payload ->> 'schedule' AS schedule
     FROM unnest(CAST(:kinds AS text[])) AS wanted (kind)
     LEFT JOIN timers ON aggregate_id = {NO_ROW} AND timers.kind = wanted.kind
     ORDER BY error IS NOT NULL, next_attempt_at
@@ -36,7 +39,7 @@ CREATE = text(f"""
     VALUES ({NO_ROW}, :kind, CAST(:run AS jsonb), {NO_ROW}, {NEVER}, :due) ON CONFLICT DO NOTHING
 """)  # noqa: S608  likewise
 LOCK = text(f"""
-    SELECT CAST(payload AS text) AS run, next_attempt_at, now() AS now FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED
+    SELECT CAST(payload AS text) AS run, {READ} FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED
 """)  # noqa: S608  likewise
 STORE = text(f"""
     UPDATE timers SET payload = CAST(:run AS jsonb), next_attempt_at = :due, due_at = {NEVER}, error = NULL WHERE {THIS}
@@ -85,14 +88,14 @@ class Job:
         """Move the next run to this code's schedule. A run that is due already stays."""
         async with database.transaction("timers") as transaction:
             for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
-                if Run.model_validate_json(stored.run).due > stored.now:
-                    await transaction.access.fetch(STORE, self._row(self.schedule.after(stored.now)))
+                if Run.model_validate_json(stored.run).due > stored.read_at:
+                    await transaction.access.fetch(STORE, self._row(self.schedule.after(stored.read_at)))
 
-    async def bring_forward(self, database: Database, expected: datetime, due: datetime) -> None:
-        """Move the next run to `due`, if it is still the `expected` one."""
+    async def bring_forward(self, database: Database, version: int, due: datetime) -> None:
+        """Move the next run to `due`, if the row still has this version. A run that waits for its retry stays."""
         async with database.transaction("timers") as transaction:
             for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
-                if Run.model_validate_json(stored.run).due == expected:
+                if stored.version == version and Run.model_validate_json(stored.run).due == stored.next_attempt_at:
                     await transaction.access.fetch(STORE, self._row(due))
 
     async def attempt(self, database: Database) -> bool:

@@ -5,6 +5,16 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from cronsim import CronSim, CronSimError
 
+NICKNAMES = {  # of crontab(5), which `cronsim` lacks
+    "@hourly": "0 * * * *",
+    "@daily": "0 0 * * *",
+    "@midnight": "0 0 * * *",
+    "@weekly": "0 0 * * 0",
+    "@monthly": "0 0 1 * *",
+    "@yearly": "0 0 1 1 *",
+    "@annually": "0 0 1 1 *",
+}
+
 
 class Schedule:
     """Raises `ValueError` for a wrong expression or time zone.
@@ -13,7 +23,7 @@ class Schedule:
     """
 
     def __init__(self, expression: str, timezone: str) -> None:
-        self._expression = " ".join(expression.split())
+        self._expression = NICKNAMES.get(expression.strip()) or " ".join(expression.split())
         try:
             self.zone = ZoneInfo(timezone)
         except (ZoneInfoNotFoundError, ValueError, OSError):
