@@ -15,6 +15,7 @@ services:
       QS_SMTP_USER:
       QS_SMTP_TLS_MODE:
       QS_SMTP_CA_FILE:
+      QS_SMTP_EHLO_NAME:
       QS_SMTP_MAX_CONNECTIONS:
       QS_EFFECT_RATE_PER_SECOND:
     secrets: [smtp_password]

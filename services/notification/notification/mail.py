@@ -7,6 +7,7 @@ in the same way, because timeouts would open the circuit breaker for all mails.
 """
 
 import asyncio
+import re
 import sys
 from collections.abc import Collection
 from contextlib import suppress
@@ -31,6 +32,8 @@ NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the setti
 PROMPT_SHARE = 0.75  # of the timeout, within which most answers come; a later one is waited for elsewhere
 QUEUE_SHARE = 0.25  # of the timeout, to wait for a connection if all are in use
 COMMAND_SHARE = 0.1  # of `answer_seconds`, for each of the replies to RCPT and DATA
+ABOUT_GREETING = re.compile(r"\b(helo|ehlo)\b", re.IGNORECASE)  # Postfix rejects it only in its reply to RCPT
+EHLO_ADVICE = "set QS_SMTP_EHLO_NAME to a host name that it accepts"
 UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a malformed host name
 
 
@@ -64,6 +67,7 @@ class Mailer:
         self._command_seconds = max(timeout_seconds, COMMAND_SHARE * answer_seconds)
         self._retry_seconds = retry_seconds
         self._idle: list[aiosmtplib.SMTP] = []
+        self._ehlo_name: str | None = None  # the last accepted one: servers ban clients that they reject often
         # A connection is only opened if none is idle, so this limits the idle ones, too.
         self._slots = asyncio.Semaphore(self._server.max_connections or sys.maxsize)
 
@@ -109,9 +113,10 @@ class Mailer:
         command = f"MAIL FROM:<{sender}>".encode("ascii")
         try:
             reused = self._take_idle()
-            client = reused or await connect(self._server, self._timeout_seconds, sender)
+            client = reused or await connect(self._server, self._timeout_seconds, sender, accepted_name=self._ehlo_name)
         except UNREACHABLE as error:
             raise RetryableError(f"cannot reach the mail server: {error}") from error
+        self._ehlo_name = client.local_hostname
         code, text = await self._ask(client, command, self._timeout_seconds)
         if code == TAKEN:
             return client
@@ -215,17 +220,36 @@ def _error(cause: Cause, code: int, message: str) -> RetryableError:
     reason = f"the mail server replied {code} {_quoted(message)}"
     if cause is Cause.RATE:
         return RateLimitedError(reason)
+    if cause is Cause.SENDER and ABOUT_GREETING.search(message):
+        return RejectedError(f"{reason}: {EHLO_ADVICE}")
     if cause is Cause.SENDER:
         return RejectedError(f"{reason}: set QS_SMTP_TLS and QS_SMTP_USER" if code == NOT_LOGGED_IN else reason)
     return DeferredError(reason, alive=cause is Cause.EMAIL)
 
 
-async def connect(server: SmtpSettings, timeout_seconds: float, sender: str = "") -> aiosmtplib.SMTP:
-    """A connection that is ready for a mail from this address. Raises one of `UNREACHABLE`."""
+async def connect(
+    server: SmtpSettings, timeout_seconds: float, sender: str = "", *, accepted_name: str | None = None
+) -> aiosmtplib.SMTP:
+    """A connection that is ready for a mail from this address. Raises one of `UNREACHABLE`.
+
+    Without `server.ehlo_name`, the greeting tries `accepted_name`, the sender's domain, and this host's name. No name
+    suits all servers: relays reject a container's host name, and Exim on shared hosts rejects its own domains.
+    """
+    domain = sender.rpartition("@")[2] or None
+    for name in dict.fromkeys([server.ehlo_name] if server.ehlo_name else [accepted_name or domain, domain, None]):
+        try:
+            return await _connect_as(name, server, timeout_seconds)
+        except aiosmtplib.SMTPHeloError as error:
+            if error.code < PERMANENT:
+                raise
+            reply = f"{error.code} {_quoted(error.message)}"
+    raise PermissionError(f"mail server {server.host}:{server.port} rejects the greeting ({reply}): {EHLO_ADVICE}")
+
+
+async def _connect_as(ehlo_name: str | None, server: SmtpSettings, timeout_seconds: float) -> aiosmtplib.SMTP:
     name = f"mail server {server.host}:{server.port}"
-    domain = sender.rpartition("@")[2] or None  # for EHLO: relays reject a container's host name, which is no domain
     client = aiosmtplib.SMTP(
-        hostname=server.host, port=server.port, local_hostname=domain, timeout=timeout_seconds, start_tls=False
+        hostname=server.host, port=server.port, local_hostname=ehlo_name, timeout=timeout_seconds, start_tls=False
     )
     try:
         if server.implicit_tls:
@@ -248,8 +272,11 @@ async def connect(server: SmtpSettings, timeout_seconds: float, sender: str = ""
 async def _greet(client: aiosmtplib.SMTP) -> None:
     try:
         await client.ehlo()
-    except aiosmtplib.SMTPHeloError:
-        await client.helo()
+    except aiosmtplib.SMTPHeloError as rejection:
+        try:
+            await client.helo()
+        except ConnectionError:  # Exim hangs up after a rejection
+            raise rejection from None
 
 
 async def _start_tls(client: aiosmtplib.SMTP, server: SmtpSettings) -> None:

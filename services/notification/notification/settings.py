@@ -1,5 +1,6 @@
 """What the notification service is told."""
 
+import re
 from pathlib import Path
 from typing import ClassVar, Literal, Self
 
@@ -29,6 +30,9 @@ class SmtpSettings(TlsSettings):
     )
     user: str = Field(default="", description="SMTP user, only with TLS; empty: no authentication")
     password: SecretStr = Field(default=SecretStr(""), description="the user's password")
+    ehlo_name: str = Field(
+        default="", description="host name in the SMTP greeting; empty: the sender's domain, then this host's name"
+    )
     max_connections: int = Field(
         default=0, ge=0, description="maximum of an instance's SMTP connections, including idle ones; 0: no limit"
     )
@@ -43,6 +47,13 @@ class SmtpSettings(TlsSettings):
     def check_mode(cls, value: str, info: ValidationInfo) -> str:
         if value != "auto" and info.data.get("tls") is False:
             raise ValueError("is set while TLS is off: set QS_SMTP_TLS=true, or remove it")
+        return value
+
+    @field_validator("ehlo_name")
+    @classmethod
+    def check_ehlo_name(cls, value: str) -> str:
+        if not re.fullmatch(r"[\w.-]*|\[[\w.:]+\]", value, re.ASCII):
+            raise ValueError("is not a host name: write one such as app.example.com, or an address as [192.0.2.1]")
         return value
 
     @model_validator(mode="after")

@@ -45,11 +45,11 @@ class Scripted:
         self.limit, self.over_limit = math.inf, b""  # mails on one connection, and the reply to further senders
         self.after_text = b"250 taken"
 
-    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, first: bytes = b"220 hi") -> None:
         """One connection."""
         self.connections += 1
         number, mails = self.connections, 0
-        writer.write(b"220 scripted\r\n")
+        writer.write(first + b"\r\n")
         while line := await reader.readline():
             if number <= self.forgotten:
                 continue
@@ -98,6 +98,59 @@ async def test_the_greeting_names_the_senders_domain(to: Open) -> None:
     server = Scripted()
     await (await to(server)).send(replace(MAIL, sender="tickets@shop.example"))
     assert server.greetings == [b"EHLO shop.example\r\n"]
+
+
+class SharedHost(Scripted):
+    """Rejects a greeting that names its own domain, as Exim does, and may hang up then."""
+
+    def __init__(self, code: int = 550, *, hangs_up: bool = True) -> None:
+        super().__init__()
+        self._code, self._hangs_up = code, hangs_up
+        self.rejected = 0  # connections
+
+    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(b"220 shared\r\n")
+        while (line := await reader.readline()).endswith(b" shop.example\r\n"):
+            self.rejected += line.startswith(b"EHLO")
+            writer.write(b"%d Bad HELO - Host impersonating domain name\r\n" % self._code)
+            if self._hangs_up:
+                break
+        else:
+            if line:
+                self.greetings.append(line)
+                await super().serve(reader, writer, b"250 ok")
+        writer.close()
+
+
+OWN_MAIL = replace(MAIL, sender="tickets@shop.example")
+
+
+@pytest.mark.parametrize("hangs_up", [True, False])
+async def test_a_rejected_greeting_is_replaced_and_not_repeated(to: Open, *, hangs_up: bool) -> None:
+    mailer = await to(server := SharedHost(hangs_up=hangs_up))
+    await mailer.send(OWN_MAIL)
+    await asyncio.gather(mailer.send(OWN_MAIL), mailer.send(OWN_MAIL))
+    assert (server.taken, server.connections, server.rejected) == (3, 2, 1)
+
+
+async def test_a_temporary_rejection_does_not_change_the_greeting(to: Open) -> None:
+    with pytest.raises(RetryableError, match="421"):
+        await (await to(SharedHost(421))).send(OWN_MAIL)
+
+
+async def test_a_configured_greeting_is_the_only_one(to: Open) -> None:
+    server = SharedHost()
+    await (await to(server, security=SmtpSettings.of(ehlo_name="app.shop.example"))).send(OWN_MAIL)
+    with pytest.raises(RetryableError, match=r"550 Bad HELO.*: set QS_SMTP_EHLO_NAME"):
+        await (await to(server, security=SmtpSettings.of(ehlo_name="shop.example"))).send(OWN_MAIL)
+    assert server.greetings == [b"EHLO app.shop.example\r\n"]
+    with pytest.raises(ValueError, match="is not a host name"):
+        SmtpSettings(host="mail", port=25, ehlo_name="my shop")
+
+
+async def test_a_late_rejection_of_the_greeting_names_the_setting(to: Open) -> None:
+    with pytest.raises(RetryableError, match="set QS_SMTP_EHLO_NAME"):
+        await (await to(Scripted(b"554 5.7.1 <shop.example>: Helo command rejected: Access denied"))).send(OWN_MAIL)
 
 
 def test_postmark_is_asked_to_keep_the_message_id() -> None:
