@@ -20,7 +20,7 @@
 #   read-only root                       with tmpfs on /run/postgresql and /tmp; no capability is needed
 #   to stop                              give it 30 s and more: a checkpoint, and the last WAL to the other node
 # Patroni is process 1: when it ends, however it does, the server ends with it. Healthy = leads, or follows synchronously.
-ARG IMAGE_POSTGRES=postgres:17.11-trixie
+ARG IMAGE_POSTGRES=postgres:17.12-trixie
 
 # apt's CA bundle is a setting, pip's a variable.
 FROM ${IMAGE_POSTGRES} AS python
