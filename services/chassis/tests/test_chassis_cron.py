@@ -1,6 +1,7 @@
 """A scheduled job takes effect once for each due time, by the database's clock."""
 
 import asyncio
+from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -118,6 +119,19 @@ async def test_a_job_that_fails_or_hangs_is_rolled_back_and_retried_while_others
     assert await site.at("02 03:02:29", site.instance()) == []
     assert await site.at("02 03:02:30", site.instance()) == ["02 03:00"]
     assert await site.overdue_seconds() == 0
+
+
+async def test_a_jobs_context_variable_does_not_reach_the_next_job(site):
+    tenant, seen = ContextVar("tenant", default=None), []
+
+    async def enter():
+        seen.append(tenant.get())
+        tenant.set("a")
+
+    cron = site.instance(then=enter, name="other", cron=site.instance(then=enter))
+    for time in ("01 12:00", "02 03:00"):
+        await site.at(time, cron)
+    assert seen == [None, None]
 
 
 async def test_runs_do_not_overlap_and_an_interrupted_one_is_taken_over(site):

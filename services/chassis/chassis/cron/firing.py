@@ -5,6 +5,7 @@ from datetime import datetime
 
 from chassis.cron.job import STORED, Job
 from chassis.data import Database
+from chassis.runtime.contexts import in_own_context
 
 
 class Firing:
@@ -34,7 +35,7 @@ class Firing:
                 self._adopted.add(job.kind)
                 self._foreign.pop(job.kind, None)
             if stored.next_attempt_at <= stored.now:
-                more |= await job.attempt(database)
+                more |= await in_own_context(job.attempt(database))
             elif job.kind not in self._adopted:
                 await job.reschedule(database)
             elif stored.schedule != str(job.schedule):
