@@ -6,7 +6,7 @@ loops. A project of `quicksand init` is configured like that.
 
 import os
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager, nullcontext, suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -107,7 +107,13 @@ async def owner_database(database: "Database") -> "AsyncIterator[Database]":
 
 @asynccontextmanager
 async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
-    async with database.transaction("test") as transaction:
+    from chassis.testing.transactions import UndoCommits, without_commits  # noqa: PLC0415  as above
+
+    # Tests from before the switch may commit in order to show their rows to the fixture `database`.
+    async with (
+        without_commits(database) if UndoCommits in database.shared else nullcontext(database) as inner,
+        inner.transaction("test") as transaction,
+    ):
         yield transaction
         await transaction.rollback()
 
@@ -115,6 +121,9 @@ async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
 @pytest.fixture
 async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
     """A `Transaction` on the fixture `database`. It is rolled back after the test.
+
+    With `test_with_roles = true`, that includes what the test or a factory has committed: other connections never
+    see it.
 
     ```python
     async def test_a_booking_needs_a_token(transaction: Transaction) -> None:

@@ -1,8 +1,9 @@
 """The tables and events, which are the same for all three consumers."""
 
+from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ForeignKey
+from sqlalchemy import ForeignKey, func
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Aggregate
@@ -23,6 +24,7 @@ class Wallet(Aggregate):
     __tablename__ = "bench_wallets"
 
     balance_cents: Mapped[int]
+    updated_at: Mapped[datetime] = mapped_column(server_default=func.now(), onupdate=func.now())
 
     def debit(self, cents: int) -> Debit:
         """Lower the balance. Returns the child row to add."""

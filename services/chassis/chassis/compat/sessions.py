@@ -46,6 +46,13 @@ class FormerSession(AsyncSession):
     def __iter__(self: Any) -> Iterator[object]:
         return iter(self.session)
 
+    @property
+    def interference(self: Any) -> Any:
+        return self.rows.error
+
+    def end_batch(self: Any) -> None:
+        self.rows.end_batch()
+
     @contextmanager
     def without_rollback(self: Any) -> Iterator[None]:
         """Raises `RuntimeError` if the block has rolled the transaction back."""

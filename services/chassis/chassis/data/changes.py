@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
-from typing import Any, Self, TypeVar
+from typing import Any, Literal, Self, TypeVar
 from uuid import UUID
 
 from sqlalchemy import Row
@@ -71,7 +71,7 @@ class Changes(FormerChanges):
     closed = False
     is_replay = False
     """Whether a backfill's rebuild is repeating the handler. Its events, effects and timers are then discarded."""
-    needs_own_transaction: NeedsOwnTransactionError | None = None  # as it was raised; the command may have caught it
+    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False  # the command may have caught it
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()

@@ -22,7 +22,7 @@ from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
-from chassis.data.driver.access import SESSION_OPTIONS, Access, DriverAccess, SessionAccess, has_listeners
+from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess, has_listeners
 from chassis.data.driver.compiled import Statement, compiled
 from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
@@ -150,9 +150,9 @@ class Database:
 
     async def _fetch(self, statement: Statement, values: Mapping[str, Any], pool: Pool, *, needs_reset: bool) -> Rows:
         if compiled(statement) is None:
-            access: Access = SessionAccess(AsyncSession(self._queries[pool], **SESSION_OPTIONS))
-        else:
-            access = DriverAccess(self.engines[pool], autocommit=True)
+            async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
+                return await SessionAccess(session).fetch(statement, values)
+        access = DriverAccess(self.engines[pool], autocommit=True)
         access.needs_reset |= needs_reset
         try:
             return await access.fetch(statement, values)

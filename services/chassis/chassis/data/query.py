@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.exc import NoResultFound
@@ -14,7 +14,7 @@ from sqlalchemy.orm.attributes import set_committed_value
 
 from chassis.compat.sessions import FormerQuery
 from chassis.data.driver.access import SessionAccess
-from chassis.data.driver.compiled import DIALECT, converts_input, needs_server_type
+from chassis.data.driver.compiled import Compiled, compiled, converts_input
 from chassis.data.driver.internals import attach_loaded
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
@@ -158,19 +158,22 @@ class Query(FormerQuery):
         mapper: Any = inspect(model)
         session = self._session.sync_session
         is_simple = not options and mapper.is_mapper and is_loadable(model) and not self._has_listeners
-        reader = _reader(mapper) if is_simple else None
-        if reader is None or not isinstance(key, reader.key_type):
+        if not (statement := is_simple and _by_key(mapper.class_, key.__class__)):
             loaded = len(session.identity_map)
             found = await self._session.get(model, key, **options)
             return found if found is None or len(session.identity_map) > loaded else await self._refresh(found)
-        if (record := await (await self._connect()).fetchrow(reader.sql, key)) is None:
+        if (
+            record := await (await self._connect()).fetchrow(statement.sql, *statement.arguments({"key": key}))
+        ) is None:
             return None
-        row: RowT = reader.make(record)
-        identity = (model, (vars(row)[reader.key_name],), None)  # `citext` may have matched another spelling
+        values = dict(zip(mapper.local_table.c.keys(), record, strict=True))
+        identity = (model, (values[mapper.primary_key[0].key],), None)  # `citext` may have matched another spelling
         if (known := session.identity_map.get(identity)) is not None:
-            for name in mapper.local_table.c.keys():  # noqa: SIM118  it iterates over columns
-                set_committed_value(known, name, vars(row)[name])
+            for name, value in values.items():
+                set_committed_value(known, name, value)
             return known
+        row: RowT = mapper.class_manager.new_instance()  # as SQLAlchemy loads it: no constructor, no validators
+        vars(row).update(values)
         attach_loaded(session, row, identity)
         return row
 
@@ -195,37 +198,15 @@ class Query(FormerQuery):
         get_one = _get_one
 
 
-class _Reader(NamedTuple):
-    """The SQL that reads one row by its key, and the function that makes an object of the result."""
-
-    sql: str
-    key_name: str
-    key_type: type
-    make: Callable[[Any], Any]
-
-
 @cache
-def _reader(mapper: Any) -> _Reader | None:
-    """`None` unless the driver can read all columns of this loadable model."""
-    columns, keys = mapper.local_table.c, mapper.primary_key
-    names = columns.keys()
-    if len(keys) != 1 or converts_input(keys[0].type) or any(needs_server_type(column.type) for column in columns):
+def _by_key(model: Any, key_type: type) -> Compiled | None:
+    """The driver's statement for one row, unless SQLAlchemy has to convert its key or a column."""
+    key, *more = model.__mapper__.primary_key
+    if (
+        more
+        or converts_input(key.type)
+        or key.type.python_type is object
+        or not issubclass(key_type, key.type.python_type)
+    ):
         return None
-    statement = select(*columns).where(keys[0] == bindparam("key")).compile(dialect=DIALECT)
-    if statement.positiontup != ["key"] or keys[0].type.python_type is object:
-        return None
-    converters = {
-        column.key: convert
-        for column in columns
-        if (convert := column.type.dialect_impl(DIALECT).result_processor(DIALECT, None)) is not None
-    }
-
-    def make(record: Any) -> Any:
-        row = mapper.class_manager.new_instance()  # as SQLAlchemy loads it: no constructor, no validators
-        values = vars(row)
-        values.update(zip(names, record, strict=True))
-        for name, convert in converters.items():
-            values[name] = convert(values[name])
-        return row
-
-    return _Reader(str(statement), keys[0].key, keys[0].type.python_type, make)
+    return compiled(select(model.__table__).where(key == bindparam("key")))

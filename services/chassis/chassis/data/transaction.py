@@ -13,7 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
-from chassis.data.driver.access import Access, SessionAccess
+from chassis.data.driver.access import Access, DriverAccess
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.orm import rows
 from chassis.data.orm.session import Contended
@@ -38,7 +38,7 @@ class Transaction(Changes, FormerSession):
 
     def __init__(
         self,
-        session: AsyncSession | Access,
+        session: DriverAccess,
         boundary: str,
         cause: Cause | None = None,
         *,
@@ -46,7 +46,7 @@ class Transaction(Changes, FormerSession):
         commits: "set[asyncio.Future[None]]",
         shared: Mapping[type, object],
     ) -> None:
-        self.access = SessionAccess(session) if isinstance(session, AsyncSession) else session
+        self.access = session
         self.rows = UnitOfWork(self.access, ref(self))
         self.rollbacks = 0
         self._boundary = boundary
@@ -166,7 +166,7 @@ class Transaction(Changes, FormerSession):
     async def _flush(self) -> None:
         if self._half_undone:
             raise RuntimeError(HALF_UNDONE)
-        await self.rows.flush(self._validate)
+        await self.rows.flush(self._validate if self._validations else None)
 
     def _take_writes(self) -> list[Write]:
         return self.rows.take_writes()

@@ -20,6 +20,7 @@ from chassis.data.errors import DRIVER_ERRORS
 from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.migrations import upgrade
 from chassis.testing.provisioning import Logins, ProvisioningError, provision
+from chassis.testing.transactions import UndoCommits
 
 
 async def create(address: str, service: str) -> Database:
@@ -49,6 +50,8 @@ async def create(address: str, service: str) -> Database:
     await asyncio.to_thread(upgrade, service, Database(logins.owner))
     database = Database(logins.app)
     database.shared[Logins] = logins
+    if roles:
+        database.shared[UndoCommits] = UndoCommits()
     if importlib.util.find_spec(events := f"{service}.events"):
         database.shared[Declared] = Declared(getattr(importlib.import_module(events), "CONTRACT", None))
     return database

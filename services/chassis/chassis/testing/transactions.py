@@ -21,6 +21,10 @@ from chassis.runtime.contexts import in_own_context
 T = TypeVar("T")
 
 
+class UndoCommits:
+    """In `Database.shared`, it makes the fixture `transaction` use `without_commits`."""
+
+
 class Borrowed:
     """An asyncpg connection with an open transaction, inside which asyncpg turns each further one into a savepoint."""
 

@@ -42,37 +42,13 @@ def has_listeners(engine: AsyncEngine) -> bool:
 
 
 class SessionAccess:
-    """The connection and the transaction of a session."""
-
-    has_listeners = needs_reset = True
-    catalog = Catalog()
+    """Runs statements through a session: after its autoflush, inside its savepoints, and with its listeners."""
 
     def __init__(self, session: AsyncSession) -> None:
         self._session = session
-        self.engine = session.bind
-        self.driver: Any = None
-
-    def bind(self) -> Connection | Engine:
-        session = self._session.sync_session
-        return session.connection() if in_greenlet() else session.get_bind()
-
-    async def connect(self) -> None:
-        await self._session.connection()
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
         return _all(await self._session.execute(statement, parameters))
-
-    async def raise_if_aborted(self) -> None:
-        await self.fetch(PROBE, {})
-
-    async def commit(self) -> None:
-        await self._session.commit()
-
-    async def rollback(self) -> None:
-        await self._session.rollback()
-
-    async def close(self) -> None:
-        await self._session.__aexit__(None, None, None)
 
 
 class DriverAccess:

@@ -73,12 +73,8 @@ def converts_input(kind: TypeEngine[Any]) -> bool:
     return kind.dialect_impl(DIALECT).bind_processor(DIALECT) is not None
 
 
-def needs_server_type(kind: TypeEngine[Any]) -> bool:
-    """Whether the conversion of a column of this type may depend on the type that the server reports."""
+def _converts_output(kind: TypeEngine[Any]) -> bool:
     impl = kind.dialect_impl(DIALECT)
     item = getattr(impl, "item_type", impl)
-    return isinstance(item, Numeric | Float) or hasattr(impl, "impl") or hasattr(item, "impl")
-
-
-def _converts_output(kind: TypeEngine[Any]) -> bool:
-    return needs_server_type(kind) or kind.dialect_impl(DIALECT).result_processor(DIALECT, None) is not None
+    needs_server_type = isinstance(item, Numeric | Float) or hasattr(impl, "impl") or hasattr(item, "impl")
+    return needs_server_type or impl.result_processor(DIALECT, None) is not None

@@ -33,7 +33,7 @@ from sqlalchemy.util import await_only, greenlet_spawn
 
 from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate
-from chassis.data.driver.access import Access, DriverAccess
+from chassis.data.driver.access import DriverAccess
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
@@ -55,7 +55,7 @@ Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # primary keys
 class Owner(Protocol):
     """The transaction to which a session belongs."""
 
-    access: Access
+    access: DriverAccess
     is_atomic: bool  # whether only its boundary may commit
     contended: Contended  # the rows whose conflicts have ended its earlier attempts
 
@@ -101,8 +101,7 @@ class TrackingSession(Session):
     """Knows which rows the transaction has locked, and what the others were when they were read."""
 
     def __init__(self, *, owner: Owner, held: dict[Any, None], **options: Any):
-        joining: Any = "control_fully" if isinstance(owner.access, DriverAccess) else "create_savepoint"
-        super().__init__(expire_on_commit=False, join_transaction_mode=joining, **options)
+        super().__init__(expire_on_commit=False, join_transaction_mode="control_fully", **options)
         self.owner = owner
         self.closed = False
         self._created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
@@ -161,7 +160,7 @@ class TrackingSession(Session):
     def flush(self, objects: Any = None) -> None:
         for snapshot in islice(reversed(self._mutable.values()), RECENT_ROWS):
             snapshot.flag_changes()
-        pending = map(instance_state, (*self.new, *self.dirty)) if self._watched else ()
+        pending = map(instance_state, (*self.new, *self.dirty)) if self._watched and self.may_have_changes else ()
         written = [self._watched[state] for state in pending if state in self._watched]
         for snapshot in written:
             snapshot.flag_changes()
@@ -182,9 +181,14 @@ class TrackingSession(Session):
             self._watched[instance_state(row)].flag_changes()
         self.flush()
 
-    def flush_all(self, validate: Callable[[], None] = lambda: None) -> None:
+    @property
+    def may_have_changes(self) -> bool:
+        return bool(self._mutable or self.identity_map.check_modified() or self.new or self.deleted)
+
+    def flush_all(self, validate: Callable[[], None] | None = None) -> None:
         """Flush, with the changes in place of all locked rows. `validate` may load expired attributes before that."""
-        validate()
+        if validate:
+            validate()
         for snapshot in self._mutable.values():
             snapshot.flag_changes()
         self.flush()

@@ -20,7 +20,7 @@ from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.util import greenlet_spawn
 
 from chassis.data.aggregate import Aggregate
-from chassis.data.driver.access import Access, SessionAccess
+from chassis.data.driver.access import Access, DriverAccess, SessionAccess
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.orm import plain, rows
 from chassis.data.orm.buffer import Buffer, Key
@@ -32,7 +32,7 @@ from chassis.data.writes import Write, write_all
 class UnitOfWork:
     """Loads and writes the rows of the handlers that run in one transaction, one after the other."""
 
-    def __init__(self, access: Access, owner: Callable[[], Owner | None]) -> None:
+    def __init__(self, access: DriverAccess, owner: Callable[[], Owner | None]) -> None:
         self._access = access
         self._owner = owner  # a weak reference: a cycle would leave every row to the garbage collector
         self._session: TransactionSession | None = None
@@ -42,7 +42,7 @@ class UnitOfWork:
         self._buffer = Buffer()
         self._buffering = not access.has_listeners  # they expect to hear of every row and transaction
         self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
-        self.held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
+        self._held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
         self.staged: list[Write] = []  # collected for the next `write`; a rule's own changes must follow them
 
     def _buffers(self, model: Model) -> bool:
@@ -63,12 +63,12 @@ class UnitOfWork:
         """The session, which gets all rows. Raises as `require_alone` does."""
         self.require_alone(lasting=lasting)
         if self._session is None:
-            self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self.held)
+            self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self._held)
         if not self.in_session:
             for snapshot in self._buffer.used.values():
                 self._session.sync_session.adopt(snapshot)
             if self._buffering:  # those that it has inserted are locked, too
-                self.held.update((_identity(*key), None) for key in self._own)
+                self._held.update((_identity(*key), None) for key in self._own)
             self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
         return self._session
 
@@ -122,7 +122,7 @@ class UnitOfWork:
         if buffered:
             self._buffer.load(model, wanted, found)
         existing = (id_ for id_ in ids if self._buffer.objects[model, id_] is not None) if buffered else found
-        self.held.update((_identity(model, id_), None) for id_ in existing)
+        self._held.update((_identity(model, id_), None) for id_ in existing)
 
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """The row as it is stored now, locked."""
@@ -155,18 +155,20 @@ class UnitOfWork:
     def holds(self, row: Aggregate) -> bool:
         """Whether it has the row, and no other transaction can change it."""
         key = instance_state(row).key
-        return self.has(row) and (not self.in_session or key is None or key in self.held)
+        return self.has(row) and (not self.in_session or key is None or key in self._held)
 
-    async def flush(self, validate: Callable[[], None]) -> None:
+    async def flush(self, validate: Callable[[], None] | None) -> None:
         """Let the session write what is left to it. All rows that are still pending afterwards are plain."""
         if self.error is not None:
             raise self.error
         if self._buffering:
-            validate()
+            if validate:
+                validate()
             if self._buffer.can_write(self._own, self._access.catalog):
                 return
         session = self.session(lasting=not self._buffering).sync_session
-        await greenlet_spawn(session.flush_all, validate)
+        if validate or session.may_have_changes:
+            await greenlet_spawn(session.flush_all, validate)
 
     async def end_handler(self) -> None:
         """Another handler of the batch follows: forget what a new transaction would not know."""
@@ -198,7 +200,7 @@ class UnitOfWork:
         if self._session is not None:
             await greenlet_spawn(Session.commit, self._session.sync_session)
         await self._access.commit()
-        self.held.clear()
+        self._held.clear()
         self._buffering = False  # its rows are not locked any more, so only the session may write them
 
     async def rollback(self) -> None:
@@ -210,15 +212,16 @@ class UnitOfWork:
 
     def rolled_back(self) -> None:
         self._buffer, self._own, self.staged = Buffer(), {}, []
-        self.held.clear()
+        self._held.clear()
 
     async def close(self) -> None:
         """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
-        if self._session is None:
-            await self._access.close()
-        else:
+        if self._session is not None:
             self._session.sync_session.closed = True
-            await asyncio.shield(asyncio.create_task(self._close(self._session)))
+            if self._session.in_transaction():
+                await asyncio.shield(asyncio.create_task(self._close(self._session)))
+            self._session.expunge_all()
+        await self._access.close()
 
     async def _close(self, session: TransactionSession) -> None:
         try:
