@@ -95,6 +95,7 @@ httpRoute:
   enabled: false           # needs edge.trustedProxies
   parentRefs: []           # such as [{name: public, namespace: gateways}]
   hostnames: []
+  requestTimeout: 0s       # none, or a gateway's default would end streams; "" for a gateway that rejects `timeouts`
   annotations: {}
 
 postgres:

@@ -370,6 +370,12 @@ def test_a_route_of_a_gateway_leads_to_the_edge() -> None:
     assert backend["port"] == objects["Service", backend["name"]]["spec"]["ports"][0]["port"]
 
 
+@pytest.mark.parametrize(("values", "timeouts"), [((), {"request": "0s"}), (("httpRoute.requestTimeout=",), None)])
+def test_a_gateway_does_not_end_streams(values: tuple[str, ...], timeouts: object) -> None:
+    objects = render(*FILLED[PRODUCTION], "ingress.enabled=false", ROUTE, *values, file=PRODUCTION)
+    assert objects["HTTPRoute", "edge"]["spec"]["rules"][0].get("timeouts") == timeouts
+
+
 def test_a_service_and_the_tools_get_its_separate_postgres_server() -> None:
     objects = render(*FILLED[PRODUCTION], "services.payment.env.QS_DATABASE_HOSTS=own.example:5432", file=PRODUCTION)
     assert environment(pods(objects)["payment"])["QS_DATABASE_HOSTS"] == "own.example:5432"

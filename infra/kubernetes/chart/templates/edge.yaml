@@ -134,5 +134,8 @@ spec:
   rules:
     - matches: [{path: {type: PathPrefix, value: /}}]
       backendRefs: [{name: edge, port: 8080}]
+      {{- with .requestTimeout }}
+      timeouts: {request: {{ quote . }}}
+      {{- end }}
 {{- end }}
 {{- end }}
