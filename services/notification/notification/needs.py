@@ -8,7 +8,7 @@ import aiosmtplib
 from chassis.check import Finding
 from chassis.runtime import TlsError
 from chassis.values import printable
-from notification.mail import REFUSAL, TAKEN, UNREACHABLE, connect
+from notification.mail import ABOUT_GREETING, EHLO_ADVICE, REFUSAL, TAKEN, UNREACHABLE, connect
 from notification.replies import Cause, classify
 from notification.settings import Settings, SmtpSettings
 from notification.templates import BrokenTemplateError, Templates
@@ -38,6 +38,8 @@ async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Fi
         return Finding(ok=False, sentence=f"the mail server cannot be used ({error}): {advice}")
     if rejection:
         advice = "correct QS_MAIL_FROM, or verify this address and the account's quota at your email provider"
+        if ABOUT_GREETING.search(rejection):
+            advice = EHLO_ADVICE
         return Finding(ok=False, sentence=f"the mail server takes no email from {sender} ({rejection}): {advice}")
     if seconds > timeout_seconds:
         advice = "raise QS_EFFECT_TIMEOUT_SECONDS, and QS_EFFECT_LEASE_SECONDS with it"
