@@ -23,9 +23,9 @@ from chassis.testing.transactions import without_commits
 ID = UUID(int=1)
 
 
-class Tariff(Aggregate):
-    __tablename__ = "tariffs"
-    __table_args__ = (Index("one_tariff", "partition", unique=True, postgresql_where=text("active")),)
+class Lease(Aggregate):
+    __tablename__ = "set_wise_leases"
+    __table_args__ = (Index("one_lease", "partition", unique=True, postgresql_where=text("active")),)
     active: Mapped[bool] = mapped_column(default=False)
     word: Mapped[str] = mapped_column(default="")
     created_at: Mapped[datetime] = mapped_column(server_default=func.now())
@@ -33,33 +33,33 @@ class Tariff(Aggregate):
     touched_at: Mapped[datetime] = mapped_column(default=datetime.now, onupdate=lambda: datetime.now(UTC))
 
 
-consumer = Consumer(contract_of("alone"), Tariff)
+consumer = Consumer(contract_of("alone"), Lease)
 
 
 @consumer.on(Noted)
 async def rename(event, changes):
-    (await changes.locked(Tariff, event.subject)).word = event.word
+    (await changes.locked(Lease, event.subject)).word = event.word
 
 
-def tariff(**values):
-    return Tariff(**{"id": uuid7(), "partition": 0} | values)
+def lease(**values):
+    return Lease(**{"id": uuid7(), "partition": 0} | values)
 
 
 @pytest.fixture(autouse=True)
-async def tariffs(lone, lone_sql):
+async def set_wise_leases(lone, lone_sql):
     async with lone.engines["primary"].begin() as connection:
-        await connection.run_sync(Tariff.__table__.create)
+        await connection.run_sync(Lease.__table__.create)
     yield
-    await lone_sql.execute("DROP TABLE tariffs")
+    await lone_sql.execute("DROP TABLE set_wise_leases")
 
 
 async def test_timestamps_are_written_set_wise_and_only_for_changed_rows(lone, lone_sql):
     async with lone.transaction("test") as transaction:
-        rows = [transaction.create(tariff()) for _ in range(3)]
+        rows = [transaction.create(lease()) for _ in range(3)]
     with round_trips() as statements:
         await Processor(consumer, lone).process([*map(envelope, (row.id for row in rows), ("a", "", "c"))])
     assert len(statements) == 3
-    compare = "SELECT created_at = $2, updated_at > $3, touched_at > $4 FROM tariffs WHERE id = $1"
+    compare = "SELECT created_at = $2, updated_at > $3, touched_at > $4 FROM set_wise_leases WHERE id = $1"
     found = [await lone_sql.fetchrow(compare, row.id, row.created_at, row.updated_at, row.touched_at) for row in rows]
     assert found == [(True, True, True), (True, False, False), (True, True, True)]
 
@@ -67,24 +67,24 @@ async def test_timestamps_are_written_set_wise_and_only_for_changed_rows(lone, l
 async def test_any_read_fills_in_timestamps_as_an_autoflush_does_and_given_ones_stay(lone):
     given = datetime(2001, 2, 3, tzinfo=UTC)
     async with lone.transaction("test") as transaction:
-        row = transaction.create(tariff(created_at=given))
-        await transaction.find(Tariff, [ID])
+        row = transaction.create(lease(created_at=given))
+        await transaction.find(Lease, [ID])
         assert row.created_at == given < row.updated_at
         row.updated_at = row.touched_at = given
-    assert await lone.fetch(select(Tariff.updated_at, Tariff.touched_at)) == [(given, given)]
+    assert await lone.fetch(select(Lease.updated_at, Lease.touched_at)) == [(given, given)]
 
 
 async def test_a_row_is_replaced_under_a_partial_unique_index(lone, lone_sql):
     async with lone.transaction("test") as transaction:
-        transaction.create(tariff(id=ID, active=True))
+        transaction.create(lease(id=ID, active=True))
 
     @idempotent
     async def replace(changes: CurrentChanges) -> None:
-        (await changes.locked(Tariff, ID)).active = False
-        changes.create(tariff(active=True))
+        (await changes.locked(Lease, ID)).active = False
+        changes.create(lease(active=True))
 
     assert await post(lone, replace, "key") == [200]
-    assert await lone_sql.fetchval("SELECT array_agg(active ORDER BY id) FROM tariffs") == [False, True]
+    assert await lone_sql.fetchval("SELECT array_agg(active ORDER BY id) FROM set_wise_leases") == [False, True]
 
 
 def test_a_model_that_needs_the_session_is_logged_once_with_the_reason():
@@ -103,15 +103,15 @@ async def test_unit_tests_write_set_wise_after_a_factory_has_committed_and_leave
     @router.post("/")
     @idempotent
     async def create(changes: CurrentChanges) -> None:
-        changes.create(tariff())
+        changes.create(lease())
 
     async with without_commits(lone) as database, database.transaction("test") as transaction:
-        transaction.session.add(row := tariff())
+        transaction.session.add(row := lease())
         await transaction.session.commit()
         with round_trips() as statements:
             assert (await call(transaction, router, "POST", "/", caller="ann")).status == 200
             await deliver(transaction, consumer, Noted(subject=row.id, word="new"))
         assert sum("json_populate_record" in each for each in statements) == 2
         row.word += "er"
-        assert sorted(await transaction.scalars(select(Tariff.word))) == ["", "newer"]
-    assert await lone_sql.fetchval("SELECT count(*) FROM tariffs") == 0
+        assert sorted(await transaction.scalars(select(Lease.word))) == ["", "newer"]
+    assert await lone_sql.fetchval("SELECT count(*) FROM set_wise_leases") == 0
