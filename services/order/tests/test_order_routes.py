@@ -121,7 +121,7 @@ async def test_the_first_member_of_staff_to_cancel_is_recorded(admin, place):
 
 
 async def test_a_factory_that_commits_leaves_nothing_to_other_tests(transaction, database):
-    transaction.session.add(Product(sku="of-a-factory", name="Ticket", price_cents=1))
+    transaction.session.add(Product(sku="of-a-factory", name="Ticket", price_cents=1, currency="EUR"))
     await transaction.session.commit()
     async with database.query("primary") as query:
         assert await transaction.find(Product, ["of-a-factory"])

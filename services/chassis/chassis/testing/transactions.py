@@ -2,12 +2,13 @@
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
+from functools import lru_cache
 from typing import Any, TypeVar
 
 from pydantic import SecretStr
 from sqlalchemy import NullPool, event
 from sqlalchemy.exc import InvalidRequestError
-from sqlalchemy.ext.asyncio import create_async_engine
+from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.orm import Session
 from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.util.concurrency import in_greenlet
@@ -29,13 +30,13 @@ class Borrowed:
     """An asyncpg connection with an open transaction, inside which asyncpg turns each further one into a savepoint."""
 
     def __init__(self, driver: Any) -> None:
-        self._driver = driver
+        self.original = driver
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self._driver, name)
+        return getattr(self.original, name)
 
     def transaction(self, **_: object) -> Any:
-        return self._driver.transaction()
+        return self.original.transaction()
 
     async def close(self, **_: object) -> None:
         """Its owner closes it."""
@@ -49,14 +50,7 @@ class NestedDatabase(Database):
 
     def __init__(self, driver: Any) -> None:
         super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
-
-        async def borrow() -> Borrowed:
-            return Borrowed(driver)
-
-        engine = create_async_engine(
-            "postgresql+asyncpg://", async_creator=borrow, poolclass=NullPool, json_serializer=dump_json
-        )
-        event.listen(engine.sync_engine, "handle_error", _note_failure)
+        engine = _engine(driver.original if isinstance(driver, Borrowed) else driver)
         self.engines = self._queries = dict.fromkeys(self.engines, engine)
 
     @classmethod
@@ -64,6 +58,18 @@ class NestedDatabase(Database):
         await transaction.prepare()
         await transaction.rows.access.fetch(PROBE, {})  # it sends BEGIN, and a pending SAVEPOINT
         return cls(transaction.access.driver)
+
+
+@lru_cache(maxsize=4)  # a new engine would compile all statements again
+def _engine(driver: Any) -> AsyncEngine:
+    async def borrow() -> Borrowed:
+        return Borrowed(driver)
+
+    engine = create_async_engine(
+        "postgresql+asyncpg://", async_creator=borrow, poolclass=NullPool, json_serializer=dump_json
+    )
+    event.listen(engine.sync_engine, "handle_error", _note_failure)
+    return engine
 
 
 def _note_failure(context: Any) -> None:
