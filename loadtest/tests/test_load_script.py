@@ -6,6 +6,7 @@ from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
+import jwt
 import pytest
 from load_kit import HOLDS, placed, plan, run
 
@@ -70,6 +71,20 @@ def test_a_session_sends_keys_and_tokens_and_polls_until_the_condition_holds(hot
         *2 * [("GET /bookings/a%2F1", None, "t-1")],
     ]
     assert len(transport.exchanges) == 5
+
+
+def test_a_session_sends_its_scope_claims_and_headers(hotel):
+    with closing(direct.Direct(*hotel.edge)) as transport:
+        user = Session(transport, hotel.plan, 7)
+        for org in "ab":
+            user.scope, user.claims["org"] = "book", org
+            user.get("/slots")
+        user.headers = {"authorization": None, "X-API-Key": "secret"}
+        user.get("/slots")
+    *people, program = (headers for _, headers in hotel.seen)
+    tokens = [jwt.decode(each["Authorization"].split()[1], options={"verify_signature": False}) for each in people]
+    assert [(token["scope"], token["org"]) for token in tokens] == [("book", "a"), ("book", "b")]
+    assert (program["Authorization"], program["X-API-Key"]) == (None, "secret")
 
 
 def test_a_seed_repeats_a_users_choices_but_not_its_id(tmp_path):
