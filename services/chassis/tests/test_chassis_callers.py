@@ -135,6 +135,16 @@ async def test_the_result_of_an_authentication_is_checked(send, caller, status):
     assert (await send(routed(whoami, authenticated_by(authenticate), Admin))).status == status
 
 
+async def test_an_authentication_takes_a_path_parameter_of_an_outer_router(lone):
+    async def of_path(org: str):
+        return Caller("ann", tenant=org)
+
+    outer = APIRouter(prefix="/{org}", dependencies=[authenticated_by(of_path)])
+    outer.include_router(routed(whoami))
+    async with site(lone, Http(outer)) as client:
+        assert await (await client.post("/acme/")).json() == ["ann", "acme", None]
+
+
 def test_an_authentication_that_cannot_work_is_rejected():
     with pytest.raises(TypeError, match="async def"):
         authenticated_by(lambda: None)

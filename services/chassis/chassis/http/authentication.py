@@ -108,7 +108,7 @@ class Authenticator:
             self._file = _Source(KeyFile(settings.keys_file, production=production), [AUDIENCE])
 
     async def caller(self, header: str | None) -> Caller:
-        """The caller with this `Authorization` header.
+        """The caller with this `Authorization` header, without claims: cached ones would be shared between requests.
 
         Raises `ProblemError`: 401 with the cause, or 503 if the token's key is unknown and the issuer is unavailable.
         """
@@ -167,8 +167,7 @@ class Authenticator:
                 f"{HEADER}: the subject has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             )
         scopes = _scopes(_claim(claims, source.scope_claim))
-        caller = Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway, claims)
-        return _Checked(caller, source.keys, kid, key)
+        return _Checked(Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway), source.keys, kid, key)
 
     def _other_algorithm(self) -> ProblemError:
         return _rejected(f"is not signed with an accepted algorithm ({', '.join(self._algorithms)})")

@@ -1,5 +1,6 @@
 """How a route gets its caller: from the bearer token, or from the service's own authentication."""
 
+import json
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import Annotated, Any
@@ -8,6 +9,7 @@ from fastapi import Depends, Request
 from fastapi.dependencies.models import Dependant, _is_async_gen_callable, _is_coroutine_callable
 from fastapi.dependencies.utils import get_dependant
 from fastapi.routing import get_request_handler
+from jwt.utils import base64url_decode
 from starlette.responses import Response
 
 from chassis.http.attempts import run_query
@@ -16,6 +18,8 @@ from chassis.http.bodies import JsonRequest
 from chassis.http.dependencies import (
     WRITING,
     Authentication,
+    Scopes,
+    authentication_of,
     command_id_of,
     depends_on,
     has_yield,
@@ -33,8 +37,13 @@ async def bearer_caller(request: Request) -> Caller:
 
     Raises `ProblemError`: 401 for a missing or invalid token, or 503 if the issuer's keys cannot be fetched.
     """
-    cached = await shared_of(request).get(Authenticator).caller(request.headers.get(HEADER))
-    return Caller(cached.principal, cached.token, cached.scopes, cached.expires_at, dict(cached.claims))
+    caller = await _without_claims(request)
+    _, payload, _ = caller.token.split(".")  # its signature has been verified
+    return replace(caller, claims=json.loads(base64url_decode(payload)))
+
+
+def _without_claims(request: Request) -> Awaitable[Caller]:
+    return shared_of(request).get(Authenticator).caller(request.headers.get(HEADER))
 
 
 def authenticated_by(authenticate: Callable[..., Any]) -> Any:
@@ -53,7 +62,14 @@ def authenticated_by(authenticate: Callable[..., Any]) -> Any:
     return Depends(Authentication(authenticate))
 
 
-def own_authentication(authenticate: Callable[..., Any], path: str) -> Callable[[Request], Awaitable[Caller]]:
+def authentication_for(route: Dependant) -> Callable[[Request], Awaitable[Caller]]:
+    """The function that authenticates this route's requests. Claims are parsed only if the route takes the `Caller`."""
+    if own := authentication_of(route):
+        return _as_query(own, route.path or "")
+    return bearer_caller if any(isinstance(each.call, Scopes) for each in walk(route)) else _without_claims
+
+
+def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[Request], Awaitable[Caller]]:
     """Make a query of this dependency, for the route with this path. Raises `TypeError` if it cannot run as one."""
 
     async def keep(request: Request, caller: Annotated[object, Depends(authenticate)]) -> Response:

@@ -33,7 +33,7 @@ from chassis.http.attempts import (
     translate_last_error,
 )
 from chassis.http.bodies import JsonRequest
-from chassis.http.callers import bearer_caller, own_authentication
+from chassis.http.callers import authentication_for
 from chassis.http.commands import Command, Commands
 from chassis.http.decorators import ALONE, ANONYMOUS, KEYED, anonymous, idempotent
 from chassis.http.dependencies import (
@@ -50,7 +50,6 @@ from chassis.http.dependencies import (
     CurrentTransaction,
     FreshQuery,
     admin_of,
-    authentication_of,
     caller_of,
     command_id_of,
     depends_on,
@@ -136,8 +135,7 @@ class ServiceRoute(APIRoute):
         alone = getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, transaction_of, *READING)
         shares = keyed and not alone
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
-        own = None if anonymous_ else authentication_of(dependant)
-        authenticate = own_authentication(own, included.path_format) if own else bearer_caller
+        authenticate = authentication_for(dependant)
         reads_only = is_query(self.methods, dependant)
         parameters = Parameters(dependant, self.response_model if reads_only else None)
 
