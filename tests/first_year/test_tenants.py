@@ -54,8 +54,11 @@ async def test_tenants(system):
             await user.get(path)
 """
 UNIT_TEST = """
+from datetime import timedelta
 from booking.api import router
-from chassis.testing import call
+from booking.events import SlotHeld
+from booking.handlers import consumer, timers
+from chassis.testing import call, deliver, fire
 
 async def test_calls(transaction):
     def send(org, *request, **options):
@@ -63,6 +66,11 @@ async def test_calls(transaction):
 
     path = (await send("a", "POST", "/bookings", json={"slot": "a"})).headers["Location"]
     assert [(await send(org, "GET", path)).status for org in "aba"] == [200, 404, 200]
+    late = (await send("b", "POST", "/bookings", json={"slot": "b"})).headers["Location"]
+    await deliver(transaction, consumer, SlotHeld(subject=path.rpartition("/")[2], tenant="a"))
+    assert await fire(transaction, timers, after=timedelta(hours=1)) == ["timed_out"]
+    assert (await send("a", "GET", path)).json["status"] == "confirmed"
+    assert (await send("b", "GET", late)).json["status"] == "expired"
 """
 
 
