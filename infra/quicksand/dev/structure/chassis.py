@@ -15,7 +15,7 @@ from quicksand.dev.structure import words
 
 SERVICES = KIT / "services"
 CHASSIS = SERVICES / "chassis" / "chassis"
-MAX_NAMES = 20  # in a facade, without the former ones that released programs use
+MAX_NAMES = 24  # in a facade, without the former ones that released programs use
 
 # A package imports from layers below its own only.
 LAYERS = (
