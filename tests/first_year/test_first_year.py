@@ -182,7 +182,7 @@ def test_a_service_joins_later_and_is_rebuilt(project):
         assert project.count("rooms", "rooms") == 0
         assert re.search(r"[1-9]\d* missing, 0 handled, 0 parked, 0 overtaken", project.run("backfill", "room"))
         project.wait_for("rooms", "rooms")
-        project.run("backfill", "room", "--rebuild", "--yes")
+        project.run("backfill", "room", "--rebuild", "--yes", "--force")
 
     for condition in ("true", "status = 'cancelled'"):
         assert project.count("rooms", f"rooms WHERE {condition}") == project.count(

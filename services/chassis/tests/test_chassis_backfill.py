@@ -14,7 +14,7 @@ from chassis_kit import EMPTY, Lost, Noted, Thing, Whispered, connected, envelop
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped
 
-from chassis.backfill import survey
+from chassis.backfill import routes, survey
 from chassis.backfill.job import Backfill
 from chassis.backfill.options import BackfillError, Options, parse_time
 from chassis.data import Aggregate, Database, ParkError, Transaction
@@ -87,13 +87,14 @@ class Reader:
         finally:
             await database.close()
 
-    async def backfill(self, action=Backfill.run, **options):
+    async def backfill(self, action=Backfill.run, writing=(), **options):
         async with AsyncExitStack() as stack:
             own, maker, loser = databases = [Database(self.settings) for _ in range(3)]
             for database in databases:
                 stack.push_async_callback(database.close)
             publishers = {"maker": maker, "loser": loser}
-            return await action(Backfill(own, self.consumer, publishers, Options(**options), self.said.append))
+            job = Backfill(own, self.consumer, publishers, Options(**options), self.said.append, routes=writing)
+            return await action(job)
 
     async def operate(self, action, *arguments):
         database = Database(self.settings)
@@ -486,3 +487,21 @@ async def test_ten_times_the_events_take_the_same_memory_and_ten_times_the_work(
     for name in ("backfill", "rebuild"):
         for few, many, factor in zip(results[name, 10_000], results[name, 100_000], (20, 1.1, 20), strict=True):
             assert many < factor * few, results
+
+
+@pytest.mark.parametrize("dry_run", [True, False])
+async def test_a_rebuild_deletes_nothing_if_it_cannot_read_the_last_event(reader, dry_run):
+    *_, erased = await reader.published("a" * 300)
+    await reader.backfill()
+    await reader.sql.execute("""UPDATE outbox SET data = '{"word": null}' WHERE id = $1""", erased.id)
+    with pytest.raises(BackfillError, match=f"{erased.id} cannot be read.* word .*No row was deleted: let Noted"):
+        await reader.backfill(**REBUILD, dry_run=dry_run)
+    assert (await reader.labels(), await reader.is_paused()) == (["a" * 300], False)
+
+
+async def test_a_rebuild_needs_force_if_a_route_writes(reader):
+    writing = routes.writing("order")
+    assert {"POST /orders", "PUT /products/{sku}"} <= {*writing}
+    assert routes.writing("notification") == []  # it has only queries
+    with pytest.raises(BackfillError, match=f"routes such as {writing[0]} have written. Add --force"):
+        await reader.backfill(writing=writing, rebuild=True, yes=True)

@@ -12,6 +12,7 @@ from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from chassis.backfill import routes
 from chassis.backfill.access import VARIABLE
 from chassis.backfill.job import Backfill
 from chassis.backfill.options import ABOUT, BackfillError, Options, add_arguments
@@ -69,8 +70,9 @@ def _create(arguments: argparse.Namespace) -> tuple[Backfill, Collection[Databas
     else:
         for name in sorted({*map(consumer.contract.owner, consumer.contract.consumes)} - publishers.keys()):
             say(f"history is missing: {name} has no outbox here, so its events are left out")
+    writing = routes.writing(service) if options.rebuild and not options.force else []
     database = Database(settings.database)
-    return Backfill(database, consumer, publishers, options, say), [database, *publishers.values()]
+    return Backfill(database, consumer, publishers, options, say, routes=writing), [database, *publishers.values()]
 
 
 async def _run(arguments: argparse.Namespace, job: Backfill, *databases: Database) -> None:

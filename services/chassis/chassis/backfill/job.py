@@ -2,8 +2,10 @@
 
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Iterable, Mapping
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import Row, text
 
@@ -30,7 +32,10 @@ COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uui
 
 
 class Backfill:
-    """One run of the command. `publishers` are the databases of those that have an outbox. `say` gets each line."""
+    """One run of the command. `publishers` are the databases of those that have an outbox. `say` gets each line.
+
+    `routes` names the subscriber's routes that write.
+    """
 
     progress_seconds = 2.0
 
@@ -41,9 +46,11 @@ class Backfill:
         publishers: Mapping[str, Database],
         options: Options,
         say: Callable[[str], None],
+        *,
+        routes: Sequence[str] = (),
     ) -> None:
         self._database, self._consumer, self._publishers = database, consumer, publishers
-        self._options, self._say = options, say
+        self._options, self._say, self._routes = options, say, routes
         self._service = consumer.contract.service
         since = f" --since {format_time(options.since)}" if options.since else ""
         self._name = f"{BACKFILL} --rebuild{since}" if options.rebuild else BACKFILL
@@ -69,7 +76,7 @@ class Backfill:
         async with history.opened(self._consumer.contract, self._publishers, self._options.since) as events:
             try:
                 await self._check_retention()  # a day may have been dropped meanwhile
-                survey = await self._survey(events)
+                survey = await self._survey(events, must_read=must_empty)
                 if paused is None:
                     return 0
                 paused = await self._prepare(paused, survey, tables)
@@ -161,6 +168,8 @@ class Backfill:
         tables = await rebuild.tables_of(self._database)
         external = sorted({*map(contract.owner, contract.consumes)} - self._publishers.keys())
         others = [*await rebuild.other_writers(self._database), *(f"events of {name}" for name in external)]
+        if self._routes:
+            others.append(f"routes such as {self._routes[0]}")
         if others and not options.force:
             raise BackfillError(
                 f"{self._service} is not only a read model: a rebuild loses what its {', '.join(others)} have written."
@@ -179,13 +188,19 @@ class Backfill:
                 " use --rebuild for a read model, or --late if the handlers accept events in any sequence"
             )
 
-    async def _survey(self, events: History) -> Survey:
-        survey = Survey()
+    async def _survey(self, events: History, *, must_read: bool) -> Survey:
+        survey, remembered = Survey(), await self._remembered()
         async for batch in self._pass(events, "counting"):
             survey.add(batch)
+            if must_read:
+                rebuild.check_readable(self._consumer.contract, _to_replay(batch, remembered))
         self._say(str(survey))
         self._check_overtaken(survey.first_overtaken)
         return survey
+
+    async def _remembered(self) -> UUID:
+        """The least id from which on the inbox has all handled events."""
+        return first_id(await history.complete_since(self._database, "inbox"))
 
     async def _prepare(self, paused: Pause, survey: Survey, tables: list[str]) -> Pause:
         """The holder's name changes in the transaction that empties the tables, so that they are emptied once."""
@@ -200,20 +215,10 @@ class Backfill:
             return await pause.take(transaction, self._name)
 
     async def _replay(self, events: History, survey: Survey, paused: Pause) -> None:
-        """Restore what the subscriber had, before any missing event: the effects of those may depend on it.
-
-        An overtaken event is replayed, too, because the later one may have had its effects in its place.
-        """
-        remembered = first_id(await history.complete_since(self._database, "inbox"))
-        count = 0
+        """Restore what the subscriber had, before any missing event: the effects of those may depend on it."""
+        remembered, count = await self._remembered(), 0
         async for batch in self._pass(events, "replaying", survey):
-            due = await self._envelopes(
-                event
-                for event, found in batch
-                if found.state == "overtaken"
-                or (found.handled_at and found.handled_at < paused.since)
-                or (found.state == "missing" and event.id < remembered)
-            )
+            due = await self._envelopes(_to_replay(batch, remembered, paused.since))
             await rebuild.replay(self._database, self._consumer, due, paused.since)
             count += len(due)
         self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
@@ -266,3 +271,14 @@ class Backfill:
 
     def _take_outputs(self) -> str:
         return ", ".join(f"{self._outputs.pop(kind, 0)} {kind}" for kind in ("events", "effects", "timers"))
+
+
+def _to_replay(batch: Compared, remembered: UUID, emptied_at: datetime | None = None) -> list[Row[Any]]:
+    """An overtaken event is replayed, too, because the later one may have had its effects in its place."""
+    return [
+        event
+        for event, found in batch
+        if found.state == "overtaken"
+        or (found.handled_at and (emptied_at is None or found.handled_at < emptied_at))
+        or (found.state == "missing" and event.id < remembered)
+    ]

@@ -1,11 +1,11 @@
 """Empties a read model, and replays events into it without the events, effects and timers of their handlers."""
 
-import re
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from datetime import datetime
+from typing import Any
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.backfill.options import BackfillError
@@ -14,20 +14,12 @@ from chassis.data.isolation import Progress, isolating
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, rehandle
-from chassis.messaging.events import Envelope
+from chassis.messaging.events import Contract, Envelope, MalformedEventError, read
 from chassis.messaging.parked.parking import described
+from chassis.messaging.publishing.message import Message
+from chassis.schema.catalog import OWN_TABLES
 from chassis.schema.row_security import HiddenRowsError, all_rows
-from chassis.schema.tables import TABLES
 
-CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", TABLES), "timers", "applied_migrations", "alembic_version"}
-# From the catalogue, because a handler may write a table that has no model. The names are quoted where necessary.
-ALL_TABLES = text("""
-    SELECT CAST(CAST(oid AS regclass) AS text) AS name FROM pg_class
-    WHERE relkind IN ('r', 'p') AND NOT relispartition AND relname !~ '^chassis_'
-      AND CAST(CAST(relnamespace AS regnamespace) AS text) !~ '^(pg_|information_schema$)'
-      AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
-    ORDER BY 1
-""")
 OTHER_WRITERS = text("""
     SELECT 'commands' WHERE EXISTS (SELECT FROM idempotency WHERE route <> 'relay')
                          OR EXISTS (SELECT FROM outbox WHERE causation_id IS NULL)
@@ -45,12 +37,30 @@ FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handle
 
 async def tables_of(database: Database) -> list[str]:
     """The service's own tables. None can be spared: a replay would apply its handlers' writes to it a second time."""
-    return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
+    return [row.name for row in await database.fetch(OWN_TABLES)]
 
 
 async def other_writers(database: Database) -> list[str]:
     """What may have written the tables besides event handlers, as far as it has left traces."""
     return [row[0] for row in await database.fetch(OTHER_WRITERS)]
+
+
+def check_readable(contract: Contract, events: Sequence[Row[Any]]) -> None:
+    """Raise `BackfillError` for an event that a replay could not pass to its handler."""
+    classes = {each.type: each for consumed in contract.consumes.values() for each in consumed}
+    for event in events:
+        try:
+            envelope = Envelope.parse(Message(event.source, [event]).body)
+        except MalformedEventError:
+            continue  # it is parked
+        try:
+            read(envelope, classes[event.type])
+        except MalformedEventError as error:
+            reason = " ".join(line.partition(" [type=")[0].strip() for line in str(error).splitlines()[:3])
+            raise BackfillError(
+                f"{reason}. No row was deleted: let {classes[event.type].__name__} and its handler accept that value,"
+                " which an erasure or an earlier version may have written"
+            ) from None
 
 
 async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
