@@ -7,16 +7,19 @@ from contextlib import asynccontextmanager, contextmanager
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from types import SimpleNamespace
 
 import asyncpg
 import pytest
 from verify_world import World, harmed
 
+from outside.waiting import eventually
+from quicksand.base.errors import StackError
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
 from quicksand.runtimes.native import Stack
 from quicksand.runtimes.native.postgres import REPLICA, binaries
-from quicksand.verify import replication
+from quicksand.verify import quiescence, replication
 from quicksand.verify.quiescence import Sample, take, wait
 from quicksand.verify.replication import differences
 from shop.demo.stories import Stage
@@ -71,6 +74,50 @@ async def test_a_lost_message_is_not_waited_for_without_end(world: World) -> Non
         report = await world.check()
     assert report.of(0).ok
     assert report.of(10).counts["lost"] == 1
+
+
+@pytest.mark.usefixtures("quickly")
+async def test_an_event_in_a_queue_is_not_lost_and_hides_no_loss(world: World, stage: Stage) -> None:
+    event = f"subject = '{world.paid}' AND type = 'order.confirmed.v1'"
+    with world.stack.frozen("payment"):
+        order = await stage.shop.place({"qs-test-concert-floor": 1}, "tok_ok")
+        async with broker.connect(world.addresses) as queues:  # `quickly` does not wait for the broker's statistics
+            await eventually(
+                queues.held, lambda held: {queue.partition(".")[0] for queue in held} == {"orders/payment"}
+            )
+        with pytest.raises(StackError, match=r"cannot decide yet.*missing deliveries"):
+            await world.check(wait_seconds=0)
+        with harmed(world.stack, "notifications", "inbox", event, f"DELETE FROM inbox WHERE {event}"):  # noqa: S608  our own
+            report = await world.check(wait_seconds=0)
+    await stage.chains.complete(order)
+    assert [*report.of(10).findings] == ["notification never received order.confirmed.v1"]
+    assert report.of(10).counts["lost"] == 1 <= report.of(10).counts["in flight"]
+
+
+@pytest.mark.parametrize(
+    ("backlogs", "seconds", "is_quiescent", "is_working"),
+    [
+        pytest.param([(n, 0) for n in range(200, -1, -1)], None, True, False, id="it shrinks"),
+        pytest.param(
+            [(n, 99 - n) for n in range(99, -1, -1)] + [(0, 0)], None, True, False, id="events become effects"
+        ),
+        pytest.param([(0, n) for n in range(200, -1, -1)], 60, False, True, id="a timeout"),
+        pytest.param([(0, 3), (0, 4)] * 100, None, False, True, id="steady traffic"),
+        pytest.param([(0, 4), (0, 3)], None, False, False, id="stuck"),
+    ],
+)
+async def test_a_backlog_is_waited_for_while_it_shrinks(monkeypatch, backlogs, seconds, is_quiescent, is_working):
+    taken = []
+
+    async def sampling():
+        queued, effects = backlogs[min(len(taken), len(backlogs) - 1)]
+        taken.append(Sample({quiescence.QUEUED: queued, "open effects": effects}, 0, 0, 0))
+        return taken[-1]
+
+    monkeypatch.setattr(quiescence, "INTERVAL_SECONDS", 0)
+    monkeypatch.setattr(quiescence, "time", SimpleNamespace(monotonic=lambda: len(taken)))  # a sample each second
+    sample, result = await wait(sampling, seconds)
+    assert (result.ok, sample.is_working) == (is_quiescent, is_working)
 
 
 @pytest.mark.usefixtures("quickly")

@@ -85,6 +85,11 @@ class Broker:
         """How many messages consumers held, at most `STATISTICS_AGE_SECONDS` ago."""
         return sum(row.get("messages_unacknowledged", 0) for row in await self._queues())
 
+    async def held(self) -> set[str]:
+        """The queues that had such messages, as `vhost/queue`. Without the management API, any queue may have."""
+        rows = await self._queues()
+        return {f"{row['vhost']}/{row['name']}" for row in rows if not self._url or row.get("messages_unacknowledged")}
+
     async def ready(self) -> dict[str, int]:
         """How many messages wait for a consumer now, by `vhost/queue`, where there are any.
 

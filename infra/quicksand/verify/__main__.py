@@ -54,7 +54,10 @@ def _ids(file: Path) -> list[str]:
 def _parser() -> Parser:
     parser = Parser(prog="quicksand verify", description="Check the invariants: docs/reference/invariants.md.")
     parser.add_argument(
-        "--wait", type=durations.seconds, default=60, metavar="SECONDS", help="timeout for quiescence (60)"
+        "--wait",
+        type=durations.seconds,
+        metavar="SECONDS",
+        help="timeout for quiescence (default: until the backlog has not shrunk for 60 s)",
     )
     parser.add_argument("--told", type=Path, metavar="FILE", help="the client history: a load test's JSON lines")
     parser.add_argument(

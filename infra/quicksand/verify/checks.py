@@ -5,17 +5,18 @@ from collections.abc import AsyncIterator, Collection, Iterable, Iterator
 from contextlib import AsyncExitStack
 from functools import partial
 
+from quicksand.base.errors import StackError
 from quicksand.base.services import EXTERNAL
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Line
 from quicksand.metrics import tell
-from quicksand.verify import commands, messages, outage, project
+from quicksand.verify import commands, messages, outage, project, quiescence
 from quicksand.verify.bounds import COUNTED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.own import FIRST_NUMBER, check_own
 from quicksand.verify.progress import progress
-from quicksand.verify.quiescence import say, take, wait
+from quicksand.verify.quiescence import Sample, say, take, wait
 from quicksand.verify.replication import check_replica
 from quicksand.verify.report import Report, Result
 from quicksand.verify.row_security import see_all_rows
@@ -27,13 +28,14 @@ async def run(
     addresses: Addresses,
     record: Iterable[Line] | History | None = None,
     *,
-    wait_seconds: float = 60,
+    wait_seconds: float | None = None,
     explained: Collection[str] = (),
     bounds: Bounds = COUNTED,
 ) -> Report:
     """Check everything, and leave the result for the dashboards. Raises `StackError` if it cannot check.
 
-    `record` is the client history; `explained` has the ids of what is as it is on purpose.
+    `record` is the client history; `explained` has the ids of what is as it is on purpose. Without
+    `wait_seconds`, it waits while the backlog shrinks.
     """
     started = time.monotonic()
     async with AsyncExitStack() as stack:
@@ -43,22 +45,35 @@ async def run(
         await see_all_rows(databases.replica)
         queues = await stack.enter_async_context(broker.connect(addresses))
         sampling = partial(take, databases.primary, queues, explained)
-        take_snapshot = partial(taken, databases.primary, queues, addresses, told, explained=explained, bounds=bounds)
+        observe = partial(quiescence.observe, databases.primary, queues)
+        given = partial(taken, databases.primary, queues, addresses, told)
+        take_snapshot = partial(given, recorded=record is not None, explained=explained, bounds=bounds)
+        unseen, left = [*_unseen(addresses, databases)], wait_seconds
         while True:
-            left = wait_seconds - (time.monotonic() - started)
-            sample, rest = await wait(sampling, max(left, 0))
-            async with take_snapshot(recorded=record is not None) as snapshot:
-                results = await _added_up(_check(snapshot))
-            results += [rest, await check_replica(databases)]
-            first = max(FIRST_NUMBER, *(result.number + 1 for result in results))
-            results += await check_own(databases.primary, first=first)
-            if not rest.ok or await sampling() == sample:
+            sample, rest = await wait(sampling, left)
+            waiting = await observe() if sample.undelivered and not rest.ok else None
+            if not sample.is_working:
+                async with take_snapshot(backlog=waiting) as snapshot:
+                    results = await _added_up(_check(snapshot))
+                results += [rest, await check_replica(databases)]
+                first = max(FIRST_NUMBER, *(result.number + 1 for result in results))
+                results += await check_own(databases.primary, first=first)
+                after = await sampling()
+                is_stuck = not rest.ok and after.progress == sample.progress and not snapshot.deliveries.queued
+                if is_stuck or (rest.ok and after == sample):
+                    break
+            if not rest.ok:
+                async with take_snapshot(backlog=waiting or await observe()) as snapshot:
+                    results = [rest, *await _check_in_flight(snapshot, sample)]
+                unseen.append("the other invariants were not checked, because work is still in flight")
                 break
             say("the system changed during the check: checking again")
+            limit = quiescence.PATIENCE_SECONDS if wait_seconds is None else wait_seconds
+            left = max(0, limit - (time.monotonic() - started))
     results.sort(key=lambda result: result.number)
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
-    report = Report(results, time.monotonic() - started, unseen=tuple(_unseen(addresses, databases)))
+    report = Report(results, time.monotonic() - started, unseen=tuple(unseen))
     with project.running("conclude"):
         report = await (project.invariants().conclude or outage.conclude)(report, addresses)
     if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
@@ -74,10 +89,7 @@ async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
                 if result.number in (0, 8):
                     raise ValueError(f"the number {result.number} is taken: choose one of 2 to 5, 9, or from 12 on")
                 yield result
-    if not snapshot.exhausted:
-        with progress("events") as advance:
-            async for events in snapshot.slices():
-                advance(sum(map(len, events.published.values())))
+    await _read_events(snapshot)
     yield await commands.check_commands(snapshot)
     yield await messages.check_leftovers(snapshot)
     yield Result(7, "sequence", {"events handled": snapshot.deliveries.handled})
@@ -85,6 +97,26 @@ async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
     yield snapshot.deliveries.result
     yield await messages.check_duplicates(snapshot)
     yield commands.check_liveness(snapshot)
+
+
+async def _read_events(snapshot: Snapshot) -> None:
+    if not snapshot.exhausted:
+        with progress("events") as advance:
+            async for events in snapshot.slices():
+                advance(sum(map(len, events.published.values())))
+
+
+async def _check_in_flight(snapshot: Snapshot, sample: Sample) -> list[Result]:
+    """The invariants that hold at every moment. Raises `StackError` unless one is violated."""
+    await _read_events(snapshot)
+    sequence, deliveries = await messages.check_sequence(snapshot), snapshot.deliveries.losses
+    deliveries.include(await messages.check_duplicates(snapshot))
+    if sequence.ok and deliveries.ok:
+        raise StackError(
+            f"verify cannot decide yet, because work is still in flight ({sample.waiting_for}): repeat it when the"
+            " backlog has drained, or see quicksand doctor if it does not shrink"
+        )
+    return [sequence, deliveries]
 
 
 async def _added_up(parts: AsyncIterator[Result]) -> list[Result]:

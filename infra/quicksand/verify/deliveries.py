@@ -1,6 +1,8 @@
 """Invariant 10: every published event has reached every subscriber, and no other event has."""
 
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Set
+from dataclasses import replace
 from typing import NamedTuple
 from uuid import UUID
 
@@ -12,6 +14,8 @@ from quicksand.verify.spool import Slice
 
 OLDER = "older than their subscriber"
 ENDED = "of an ended subscription"
+IN_FLIGHT = "in flight"
+NEVER_RECEIVED = "never received"
 
 
 class Event(NamedTuple):
@@ -50,12 +54,14 @@ class Deliveries:
         self._parked = parked
         self._without_outbox = {type_ for service in EXTERNAL.values() for type_ in service.publishes}
         self.handled = 0
+        self.queued = 0  # of the deliveries in flight, those that may be in a queue
         self.result = Result(10, "deliveries", {"events": 0, "deliveries due": 0, "lost": 0})
 
-    def add(self, events: Events) -> None:
+    def add(self, events: Events, drained: Set[str] | None = None, later: Set[object] = frozenset()) -> None:
+        """Without quiescence, only a `drained` service can have lost an event, and none whose id is in `later`."""
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
-        lost = []
+        missing = []
         listeners: dict[UUID, Collection[str]] = {}
         for publisher, found in events.published.items():
             for event in found:
@@ -67,8 +73,8 @@ class Deliveries:
                         continue
                     due[listener].add(event.id)
                     if event.id not in known[listener] and event.id not in self._parked[listener]:
-                        lost.append((f"{listener} never received {event.type}", str(event)))
-        self.result.blame_each(lost)
+                        missing.append((listener, event))
+        self._judge(missing, known.keys() if drained is None else drained, later)
         for service, found in events.received.items():
             strange = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
             # Only a handler writes to the inbox, so an earlier version of the service has consumed these.
@@ -78,4 +84,18 @@ class Deliveries:
         self.handled += sum(map(len, events.received.values()))
         self.result.counts["events"] += sum(map(len, events.published.values()))
         self.result.counts["deliveries due"] += sum(map(len, due.values()))
+
+    def _judge(self, missing: list[tuple[str, Event]], drained: Set[str], later: Set[object]) -> None:
+        published = [(listener, event) for listener, event in missing if event.id not in later]
+        lost = [(f"{name} {NEVER_RECEIVED} {event.type}", str(event)) for name, event in published if name in drained]
+        self.result.blame_each(lost)
         self.result.counts["lost"] += len(lost)
+        self.queued += len(published) - len(lost)
+        if in_flight := len(missing) - len(lost):
+            self.result.counts[IN_FLIGHT] = self.result.counts.get(IN_FLIGHT, 0) + in_flight
+
+    @property
+    def losses(self) -> Result:
+        """The result with only the lost events. While events flow, an inbox's snapshot may be ahead of an outbox's."""
+        lost = {words: names for words, names in self.result.findings.items() if NEVER_RECEIVED in words}
+        return replace(self.result, findings=defaultdict(list, lost))

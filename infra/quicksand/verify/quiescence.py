@@ -8,20 +8,24 @@ as long as the statistics can be old.
 """
 
 import asyncio
+import math
 import sys
 import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 
 from quicksand.base.project import PROJECT
 from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, declared
 from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
+from quicksand.verify.backlog import Backlog
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
+PATIENCE_SECONDS = 60.0  # without a timeout: since the backlog last reached a new minimum
 ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # what is quiet is looked at again, however short the wait
+QUEUED = "messages in queues"
 
 # $1 has the project's polls. An effect behind a parked one waits for a person.
 OPEN = """
@@ -29,7 +33,10 @@ OPEN = """
            (SELECT count(*) FROM effects
             WHERE open AND (kind <> ALL($1::text[]) OR created_at < now() - interval '5 seconds')
               AND subject NOT IN (SELECT parked.subject FROM parked JOIN effects USING (id) WHERE outcome = 'parked')
-           ) AS effects
+           ) AS effects,
+           (SELECT count(*) FROM effects
+            WHERE open AND attempt = untried + 1 AND leased_until > now() AND isfinite(leased_until)
+              AND kind <> ALL($1::text[])) AS first_calls
 """
 DUE = """
     SELECT count(*) FROM timers
@@ -48,12 +55,21 @@ RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE 
 
 @dataclass(frozen=True)
 class Sample:
-    """What was on its way at one moment. `deliveries` and `undelivered` count events, once for each subscriber."""
+    """What was on its way at one moment. `deliveries` and `undelivered` count events, once for each subscriber.
+
+    `is_working` says that an effect's first call is running, or that `wait` has lately seen progress.
+    """
 
     waiting: dict[str, int]
     undelivered: int
     published: int
     deliveries: int
+    is_working: bool = field(default=False, compare=False)
+
+    @property
+    def progress(self) -> tuple[int, ...]:
+        """It changes when work arrives or is done. The count of the queues also changes with their statistics."""
+        return self.published, self.deliveries, *(count for what, count in self.waiting.items() if what != QUEUED)
 
     @property
     def quiet(self) -> bool:
@@ -91,30 +107,53 @@ async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -
         "events in outboxes": sum(row["outbox"] for [row] in opened.values()),
         "open effects": sum(row["effects"] for [row] in opened.values()),
         "due timers": sum(row["count"] for [row] in due.values()),
-        "messages in queues": await broker.unacknowledged() + sum((await broker.ready()).values()),
+        QUEUED: await broker.unacknowledged() + sum((await broker.ready()).values()),
     }
     published = sum(row["count"] for rows in outboxes.values() for row in rows)
-    return Sample(waiting, undelivered, published, sum(row["seen"] for rows in inboxes.values() for row in rows))
+    deliveries = sum(row["seen"] for rows in inboxes.values() for row in rows)
+    return Sample(waiting, undelivered, published, deliveries, any(row["first_calls"] for [row] in opened.values()))
 
 
-async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float) -> tuple[Sample, Result]:
-    """Wait for rest, for at most this long; say what is still waited for whenever that changes.
+async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None) -> tuple[Sample, Result]:
+    """Wait for quiescence, for at most `seconds`, or with `None` while the backlog shrinks. Prints the progress.
 
-    Returns the last sample, and invariant 0: it was one of rest.
+    Returns the last sample, and invariant 0.
     """
-    started = since = time.monotonic()
+    started = since = counted_from = time.monotonic()
+    limit, progressed_at = PATIENCE_SECONDS if seconds is None else seconds, -math.inf
     sample, told = await sampling(), ""
+    smallest = _sizes(sample)
     while not (sample.quiet and time.monotonic() - since >= _needed(sample)):
         if not sample.quiet and sample.waiting_for != told:
             told = sample.waiting_for
             say(f"waiting for quiescence: {told}")
-        if time.monotonic() - started > (max(seconds, ENOUGH_SECONDS) if sample.quiet else seconds):
-            return sample, _result(sample, time.monotonic() - started, reached=False)
+        if (now := time.monotonic()) - counted_from > (max(limit, ENOUGH_SECONDS) if sample.quiet else limit):
+            is_working = sample.is_working or now - progressed_at < limit / 2
+            return replace(sample, is_working=is_working), _result(sample, now - started, reached=False)
         await asyncio.sleep(INTERVAL_SECONDS)
         before, sample = sample, await sampling()
         if sample != before:
             since = time.monotonic()
+        if sample.progress != before.progress:
+            progressed_at = since
+        if seconds is None and (sizes := [*map(min, smallest, _sizes(sample))]) != smallest:
+            smallest, counted_from = sizes, since
     return sample, _result(sample, time.monotonic() - started, reached=True)
+
+
+async def observe(primary: Node, broker: Broker) -> Backlog:
+    """Look at the queues twice: only the later statistics have all that consumers held at the first look."""
+    times = {name: row[0] for name, [row] in (await from_each(primary, "SELECT now()")).items()}
+    busy = {*await broker.ready()}
+    await asyncio.sleep(STATISTICS_AGE_SECONDS)
+    busy |= {*await broker.held(), *await broker.ready()}
+    subscribers = {queue.rpartition("/")[2].partition(".")[0] for queue in busy if not queue.endswith(".dead")}
+    return Backlog(times, primary.keys() - subscribers)
+
+
+def _sizes(sample: Sample) -> list[int]:
+    """Of the backlog and of its parts. The sum alone stays the same while queued events become effects."""
+    return [sum(sample.waiting.values()), *sample.waiting.values()]
 
 
 def _needed(sample: Sample) -> float:

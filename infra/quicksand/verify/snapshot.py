@@ -18,6 +18,7 @@ from quicksand.clients import database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.broker import Broker, declared
 from quicksand.clients.database import INBOX_EVENTS, Node, from_each, kept_since
+from quicksand.verify.backlog import Backlog
 from quicksand.verify.bounds import Bounds
 from quicksand.verify.deliveries import Deliveries, Event, Events
 from quicksand.verify.history import History
@@ -57,6 +58,7 @@ class Snapshot:
     parked: dict[str, list[asyncpg.Record]]
     ready: dict[str, int]  # messages by `vhost/queue`
     deliveries: Deliveries  # of the slices that have been read
+    backlog: Backlog | None = None  # if the system is not quiescent
     _low: UUID | None = field(default=FIRST, init=False)
 
     @property
@@ -89,7 +91,10 @@ class Snapshot:
             full = await from_each(self.databases, NTH_EVENT, low, high, rows or ROWS)
             subjects = Slice(low, min([high, *(row[0] for found in full.values() for row in found)]))
             events = Events(subjects, await self._read(PUBLISHED, subjects), await self._read(RECEIVED, subjects))
-            self.deliveries.add(events)
+            if self.backlog:
+                self.deliveries.add(events, self.backlog.drained, await self.backlog.later(self.databases, subjects))
+            else:
+                self.deliveries.add(events)
             self._low = subjects.next_low
             yield events
         await self._set(AS_PLANNED)
@@ -112,6 +117,7 @@ async def taken(
     recorded: bool,
     explained: Collection[str],
     bounds: Bounds,
+    backlog: Backlog | None = None,
 ) -> AsyncIterator[Snapshot]:
     """The system as it is now. Whatever is read of the outside world inside has all that the snapshot has."""
     since = await kept_since(primary)
@@ -127,6 +133,7 @@ async def taken(
             recorded=recorded,
             explained=frozenset(explained),
             bounds=bounds,
+            backlog=backlog,
             now=next((row[0] for [row] in times.values()), datetime.now(UTC)),
             since=since,
             parked=parked,

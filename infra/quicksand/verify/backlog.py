@@ -1,0 +1,22 @@
+"""Tells an event in flight from a lost one, in a system that is not quiescent."""
+
+from collections.abc import Mapping, Set
+from dataclasses import dataclass
+from datetime import datetime
+
+from quicksand.clients.database import Node
+from quicksand.verify.spool import Slice
+
+LATER = "SELECT id FROM outbox WHERE subject BETWEEN $1 AND $2 AND (published_at < $3) IS NOT TRUE"
+
+
+@dataclass(frozen=True)
+class Backlog:
+    """A `drained` service has handled all that had reached its queues at `times`, by each publisher's clock."""
+
+    times: Mapping[str, datetime]
+    drained: Set[str]
+
+    async def later(self, primary: Node, subjects: Slice) -> set[object]:
+        """The ids of the events that had not been published by then."""
+        return {row[0] for name, at in self.times.items() for row in await primary[name].fetch(LATER, *subjects, at)}
