@@ -88,6 +88,7 @@ def project(tmp_path_factory):
         text = file_of(root, name).read_text()
         assert before in text, before
         file_of(root, name).write_text(text.replace(before, new + before, 1))
+    quicksand(root, "generate")
     return root
 
 
@@ -106,6 +107,7 @@ def test_all_of_a_user_is_erased_and_nothing_else(project):
         ("booking/handlers.py", ", Profile.user", "", "profiles.name is personal, but its rows cannot be found"),
         ("slot/handlers.py", "keep=[Slot.name], ", "", "slots.name may be a copy"),
         ("slot/models.py", ", info=personal()", "", "visits.guest may be a copy"),
+        ("booking/models.py", "    phone: ", "    tel: ", "no mark covers the personal data that was stored as phone"),
         ("slot/handlers.py", "[Hold.id]", "[]", "the events and effects of holds may have personal data"),
     ],
 )

@@ -29,12 +29,14 @@ class Snapshot:
     """`payloads` are named by an event's type, `SERVICE.effect.KIND` or `SERVICE.timer.KIND`.
 
     `accepted` are the findings that the user has allowed. `known` are those that only cause a warning.
+    `personal` has the names under which each service stores personal data.
     """
 
     services: list[str] = field(default_factory=list)
     payloads: Mapping[str, Payload] = field(default_factory=dict)
     accepted: list[str] = field(default_factory=list)
     known: list[str] = field(default_factory=list)
+    personal: Mapping[str, list[str]] = field(default_factory=dict)
 
     @classmethod
     def parse(cls, text: str) -> Self | None:
@@ -42,7 +44,7 @@ class Snapshot:
         try:
             raw = json.loads(text)
             payloads = {name: Payload(**each) for name, each in raw["payloads"].items()}
-            return cls(raw["services"], payloads, raw["accepted"], raw["known"])
+            return cls(raw["services"], payloads, raw["accepted"], raw["known"], dict(raw.get("personal", {})))
         except (ValueError, LookupError, TypeError, AttributeError):
             return None
 
@@ -55,7 +57,7 @@ class Snapshot:
 
     def dump(self) -> str:
         """As JSON, with one schema on each line."""
-        return _text(asdict(self), 0) + "\n"
+        return _text({key: value for key, value in asdict(self).items() if value or key != "personal"}, 0) + "\n"
 
     def with_history(self, others: Iterable["Snapshot"]) -> Self:
         """Returns a copy that also has the schemas which these snapshots have written."""

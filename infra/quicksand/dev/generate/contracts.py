@@ -1,6 +1,7 @@
 """The schemas of all events, effects and timers. They are only written if they fit the committed ones."""
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from quicksand.contracts import committed, describing
 from quicksand.contracts.snapshot import Snapshot
@@ -20,4 +21,6 @@ def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:
     contracts = load()
     refuse_contradictions(contracts)
     snapshot, warnings = committed.check(describing.of_services(contracts), accept)
-    return snapshot, [*warnings, *erasures.check(contracts, erasures.declared())]
+    earlier = [*filter(None, [committed.generated(), *committed.baselines()])]  # `up` also deploys uncommitted marks
+    personal, missed = erasures.check(contracts, erasures.declared(), earlier)
+    return replace(snapshot, personal=personal), [*warnings, *missed]

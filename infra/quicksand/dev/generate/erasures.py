@@ -1,39 +1,93 @@
-"""Checks that an erasure would reach all personal data that the services declare."""
+"""Checks that an erasure would reach all personal data that the services declare, or have declared before."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any
 
+from chassis.data import Base
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator, ErasureParticipant
-from chassis.personal.inventory import read_fields
+from chassis.personal.aliases import fields_of
+from chassis.personal.inventory import Inventory, published_fields, read_fields
+from chassis.personal.marks import MARK
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
+from quicksand.contracts.snapshot import Snapshot
 from quicksand.topology.contracts import members
 
 PAGE = "docs/how-to/personal-data.md"
 
 Member = ErasureCoordinator | ErasureParticipant
+Code = Mapping[str, Collection[object]]  # all that each service's modules define
 
 
-def declared() -> dict[str, Member]:
-    return {name: each for name in SERVICES for each in members(name) if isinstance(each, Member)}
+def declared() -> Code:
+    return {name: [*members(name)] for name in SERVICES}
 
 
-def check(contracts: Sequence[Contract], taking_part: Mapping[str, Member]) -> Iterator[str]:
-    """A warning for each service that reads personal data and takes no part. Raises `StackError` for a mistake."""
+def check(
+    contracts: Sequence[Contract], code: Code, earlier: Sequence[Snapshot]
+) -> tuple[dict[str, list[str]], list[str]]:
+    """Returns the names of each service's personal fields, and warnings. Raises `StackError` for a mistake."""
+    taking_part = {name: each for name, found in code.items() for each in found if isinstance(each, Member)}
     fields: dict[str, Any] = {}
-    for name in [*taking_part] * 2:  # the second time, each knows the marks of all others
-        try:
-            fields |= taking_part[name].inventory.fields(fields)
-            taking_part[name].inventory.replacements(fields)
-        except ValueError as error:
-            raise StackError(f"{name}: {error}") from None
+    remembered = {name: {field for each in earlier for field in each.personal.get(name, ())} for name in code}
+    known = None
+    while known != fields:  # as in the rounds of an erasure
+        known = fields
+        for name, member in taking_part.items():
+            with _naming(name):
+                fields = member.inventory.reported(fields) | fields
+    for name, member in taking_part.items():
+        with _naming(name):
+            member.inventory.replacements(fields)
+    for name, member in taking_part.items():  # last, because the errors above name the cause
+        with _naming(name):
+            remembered[name] = _still_erased(member.inventory, fields, remembered[name])
+    warnings = [*_warnings(contracts, code, taking_part, fields)]
+    return {name: sorted(names) for name, names in sorted(remembered.items()) if names}, warnings
+
+
+@contextmanager
+def _naming(service: str) -> Iterator[None]:
+    try:
+        yield
+    except ValueError as error:
+        raise StackError(f"{service}: {error}") from None
+
+
+def _still_erased(inventory: Inventory, fields: Mapping[str, Any], before: set[str]) -> set[str]:
+    """The service's personal fields. Raises `ValueError` if it has lost one: stored rows and events may have it."""
+    published = {name for each in fields_of(*inventory.consumer.contract.publishes) for name in each.names}
+    now = {*inventory.fields(fields), *published.intersection(inventory.in_events(fields))}
+    if lost := sorted(before - now - inventory.kept_paths):
+        raise ValueError(
+            f"no mark covers the personal data that was stored as {', '.join(lost)}: add {lost} to the erasure's"
+            " `also`, or to its `keep` if no row and no event has such data any more"
+        )
+    return now
+
+
+def _warnings(
+    contracts: Sequence[Contract], code: Code, taking_part: Mapping[str, Member], fields: Mapping[str, Any]
+) -> Iterator[str]:
     coordinators = {name: each for name, each in taking_part.items() if isinstance(each, ErasureCoordinator)}
     covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
-    for contract in contracts:
-        read = read_fields(contract, fields) | read_fields(contract, fields, nested=True)
-        if read and contract.service not in covered:
+    if coordinators and not fields:
+        yield f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
+    for contract in (each for each in contracts if each.service not in covered):
+        uses = {
+            "reads": {*read_fields(contract, fields), *read_fields(contract, fields, nested=True)},
+            "publishes": {*published_fields(contract, fields)},
+            "stores": _marked(code.get(contract.service, ())),
+        }
+        if verb := next((verb for verb, names in uses.items() if names), None):
             yield (
-                f"warning: {contract.service} reads personal data ({', '.join(sorted(read))}), and erasures do not"
-                f" reach it: let it take part, as {PAGE} shows"
+                f"warning: {contract.service} {verb} personal data ({', '.join(sorted(uses[verb]))}), and erasures do"
+                f" not reach it: let it take part, as {PAGE} shows"
             )
+
+
+def _marked(defined: Collection[object]) -> set[str]:
+    models = (each for each in defined if isinstance(each, type(Base)) and hasattr(each, "__table__"))
+    return {column.name for model in models for column in model.__table__.columns if MARK in column.info}

@@ -14,6 +14,10 @@ from chassis.personal.coordinator import ErasureCoordinator
 from chassis.personal.table import StoredErasure
 
 MAX_PAGE = 100
+NOTHING_FOUND = (
+    "nothing was erased, because no personal data of {user!r} was found: unless it was erased before, check that this"
+    " is exactly the subject (`sub`) of the user's tokens"
+)
 
 
 class NewErasure(BaseModel, extra="forbid"):
@@ -28,6 +32,8 @@ class Erasure(BaseModel):
     id: UUID
     user: str
     status: Literal["pending", "complete"]
+    found: bool | None = Field(default=None, description="Whether it has found personal data. Null if not known yet.")
+    warning: str | None = Field(default=None, description="Set if it is complete, and has found nothing.")
     has_sagas: bool = Field(description="False if the user has never begun a saga, or the id is mistyped.")
     services: list[str] = Field(description="The services that it covers.")
     waiting_for: list[str] = Field(description="Why it has last had to wait.")
@@ -38,10 +44,13 @@ class Erasure(BaseModel):
     @classmethod
     def of(cls, row: StoredErasure) -> Self:
         silent = [f"{service}: its report" for service, report in sorted(row.reports.items()) if report is None]
+        found = row.batch.get("found") if row.completed_at else row.batch.get("found") or None
         return cls(
             id=row.id,
             user=row.user_id,
             status="complete" if row.completed_at else "pending",
+            found=found,
+            warning=NOTHING_FOUND.format(user=row.user_id) if found is False else None,
             has_sagas=row.last_subject is not None,
             services=sorted(row.reports),
             waiting_for=[*row.waiting_for, *silent],

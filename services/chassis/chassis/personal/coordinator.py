@@ -20,7 +20,7 @@ from chassis.data import Database, Transaction
 from chassis.data.ids import first_id, uuid7
 from chassis.messaging import Consumer, emit
 from chassis.messaging.parked.parking import described
-from chassis.personal import activity
+from chassis.personal import activity, metrics
 from chassis.personal import subjects as sagas
 from chassis.personal.events import ErasureReported, ErasureRequested, Report
 from chassis.personal.inventory import Columns, Inventory
@@ -38,7 +38,8 @@ MAX_REASONS = 10
 
 # Few at a time, so that a backlog of erasures does not crowd the participants' other events out.
 NEXT = text("""
-    SELECT id, due_at <= now() AS due FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at, id LIMIT 10
+    SELECT id, due_at <= now() AS due, now() - min(requested_at) OVER () AS oldest_age
+    FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at, id LIMIT 10
 """)
 
 
@@ -51,6 +52,7 @@ class Batch(BaseModel):
     after: UUID = UUID(int=0)
     last: bool = False
     erase: bool = False
+    found: bool | None = None  # anything, in any batch so far; a coordinator of version 1.2 does not record it
 
 
 class ErasureCoordinator(Looping):
@@ -98,15 +100,17 @@ class ErasureCoordinator(Looping):
         erasure.requested_at = erasure.due_at = transaction.now
         erasure.reports = dict.fromkeys([self._service, *self.participants])
         erasure.last_subject = await sagas.highest(transaction, self.inventory, user)
-        erasure.batch = self._first_batch(transaction.now)
+        erasure.batch = self._first_batch(transaction.now, found=False)
         get_logger().info("an erasure is requested", subject=erasure.id, user=user)
         return transaction.create(erasure).id
 
-    def _first_batch(self, now: datetime) -> dict[str, Any]:
-        return Batch(before=now, fields=self.inventory.fields({})).model_dump(mode="json")
+    def _first_batch(self, now: datetime, *, found: bool | None) -> dict[str, Any]:
+        return Batch(before=now, fields=self.inventory.reported({}), found=found).model_dump(mode="json")
 
     async def _run_due(self, database: Database) -> None:
-        for id_ in [row.id for row in await database.poll(NEXT, ages=bool) if row.due]:
+        pending = await database.poll(NEXT, ages=bool)
+        metrics.OLDEST_AGE.set(pending[0].oldest_age.total_seconds() if pending else 0)
+        for id_ in [row.id for row in pending if row.due]:
             try:
                 async with database.transaction("erasures") as transaction:
                     if erasure := await _due(transaction, id_):
@@ -124,7 +128,7 @@ class ErasureCoordinator(Looping):
     async def _begin_round(self, transaction: Transaction, erasure: StoredErasure) -> None:
         erasure.round += 1
         if {*self.participants} - erasure.reports.keys():  # a new one has missed the earlier batches
-            erasure.batch = self._first_batch(transaction.now)
+            erasure.batch = self._first_batch(transaction.now, found=erasure.batch.get("found"))
         erasure.reports = dict.fromkeys([self._service, *self.participants])
         erasure.due_at = transaction.now + MAX_PAUSE  # if a report never comes, as from a service that was removed
         since = first_id(transaction.now - WINDOW)
@@ -146,26 +150,28 @@ class ErasureCoordinator(Looping):
         if None in erasure.reports.values():
             return
         reports = {name: Report.model_validate(each) for name, each in erasure.reports.items()}
-        if reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
+        batch = Batch.model_validate(erasure.batch)
+        fields = {name: value for each in reports.values() for name, value in each.fields.items()} | batch.fields
+        if fields != batch.fields:  # the other services must learn of these first
+            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, {**erasure.batch, "fields": fields}
+        elif reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
             _wait(erasure, transaction.now, reasons)
-            return
-        if batch := _next(Batch.model_validate(erasure.batch), reports.values(), transaction.now):
-            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, batch.model_dump(mode="json")
+        elif following := _next(batch, reports.values(), transaction.now):
+            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, following.model_dump(mode="json")
         else:
             erasure.due_at, erasure.completed_at, erasure.waiting_for = None, transaction.now, []
 
 
 def _next(batch: Batch, reports: Collection[Report], now: datetime) -> Batch | None:
     """What follows a round in which the batch's sagas had ended. `None` if the erasure is complete."""
-    fields = {name: value for each in reports for name, value in each.fields.items()} | batch.fields
-    related = {id_ for each in reports for id_ in each.related}
-    if related or fields != batch.fields:  # the other services must learn of these first
-        return batch.model_copy(update={"fields": fields, "subjects": sorted({*batch.subjects, *related})})
+    if related := {id_ for each in reports for id_ in each.related}:
+        return batch.model_copy(update={"subjects": sorted({*batch.subjects, *related})})
     if any(each.found for each in reports):
-        return batch.model_copy(update={"erase": True})
+        return batch.model_copy(update={"erase": True, "found": True})
+    new = partial(Batch, before=now, fields=batch.fields, found=batch.found)
     if upcoming := sorted({id_ for each in reports for id_ in each.upcoming})[: sagas.BATCH]:
-        return Batch(before=now, fields=fields, subjects=upcoming, after=upcoming[-1])
-    return None if batch.last else Batch(before=now, fields=fields, after=batch.after, last=True)
+        return new(subjects=upcoming, after=upcoming[-1])
+    return None if batch.last else new(after=batch.after, last=True)
 
 
 async def _due(transaction: Transaction, id_: UUID) -> StoredErasure | None:

@@ -11,8 +11,8 @@ from uuid import UUID
 from sqlalchemy import Row, text
 
 from chassis.data import Transaction
+from chassis.personal.aliases import Fields, in_responses
 from chassis.personal.events import ErasureRequested
-from chassis.personal.inventory import Fields
 from chassis.personal.redaction import Redaction, redact_response
 
 MAX_RESPONSES = 200  # of the user, in one round
@@ -77,6 +77,7 @@ async def redact_responses(
     own = {"user": request.user, "before": request.before, "batch": MAX_RESPONSES if request.last else 0}
     rows = await transaction.access.fetch(RESPONSES, {"ids": subjects, **own})
     if rows and write:
+        fields = in_responses(fields)
         keys = {name: [getattr(row, name) for row in rows] for name in ("caller", "route", "key")}
         await transaction.access.fetch(REWRITE_RESPONSES, {**keys, "body": [_body(row.body, fields) for row in rows]})
     return len(rows)

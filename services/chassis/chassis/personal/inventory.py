@@ -1,23 +1,28 @@
 """Which fields and columns of a service are personal, and how their rows are found."""
 
-from collections.abc import Iterable, Mapping, Sequence
+import json
+from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import JSON, Column, ColumnElement, Table
+from sqlalchemy import JSON, Column, ColumnElement, MetaData, Table
 from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Aggregate
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.orm.registries import known_mappers
 from chassis.messaging import Consumer, Contract
-from chassis.messaging.payloads import nested_models, read_keys
-from chassis.personal.events import ErasureReported, ErasureRequested
+from chassis.personal.aliases import EventField, Fields, fields_of, with_synonyms
 from chassis.personal.marks import ERASED, MARK, replacement_of
 
 Columns = Sequence[QueryableAttribute[Any]]
-Fields = Mapping[str, Any]  # the replacement of each, as JSON
+# A subscriber's mark reaches the publisher among the reported fields, as this prefix and JSON: the event's type, the
+# field's name and its aliases. A plain name would also mark unrelated fields in all other services.
+READ_FROM = "read from "
+ONE_USER = "list only the user whose data a row has, and store the other user's in a table without `subjects`"
 
 
 @dataclass(frozen=True)
@@ -36,21 +41,63 @@ class Inventory:
         """The quoted names of the tables that an erasure searches."""
         return sorted({quoted(column_of(each).table) for each in (*self.subjects, *self.users)})
 
+    @property
+    def metadata(self) -> MetaData:
+        return self.consumer.aggregate.__mapper__.registry.metadata
+
+    @property
+    def kept_paths(self) -> set[str]:
+        return {each for each in self.keep if isinstance(each, str)}
+
     def fields(self, of_others: Fields) -> dict[str, Any]:
         """The service's own personal fields, and those of other services that it reads from events."""
-        marked = {each.name: to_jsonable_python(replacement_of(each)) for each in self._all() if MARK in each.info}
-        return read_fields(self.consumer.contract, of_others) | dict.fromkeys(self.also, ERASED) | marked
+        return self.under_all_names(read_fields(self.consumer.contract, of_others) | self._own(of_others))
+
+    def in_events(self, of_others: Fields) -> dict[str, Any]:
+        """`fields`, and those that the service reads from models inside events."""
+        nested = read_fields(self.consumer.contract, of_others, nested=True)
+        return self.under_all_names(nested | self.fields(of_others))
+
+    def reported(self, of_others: Fields) -> dict[str, Any]:
+        """What the other services must know: the names of the fields, and the events that its own ones come from."""
+        own = self._own(of_others)
+        return self.in_events(of_others) | {
+            READ_FROM + json.dumps([each.type, *each.names]): own[each.name]
+            for each in _consumed(self.consumer.contract)
+            if each.name in own and not each.paths & self.kept_paths
+        }
+
+    def _own(self, of_others: Fields) -> dict[str, Any]:
+        """The fields that this service marks, or that it publishes and a subscriber marks."""
+        published = published_fields(self.consumer.contract, of_others)
+        fields = {name: value for name, value in published.items() if name not in self.kept_paths}
+        fields |= dict.fromkeys(self.also, ERASED)
+        for column, names in self._columns().items():
+            if MARK in column.info:
+                fields |= dict.fromkeys(names, to_jsonable_python(replacement_of(column)))
+        return self.under_all_names(fields)
+
+    def under_all_names(self, fields: Fields) -> dict[str, Any]:
+        """These fields, also by the names of their attributes, columns and aliases in this service."""
+        contract, paths, kept = self.consumer.contract, self.kept_paths, self._kept_columns()
+        events = (
+            each.names for each in (*fields_of(*contract.publishes), *_consumed(contract)) if not each.paths & paths
+        )
+        columns = (names for column, names in self._columns().items() if column not in kept)
+        return with_synonyms(fields, chain(columns, events))
 
     def replacements(self, of_others: Fields) -> dict[Column[Any], object]:
         """The columns to erase. Raises `ValueError` for a column or an aggregate that might be missed."""
-        fields, kept = self.fields(of_others), {column_of(each) for each in self.keep if not isinstance(each, str)}
+        fields, kept = self.fields(of_others), self._kept_columns()
         nested = read_fields(self.consumer.contract, of_others, nested=True)
         links = {*map(column_of, (*self.subjects, *self.users))}
         listed = {link.table for link in links}
         mappers = known_mappers(self.consumer.aggregate)
         aggregates = {each.base_mapper.local_table for each in mappers if issubclass(each.class_, Aggregate)}
         found = {}
-        for column in (each for each in self._all() if each not in kept):
+        for column, names in self._columns().items():
+            if column in kept:
+                continue
             name, is_listed = f"{column.table.name}.{column.name}", column.table in listed
             advice = f"list a column of {column.table.name} in the erasure's `subjects` or `users`, or {name} in `keep`"
             if column.name in fields:
@@ -59,34 +106,66 @@ class Inventory:
                 if not is_listed:
                     raise ValueError(f"{name} is personal, but its rows cannot be found: {advice}")
                 found[column] = replacement_of(column, fields[column.name])
-            elif column.name in of_others or (nested and isinstance(column.type, JSON)):
+            elif of_others.keys() & names or (nested and isinstance(column.type, JSON)):
                 raise ValueError(f"{name} may be a copy of personal data: mark it, or list it in the erasure's `keep`")
             elif column.name == "id" and column.table in aggregates and not is_listed:
                 raise ValueError(f"the events and effects of {column.table.name} may have personal data: {advice}")
+        self._check_owners({*aggregates, *(column.table for column in found)})
         return found
 
-    def _all(self) -> Iterable[Column[Any]]:
-        """A library's models are in every service's metadata. They count only if they are listed or marked."""
+    def _check_owners(self, with_personal_data: set[Any]) -> None:
+        for table, count in Counter(column.table for column in {*map(column_of, self.users)}).items():
+            if count > 1 and table in with_personal_data:
+                raise ValueError(
+                    f"{table.name} has {count} columns in `users`, so erasing one user would erase another's personal"
+                    f" data: {ONE_USER}"
+                )
+
+    def _kept_columns(self) -> set[Column[Any]]:
+        return {column_of(each) for each in self.keep if not isinstance(each, str)}
+
+    def _columns(self) -> dict[Column[Any], list[str]]:
+        """Each with its name and those of its attributes.
+
+        A library's models are in every service's metadata. They count only if they are listed or marked.
+        """
         model = self.consumer.aggregate
         package, mappers = model.__module__.partition(".")[0], known_mappers(model)
         foreign = {each.local_table for each in mappers if each.class_.__module__.partition(".")[0] != package}
         foreign -= {column_of(each).table for each in (*self.subjects, *self.users)}
-        columns = (column for table in model.__mapper__.registry.metadata.tables.values() for column in table.columns)
-        return (each for each in columns if each.table not in foreign or MARK in each.info)
+        columns = (column for table in self.metadata.tables.values() for column in table.columns)
+        found = {each: [each.name, each.key] for each in columns if each.table not in foreign or MARK in each.info}
+        for attribute, column in (each for mapper in mappers for each in mapper.columns.items()):
+            if column in found:
+                found[column].append(attribute)
+        return found
 
 
 def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> dict[str, Any]:
     """Those of these fields that a service reads from events, or else from models inside them, by its own names."""
     return {
-        name: fields[key]
-        for events in contract.consumes.values()
-        for event in events
-        if not issubclass(event, ErasureRequested | ErasureReported)
-        for model in (nested_models(event)[1:] if nested else [event])
-        for name, field in model.model_fields.items()
-        for key in read_keys(name, field)
-        if key in fields
+        field.name: fields[name]
+        for field in _consumed(contract)
+        if field.is_nested == nested
+        for name in reversed(field.names if nested else field.sources)
+        if name in fields
     }
+
+
+def published_fields(contract: Contract, reported: Fields) -> dict[str, Any]:
+    """The fields of a service's events that their subscribers mark."""
+    found: dict[str, Any] = {}
+    events = {each.type: each for each in contract.publishes}
+    for key in (each for each in reported if each.startswith(READ_FROM)):
+        type_, name, *aliases = json.loads(key.removeprefix(READ_FROM))
+        if type_ in events:
+            has_alias = any(alias in field.names for field in fields_of(events[type_]) for alias in aliases)
+            found |= dict.fromkeys(aliases if has_alias else [name, *aliases], reported[key])
+    return found
+
+
+def _consumed(contract: Contract) -> list[EventField]:
+    return fields_of(*chain.from_iterable(contract.consumes.values()))
 
 
 def quoted(table: Table) -> str:

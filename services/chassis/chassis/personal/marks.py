@@ -13,9 +13,10 @@ MARK = "chassis.personal"
 def personal(replacement: object = ...) -> dict[str, object]:
     """Mark a column as personal data: `phone: Mapped[str] = mapped_column(info=personal())`.
 
-    The mark also covers the fields of that name in events and stored responses, and the columns of that name in the
-    services that read such a field. An erasure writes `replacement`. By default that is `ERASED` for text, and `NULL`
-    for a unique column and for other types. A value that is `NULL` stays so. A mark needs no migration.
+    The mark covers the names of the attribute and of the column, and their aliases, in events and stored responses.
+    It follows such a field to the services that read it, and to the one that publishes it. An erasure writes
+    `replacement`. By default that is `ERASED` for text, and `NULL` for a unique column and for other types. A value
+    that is `NULL` stays so. A mark needs no migration.
     """
     return {MARK: replacement}
 

@@ -1,22 +1,23 @@
 """A service's step in each round of an erasure: one transaction that examines, perhaps erases, and reports."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import AsyncExitStack
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement
+from sqlalchemy import ColumnElement, Table
 from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Transaction
 from chassis.messaging import Consumer, emit
-from chassis.personal import activity, copies, rows
+from chassis.personal import activity, copies, rows, unmapped
 from chassis.personal.events import ErasureRequested, Report, erasure_report
-from chassis.personal.inventory import Columns, Inventory, read_fields
+from chassis.personal.inventory import Columns, Inventory
 from chassis.personal.redaction import Redaction
 from chassis.personal.subjects import ANY_ID, upcoming
 from chassis.personal.table import StoredErasure
-from chassis.schema.row_security import HiddenRowsError, all_rows
+from chassis.schema.row_security import all_rows
 
 
 class ErasureParticipant:
@@ -26,9 +27,12 @@ class ErasureParticipant:
     of a user's aggregate in any service, and `users` hold the user's id. Index these columns. Prefer `subjects`: a row
     with a random id that is created during an erasure may escape `users`.
 
-    `also` has further names under which the service publishes or stores personal text. `keep` has what is not personal:
-    columns, paths in events such as `"doctor.name"`, and the `id` of an aggregate that belongs to no user. The erasure
-    waits while a row meets a condition in `unfinished`, such as `Booking.status == "pending"`.
+    A row has the personal data of one user, so a table has at most one column in `users`.
+
+    `also` has further names under which the service publishes or stores personal text, or did so earlier. `keep` has
+    what is not personal: columns, paths in events such as `"doctor.name"`, `"table.column"` where there is no model,
+    and the `id` of an aggregate that belongs to no user. The erasure waits while a row meets a condition in
+    `unfinished`, such as `Booking.status == "pending"`.
 
     Raises `ValueError` unless the contract consumes `ErasureRequested` and publishes the service's `erasure_report`.
     """
@@ -63,32 +67,37 @@ async def take_part(
     transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID = ANY_ID
 ) -> Report:
     """Examine the batch. Erase it if that is requested, and this service has no unfinished work on it."""
-    try:
-        inventory.replacements(request.fields)
-    except ValueError as mistake:
-        return Report(unfinished=[str(mistake)])
-    try:
-        async with all_rows(transaction, inventory.tables, "SELECT", "UPDATE") as connection:
-            return await _examine(transaction, connection, inventory, request, until)
-    except HiddenRowsError as error:
-        return Report(unfinished=[str(error)])
+    fields: dict[str, Any] = {}
+    async with AsyncExitStack() as stack:
+        try:
+            fields = inventory.reported(request.fields)
+            inventory.replacements(request.fields)
+            connection = await stack.enter_async_context(all_rows(transaction, inventory.tables, "SELECT", "UPDATE"))
+            extra = await unmapped.find(connection, inventory, request.fields)
+        except ValueError as mistake:
+            return Report(unfinished=[str(mistake)], fields=fields)
+        report = await _examine(transaction, connection, inventory, request, extra)
+        report.upcoming = await upcoming(connection, inventory, request, until)
+    report.fields = fields
+    return report
 
 
 async def _examine(
-    transaction: Transaction, connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, until: UUID
+    transaction: Transaction,
+    connection: AsyncConnection,
+    inventory: Inventory,
+    request: ErasureRequested,
+    extra: Mapping[Table, list[str]],
 ) -> Report:
     ids = request.subjects
-    earlier = await rows.read(connection, inventory, request)
+    earlier = await rows.read(connection, inventory, request, extra)
     report = await activity.read(transaction, request)
-    tables = await rows.read(connection, inventory, request)  # again, for the events that were handled in between
+    tables = await rows.read(connection, inventory, request, extra)  # again, for events that were handled in between
     report.related = sorted({id_ for table in tables for id_ in table.ids} - {*ids})
-    report.upcoming = await upcoming(connection, inventory, request, until)
     report.unfinished += sorted({each for table in (*earlier, *tables) for each in table.unfinished})
     report.consumes = sorted(inventory.consumer.contract.homes)
-    report.fields = inventory.fields(request.fields)
 
-    fields = read_fields(inventory.consumer.contract, request.fields, nested=True) | report.fields
-    paths = {each for each in inventory.keep if isinstance(each, str)}
+    fields, paths = inventory.in_events(request.fields), inventory.kept_paths
     events = await copies.read_events(transaction, ids)
     values = [value for table in tables for value in table.values]
     values += [event.data.get(name) for event in events for name in fields.keys() - paths]

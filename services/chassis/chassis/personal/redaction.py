@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterable
 from typing import Any
 
-from chassis.personal.inventory import Fields
+from chassis.personal.aliases import Fields
 from chassis.personal.marks import ERASED
 from chassis.telemetry.masking import ADDRESS
 

@@ -7,35 +7,44 @@ from typing import Any
 from uuid import UUID
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or_, select, tuple_, update
+from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or_, select, sql, tuple_, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.personal.events import ErasureRequested
-from chassis.personal.inventory import Columns, Inventory, aggregate_of, column_of
+from chassis.personal.inventory import ONE_USER, Columns, Inventory, aggregate_of, column_of
 from chassis.personal.redaction import Redaction
 
 MAX_ROWS = 200  # of a table that is searched by user, in one round
 UNFINISHED = "chassis_unfinished"
+FOREIGN = "chassis_foreign"  # whether the row names another user
 
 
 @dataclass(frozen=True)
 class Rows:
-    """Rows of one table. `ids` are theirs if they are aggregates."""
+    """Rows of one table. `ids` are theirs if they are aggregates. `unmapped` are personal columns of no model."""
 
     table: Table
     replacements: Mapping[Column[Any], object]
     rows: Sequence[RowMapping]
     ids: list[UUID]
+    unmapped: Sequence[str]
 
     @property
     def unfinished(self) -> list[str]:
-        keys = (" ".join(map(str, self._key(row))) for row in self.rows if row[UNFINISHED])
-        return [f"{self.table.name} {key} has not ended" for key in keys]
+        reasons = []
+        for row in self.rows:
+            name = " ".join(map(str, (self.table.name, *self._key(row))))
+            if row[UNFINISHED]:
+                reasons.append(f"{name} has not ended")
+            if row[FOREIGN] and any(row[column] not in (None, value) for column, value in self.replacements.items()):
+                reasons.append(f"{name} is in this user's saga, but `users` gives it to another user: {ONE_USER}")
+        return reasons
 
     @property
     def values(self) -> list[Any]:
         """Those of the personal columns, as JSON."""
         values = [row[column] for row in self.rows for column in self.replacements]
+        values += [row[name] for row in self.rows for name in self.unmapped]
         return [to_jsonable_python(each, serialize_unknown=True, bytes_mode="base64") for each in values]
 
     async def redact(self, connection: AsyncConnection, redaction: Redaction, *, write: bool) -> int:
@@ -50,7 +59,16 @@ class Rows:
             await connection.execute(
                 update(self.table).where(tuple_(*self.table.primary_key).in_(keys[name])).values(values)
             )
-        return sum(map(len, keys.values()))
+        return sum(map(len, keys.values())) + await self._clear_unmapped(connection, write=write)
+
+    async def _clear_unmapped(self, connection: AsyncConnection, *, write: bool) -> int:
+        keys = [self._key(row) for row in self.rows if any(row[name] is not None for name in self.unmapped)]
+        if keys and write:
+            key = [sql.column(each.name, each.type) for each in self.table.primary_key]
+            table = sql.table(self.table.name, *key, *map(sql.column, self.unmapped), schema=self.table.schema)
+            nulls = dict.fromkeys(self.unmapped, null())
+            await connection.execute(update(table).where(tuple_(*key).in_(keys)).values(nulls))
+        return len(keys)
 
     def _changes(self, row: RowMapping, redaction: Redaction) -> dict[str, Any]:
         changes = {}
@@ -66,24 +84,30 @@ class Rows:
         return tuple(row[column] for column in self.table.primary_key)
 
 
-async def read(connection: AsyncConnection, inventory: Inventory, request: ErasureRequested) -> list[Rows]:
+async def read(
+    connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, unmapped: Mapping[Table, list[str]]
+) -> list[Rows]:
     """The rows of the request's batch. They are locked if they are to be erased."""
     replacements, found = inventory.replacements(request.fields), []
     links = (*inventory.subjects, *inventory.users)
     for table, is_aggregate in {column_of(each).table: bool(aggregate_of(each)) for each in links}.items():
         own = {column: value for column, value in replacements.items() if column.table is table}
         unfinished = or_(false(), *(each for each in inventory.unfinished if table in select(each).get_final_froms()))
-        query = select(table, unfinished.label(UNFINISHED)).order_by(*table.primary_key)
+        owners, extra = _of_table(inventory.users, table), unmapped.get(table, [])
+        foreign = or_(false(), *(is_another(each, request.user) for each in owners))
+        query = select(table, *map(sql.column, extra), unfinished.label(UNFINISHED), foreign.label(FOREIGN))
+        query = query.order_by(*table.primary_key)
         if request.last and not is_aggregate:
-            owned = (has_id(each, request.user) for each in _of_table(inventory.users, table))
-            left = (_is_left(column, value) for column, value in own.items())
+            owned = (has_id(each, request.user) for each in owners)
+            left = [_is_left(column, value) for column, value in own.items()]
+            left += [sql.column(name).is_not(None) for name in extra]
             query = query.where(or_(false(), *owned), or_(false(), *left)).limit(MAX_ROWS)
         else:
             columns = dict.fromkeys([*_of_table(inventory.subjects, table), *([table.c.id] if is_aggregate else [])])
             query = query.where(or_(false(), *(has_id(each, *request.subjects) for each in columns)))
         result = await connection.execute(query.with_for_update(key_share=True) if request.erase else query)
         rows = result.mappings().all()
-        found.append(Rows(table, own, rows, [row["id"] for row in rows] if is_aggregate else []))
+        found.append(Rows(table, own, rows, [row["id"] for row in rows] if is_aggregate else [], extra))
     return found
 
 
@@ -93,6 +117,10 @@ def _of_table(attributes: Columns, table: Table) -> list[Column[Any]]:
 
 def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:
     return column.in_([_stored(column, each) for each in ids])
+
+
+def is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
+    return owner.is_not(None) & owner.is_distinct_from(_stored(owner, user))
 
 
 def _stored(column: Column[Any], id_: UUID | str) -> Any:
