@@ -202,7 +202,7 @@ def test_options_and_variables_of_commands_exist(page: Path) -> None:
 
 def test_modules_and_names_exist(page: Path) -> None:
     pieces = code(page)
-    named = {name for piece in pieces for name in NAME.findall(piece)}
+    named = {name for piece in pieces for name in NAME.findall(piece)} - {"chassis.all_rows"}  # a Postgres setting
     run = {name for piece in pieces for name in MODULE.findall(piece)}
     assert [name for name in named if not exists(name)] == []
     assert [name for name in run if name != "carrier" and not runs(name)] == []
