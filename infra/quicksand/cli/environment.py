@@ -52,6 +52,11 @@ def enter(libraries: str) -> None:
         return
     if _follow_pin() or make(libraries) or Path(sys.prefix).resolve() != VENV.resolve():
         _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
+    _extend_path()  # this Python may have started before `make` found a new service, as after `git pull`
+
+
+def _extend_path() -> None:
+    sys.path += [path for folder in source_directories() if (path := str(CHECKOUT / folder)) not in sys.path]
 
 
 def enter_as_it_is(libraries: str) -> bool:
@@ -67,7 +72,7 @@ def enter_as_it_is(libraries: str) -> bool:
         and any(site.joinpath(PATHS).exists() for site in _sites())
     ):
         _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
-    sys.path += [path for folder in source_directories() if (path := str(CHECKOUT / folder)) not in sys.path]
+    _extend_path()
     try:
         return is_installed(libraries)
     except StackError:  # a missing lock is no reason to withhold help
