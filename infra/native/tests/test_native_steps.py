@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from quicksand.base.services import SERVICES
-from quicksand.runtimes.native import components
+from quicksand.runtimes.native import components, starting
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.starting import Start
@@ -68,3 +68,11 @@ def test_a_running_stack_binds_a_services_queues_before_its_migration():
     steps = Start(layout, plan, components.programs(layout, plan), running=True).steps()
 
     assert {step.name for step in steps if "topology" in step.after} >= {f"migrate-{name}" for name in SERVICES}
+
+
+def test_only_some_services_start_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(starting, "STARTING_AT_ONCE", 2)
+    layout, plan = Layout(tmp_path), Plan(8080, patroni=False)
+    steps = Start(layout, plan, components.programs(layout, plan), was_up=True).steps()
+    waiting = {step.name for step in steps if "order" in step.after}
+    assert waiting == {"migrate-notification", "notification-process", "notification", "edge"}

@@ -15,6 +15,7 @@ from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import as_grown
 
 USER = "topology"
+QUEUES_PER_REQUEST = 50  # each starts a Raft cluster, so hundreds would exceed the request's timeout
 
 
 def run(
@@ -64,7 +65,7 @@ def run(
 
 
 def attempt(definitions: Definitions, management: Management) -> list[str]:
-    """Import the definitions, section by section, so that a job that dies half-way has left whole sections.
+    """Import the definitions, section by section, so that a job that dies half-way has left no partial bindings.
 
     A refusal is a line of its own: the differences after it tell why, and what is left. The markers' bindings come
     last, because publishers wait for them after a data loss. Sections that the broker has are skipped, because it
@@ -76,7 +77,9 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
         live: Definitions = management.get("definitions")
         for section, rows in (*first.items(), ("bindings", last)):
             if not contains(live, section, rows):
-                management.post("definitions", body={section: rows})
+                most = QUEUES_PER_REQUEST if section == "queues" else max(1, len(rows))
+                for start in range(0, len(rows), most):
+                    management.post("definitions", body={section: rows[start : start + most]})
             crash_points.reach("topology.after_first")
     except ManagementError as error:
         return [f"could not apply everything: {error}"]

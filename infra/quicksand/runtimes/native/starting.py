@@ -1,9 +1,10 @@
 """The order in which a stack comes up: what may run beside what, and what has to be there first."""
 
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from quicksand.base.ports import split_instance
@@ -18,6 +19,8 @@ from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, StackError
 
 POLL_SECONDS = 0.1
+# More services that start at once would starve the broker, until their connections to it time out.
+STARTING_AT_ONCE = max(4, os.cpu_count() or 1)
 DATABASES = "postgres-roles"
 One = Callable[..., Step]  # of a component's name, and the steps it follows
 
@@ -46,8 +49,10 @@ class Start:
         for name in ("redis", *SIMULATORS, "localhost", ROOM, *monitoring.NAMES):
             yield self.one(name)
         yield Step("redis-users", "are known", lambda _: redis.admit_users(layout, plan), ("redis",))
+        earlier = dict(zip([*SERVICES][STARTING_AT_ONCE:], map(plan.instances, SERVICES), strict=False))
         for service in SERVICES:
-            yield from self._service(service, "topology", "redis-users", *SIMULATORS)
+            for step in self._service(service, "topology", "redis-users", *SIMULATORS):
+                yield replace(step, after=(*step.after, *earlier.get(service, ())))
         instances = [name for service in SERVICES for name in plan.instances(service)]
         if self.outdated:  # until now some consumers did not know all events
             yield Step("bindings", "are complete", partial(self._declare, while_serving=False), tuple(instances))
