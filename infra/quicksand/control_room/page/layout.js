@@ -3,6 +3,7 @@
 // The services stand in a column on the right, and every queue is a lane that ends at its subscriber. On a wide screen
 // the best connected service, the hub, stands on the left and has straight lanes to the others. Between two services of
 // the column, a wire leads from the publisher to its vertical trunk, from which its lanes branch off.
+// A large project has a grid of services instead, without lanes: each box shows the backlog of its queues.
 //
 // A layout has, in the units of `size`:
 //   broker     the frame [x, y, width, height]; `cover`: a part of it that hides the lanes behind words
@@ -11,6 +12,7 @@
 //   wires      paths; `joints`: points where they branch; `streams`: [path, the lane whose events it shows, the most dots]
 //   runs       by service: where its instances are marked; `heaps`: [x, y, dots in a row, rows] for what it has to do
 //   outboxes   whether events that cannot be published are drawn in the heap, not on the lane
+//   inboxes    whether queued events are drawn in their subscriber's heap
 //   terse      whether a lane's backlog is a number only
 //   cuts       by "service|server": [path, x, y of the word]
 //   texts      by name: [x, y, anchor]; `labels`: the words of those that never change
@@ -18,6 +20,7 @@ import { called } from "./system.js";
 
 const LETTER = 7.2; // the mean width of a bold letter of 13 px
 const BOX = 108; // the least height of a service's box
+const MOST_IN_COLUMN = 10; // services: more trunks would leave no room for the lanes' labels
 
 const fitted = (text, width) => (text.length * LETTER <= width ? text : `${text.slice(0, Math.floor(width / LETTER) - 1)}…`);
 const ends = (lane) => lane.split(">");
@@ -180,6 +183,15 @@ function wide(system) {
   return { ...layout, size: [1000, bus + 72], broker: [282, 2, 430, bottom + 6], copies: [[606, bus + 36], [702, bus + 36]], grain: [15, bus + 29.5] };
 }
 
+// The clients and the edge in a row, and the broker's words below them.
+function putHead(layout) {
+  layout.streams.clients = ["M128 20H174", null, 5];
+  Object.assign(layout.parts, { "#visitors": ["dot", 119, 20], edge: ["box", 176, 4, 58, 32] });
+  Object.assign(layout.texts, {
+    "#visitors": [0, 16], "#visitors.rate": [0, 33], edge: [205, 25, "mid"], "edge.rate": [246, 25], broker: [12, 72], "broker.state": [12, 90],
+  });
+}
+
 function narrow(system) {
   const { services } = system;
   const layout = empty({ lane: { length: 214, bend: [14, 44], gap: 8 }, terse: true });
@@ -213,13 +225,40 @@ function narrow(system) {
   layout.wires.push(`M17 ${bus}${taps.length ? `H340a8 8 0 0 0 8-8V${taps[0]}` : "H265"}`, ...taps.map((y) => `M338 ${y}H348`));
   if (taps.length) layout.wires.push("M222 36V106");
   putDisks(layout, bus, { "postgres-1": [4, 110], "postgres-2": [128, 110], redis: [252, 104] }, (x) => [x, 71]);
-  layout.streams.clients = ["M128 20H174", null, 5];
-  Object.assign(layout.parts, { "#visitors": ["dot", 119, 20], edge: ["box", 176, 4, 58, 32] });
-  Object.assign(layout.texts, {
-    "#visitors": [0, 16], "#visitors.rate": [0, 33], edge: [205, 25, "mid"], "edge.rate": [246, 25],
-    broker: [12, 72], "broker.state": [12, 90], "#idle": [12, 130], "#grain": [18, bus + 114],
-  });
+  putHead(layout);
+  Object.assign(layout.texts, { "#idle": [12, 130], "#grain": [18, bus + 114] });
   return { ...layout, size: [350, bus + 118], broker: [0, 50, 202, bottom - 42], copies: [[38, bus + 36], [120, bus + 36]], grain: [8, bus + 109.5] };
+}
+
+// Each column has a wire from the broker on its left, and one to the data stores on its right.
+function grid({ services, simulators }, width) {
+  const isWide = width > 350;
+  const columns = isWide ? 6 : 2;
+  const [names, cell, row, top] = [Object.keys(services), width / columns, BOX + 10, 116];
+  const layout = empty({ lane: { length: 214, bend: [0, 0], gap: 0 }, inboxes: true });
+  const at = (place, first, height) => [cell * (place % columns), first + height * Math.floor(place / columns)];
+  const below = top + row * Math.ceil(names.length / columns);
+  const bus = below + 48 * Math.ceil(Object.keys(simulators).length / columns) + 8;
+
+  names.forEach((name, place) => {
+    const [x, y] = at(place, top, row);
+    putService(layout, name, [x + 18, y, cell - 34, BOX]);
+    layout.wires.push(`M${x + 8} ${Math.max(102, y + 20 - row)}V${y + 20}h10`);
+    layout.cuts[`${name}|broker`] = [`M${x + 13} ${y + 8}v24`];
+    if (services[name].external) return;
+    layout.wires.push(`M${x + cell - 16} ${y + 88}h12V${bus}`);
+    layout.cuts[`${name}|postgres`] = [`M${x + cell - 9} ${y + 76}v24`];
+  });
+  Object.keys(simulators).forEach((simulator, place) => {
+    const [x, y] = at(place, below + 22, 48);
+    putSimulator(layout, simulator, [x + 32, y], true);
+    for (const name of names) layout.cuts[`${name}|${simulator}`] = [`M${x + 13} ${y - 12}v24`];
+  });
+  layout.wires.push(`M17 ${bus}H${width - 4}`);
+  putDisks(layout, bus, { "postgres-1": [4, 110], "postgres-2": [isWide ? 204 : 128, 110], redis: [isWide ? 404 : 252, 104] }, (x) => [x, 71]);
+  putHead(layout);
+  layout.texts["#grain"] = [18, bus + 114];
+  return { ...layout, size: [width, bus + 118], broker: [1, 50, width - 2, 52], copies: [[38, bus + 36], [isWide ? 196 : 120, bus + 36]], grain: [8, bus + 109.5] };
 }
 
 // Every layout has places for two Postgres nodes. Further ones get rows below the map, in the same two columns.
@@ -243,4 +282,6 @@ export function withNodes(layout, names) {
   return { ...layout, parts, hits, texts, wires, size };
 }
 
-export const layouts = { wide, narrow };
+const orGrid = (column, width) => (system) => (Object.keys(system.services).length > MOST_IN_COLUMN ? grid(system, width) : column(system));
+
+export const layouts = { wide: orGrid(wide, 1000), narrow: orGrid(narrow, 350) };

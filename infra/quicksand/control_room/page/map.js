@@ -243,13 +243,17 @@ export function showMap(state) {
     || cuts.some(([service, server]) => server === "broker" && lane.startsWith(`${service}>`));
 
   for (const [name, { external }] of Object.entries(system.services)) {
-    const pending = calls[name] ?? 0;
+    const waiting = (some) => sum(some.flatMap((lane) => lanes[lane].waits));
+    const unsent = waiting(at(name, 0).filter(stuck));
+    const queued = map.layout.inboxes ? waiting(at(name, 1).filter((lane) => !stuck(lane))) : 0;
+    const heap = (calls[name] ?? 0) + unsent + queued;
+    const pending = map.layout.inboxes ? heap : calls[name] ?? 0;
     const handled = sum(at(name, 1).map((lane) => lanes[lane].rate));
     const published = Math.max(0, ...at(name, 0).map((lane) => lanes[lane].rate)); // each lane has the same events
     const caption = { work: rate(handled + published, "events/s"), todo: [pending, pending ? `${count(pending)} pending` : ""], ...captions[name] };
     if (external) showExternal(name, seen.external[name], caption);
     else showService(name, seen.services[name], caption);
-    showHeap(name, pending + sum(at(name, 0).filter(stuck).flatMap((lane) => lanes[lane].waits)), unit);
+    showHeap(name, heap, unit);
   }
   for (const name of Object.keys(map.layout.lanes)) showLane(name, lanes[name] ?? NO_LANE, unit, stuck(name));
   showCuts(cuts);
