@@ -38,7 +38,9 @@ bootstrap:
         wal_level: replica                # test holds the two against each other
         wal_log_hints: on
         hot_standby: on
+        # generated: connections, from services/*/service.toml by `quicksand generate`
         max_connections: 260
+        # end of generated
         max_prepared_transactions: 40     # a standby with fewer than the primary would not start
         max_wal_senders: 6
         max_replication_slots: 8

@@ -26,18 +26,21 @@ Settings = Mapping[str, Any]
 # With what earlier releases have made their clusters.
 LAG_LIMIT = "maximum_lag_on_failover"
 FORMER = {LAG_LIMIT: 1048576, "max_connections": 220, "max_replication_slots": 4}
+GENERATED_CONNECTIONS = (260, 1040, 2080)  # by the project's size. A cluster follows them upwards only
 BACKOFF_SECONDS = 0.25
 TIMEOUT_SECONDS = 20.0  # the DCS may be starting, too. Patroni waits for it longer
 
 
 def renewed(there: Settings, today: Settings) -> dict[str, Any]:
-    """What is `there`, with today's values where it has none or an earlier release's."""
+    """What is `there`, with today's values where it has none, an earlier release's or a smaller project's."""
     found = dict(there)
     for name, value in today.items():
         if isinstance(value, Mapping):
             found[name] = renewed(there.get(name) or {}, value)
         elif name not in there or there[name] == FORMER.get(name):
             found[name] = value
+        elif name == "max_connections" and there[name] in GENERATED_CONNECTIONS:
+            found[name] = max(there[name], value)
     return found
 
 

@@ -1,5 +1,6 @@
 """HAProxy does what any services declare, and mistakes in their declarations are named."""
 
+import json
 import re
 import shutil
 import socket
@@ -37,12 +38,12 @@ GUARDED = [
 ]
 
 
-def haproxy(directory, declared, port=9000, discovery="compose.cfg", **variables):
+def haproxy(directory, declared, port=9000, discovery="compose.cfg", openapi_bytes=0, **variables):
     """The command and the environment of an edge for these services. It listens on this port and the next one."""
     shutil.copytree(KIT / "infra" / "edge", directory / "infra" / "edge")
     command = [shutil.which("haproxy", path="/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin")]
     assert command[0], "HAProxy is not installed: run infra/native/bootstrap"
-    for path, regions in edge.regions(declared, ()).items():
+    for path, regions in edge.regions(declared, (), openapi_bytes=openapi_bytes).items():
         (directory / path).write_text(fill((KIT / path).read_text(), regions))
     for name in ("haproxy.cfg", "front.cfg", discovery):
         command += ["-f", directory / "infra" / "edge" / name]
@@ -62,6 +63,23 @@ def test_haproxy_accepts_the_configuration_of_any_services(tmp_path, declared, d
     command, environment = haproxy(tmp_path, declared, discovery=discovery, EDGE_ROOM="127.0.0.1:9002", **variables)
     checked = subprocess.run([*command, "-c"], env=environment, capture_output=True, text=True, check=False)
     assert (checked.returncode, "WARNING" in checked.stderr) == (0, False), checked.stderr
+
+
+@pytest.mark.parametrize(("size", "status"), [(edge.LARGEST_BYTES, 200), (2_000_000, 503)])
+def test_the_edge_starts_with_any_number_of_paths_and_operations(tmp_path, size, status):
+    paths, port = [f"/things{number}" for number in range(100)], free_base()
+    wide = Service(name="wide", vhost="wide", paths=paths, cache=paths)
+    command, environment = haproxy(tmp_path, [wide], port, openapi_bytes=size)
+    (tmp_path / "infra/edge/pages/openapi.json").write_text("{}".ljust(size))
+    (tmp_path / "infra/edge/compose.cfg").write_text("backend wide from service\n    http-request return status 204\n")
+    with subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL) as process:
+        try:
+            assert until(lambda: process.poll() is not None or probes.http_ok(port, "/front/health"), 60)
+            assert {probes.http_status(port, path) for path in paths} == {204}
+            found, body = probes.http_answer(port, "/openapi.json")
+            assert (found, json.loads(body).get("status", 200)) == (status, status)  # no control room runs
+        finally:
+            process.kill()
 
 
 class Upstream(BaseHTTPRequestHandler):

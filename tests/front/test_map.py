@@ -14,6 +14,7 @@ from aiohttp.test_utils import TestServer
 from front.accessibility import violations
 from front.chromium import Page
 from front.conftest import Keep
+from large.growth import NAMES
 from quicksand.control_room.app import PAGE
 from quicksand.control_room.books import Verdict
 from quicksand.control_room.seen import Flow, Instance, Lane, Node, Outside, Seen
@@ -145,6 +146,22 @@ async def test_every_declared_part_has_a_place_of_its_own(page: Page, keep: Keep
             await page.click(f"[data-part='{part}']")
             assert await page.run("document.querySelector('#part[open] h2 + p').innerText")
             await page.press("Escape")
+
+
+async def test_thirty_services_stand_in_a_grid_with_their_backlogs(page: Page, keep: Keep) -> None:
+    names = NAMES[:30]
+    lanes = [f"{names[n - back]}>{name}:done" for n, name in enumerate(names) for back in (1, 3)]
+    system = declared(f"{' '.join(names)}:locks,heating crm*", " ".join(lanes))
+    async with staged(busy(system)) as url:
+        await page.open(url)
+        for screen, size in SIZES.items():
+            await page.screen(size)
+            width = 1000 if screen == "wide" else 350
+            await page.until(f"document.querySelector('#map svg')?.viewBox.baseVal.width === {width}")
+            keep(f"map-thirty-{screen}", await page.picture(size, whole=True))
+            assert await page.run(CLASHES) == []
+            assert await page.run("document.querySelectorAll('[data-part]').length") == 38
+            assert (await page.run("document.querySelector('#map').textContent")).count("156 pending") == 27
 
 
 async def test_moving_dots_do_not_force_a_layout_each(page: Page) -> None:

@@ -107,7 +107,10 @@ postgres:
   backupStorage: 10Gi      # of each member; unused if the Secret's key backup.conf names an object store
   resources:
     requests: {cpu: 500m, memory: 384Mi}  # with less, pods that start beside the primary make its connections time out
-    limits: {memory: 1536Mi}  # 128 MB are shared, and each connection takes 7 MB under load
+    # 128 MB are shared, and each connection takes 7 MB under load.
+    # generated: postgres, from services/*/service.toml by `quicksand generate`
+    limits: {memory: 1536Mi}
+    # end of generated
   pod: {}
 
 rabbitmq:
@@ -163,7 +166,9 @@ monitoring:
   smallStorage: 1Gi                       # of each of the other two: silences, and pushed metrics
   resources:                              # of Prometheus
     requests: {cpu: 50m, memory: 160Mi}
+    # generated: prometheus, from services/*/service.toml by `quicksand generate`
     limits: {memory: 448Mi}
+    # end of generated
   pod: {}
 
 # For the Prometheus Operator, beside the bundled Prometheus or in its place.

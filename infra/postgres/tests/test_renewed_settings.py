@@ -119,6 +119,11 @@ def test_what_somebody_has_chosen_stays(port: int, ask: Ask) -> None:
     assert started(port, ask, chosen) == {**chosen, "postgresql": {**TODAY["postgresql"], "parameters": parameters}}
 
 
+def test_a_project_that_shrinks_keeps_its_connections(port: int, ask: Ask) -> None:
+    large = {**TODAY, "postgresql": {"parameters": {"max_connections": 2080}}}
+    assert started(port, ask, large)["postgresql"]["parameters"]["max_connections"] == 2080
+
+
 def test_without_synchronous_replication_the_limit_for_lag_stays(port: int, ask: Ask) -> None:
     chosen = {**FORMER, "synchronous_mode": False}
     assert started(port, ask, chosen)["maximum_lag_on_failover"] == FORMER["maximum_lag_on_failover"]

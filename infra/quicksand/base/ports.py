@@ -1,4 +1,7 @@
-"""The port block of a stack: 100 ports from its base, the edge first. One place says who listens where."""
+"""The port block of a stack: who listens where, counted from the edge's port.
+
+The block has 100 ports, and grows by hundreds to include the highest offset that the project declares.
+"""
 
 import errno
 import socket
@@ -10,12 +13,14 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import ROOM, SERVICES
 
 DEFAULT_BASE = 8080
-BLOCK = 100
+STEP = 100
+_DECLARED = (*(one.port_offset for one in SERVICES.values()), *(port.offset for port in simulators.PORTS))
+BLOCK = STEP * (max(_DECLARED, default=0) // STEP + 1)
 ASIDE = 30_000  # where no stack looks first: for who needs a port while one comes up
 HOST = "127.0.0.1"
 LOOPBACKS = {HOST: socket.AF_INET, "::1": socket.AF_INET6}  # both are `localhost`
 ABSENT = {errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL}  # a machine without IPv6
-MAX_REPLICAS = 5  # ten ports per service, two per instance; 60 to 99 are for services to come
+MAX_REPLICAS = 5  # ten ports per service, two per instance
 
 OFFSETS = {
     "edge": 0,
@@ -123,14 +128,15 @@ def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
 
     On Linux it is this process' until that ends: two that look for one at the same moment find two.
     """
-    for base in range(start, 32768 - BLOCK, BLOCK):
-        if not any(taken(port) for port in range(base, base + BLOCK)) and _reserve(base):
+    for base in range(start, 32768 - BLOCK, STEP):
+        hundreds = range(base, base + BLOCK, STEP)  # other projects have blocks of other sizes
+        if not any(taken(port) for port in range(base, base + BLOCK)) and all(map(_reserve, hundreds)):
             return base
     raise StackError(f"no block of {BLOCK} ports is free below 32768: stop another stack first")
 
 
 def _reserve(base: int) -> bool:
-    """Whether nobody has this block yet. A name in the kernel says so, which goes with the process."""
+    """Whether nobody has these hundred ports yet. A name in the kernel says so, which goes with the process."""
     if sys.platform == "linux":  # no other kernel has such names
         name = socket.socket(socket.AF_UNIX)
         try:

@@ -12,7 +12,7 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
 DECLARATION = "simulator.toml"
-PORT_OFFSETS = (11, 12, 13, 58, 59)  # free in a stack's block: quicksand.base.ports
+PORT_OFFSETS = (11, 12, 13, 58, 59, *range(350, 400))  # free in a stack's block: quicksand.base.ports
 WORD = "[a-z][a-z0-9_]*"
 HTTP = "http"
 
@@ -47,7 +47,9 @@ FIELDS = {
     "metrics": FLAG,
     "serves": Rule('the name of one of its ports, such as "http"', lambda value: matches(WORD, value)),
     "ports": Rule(
-        f"a table with at least http = {{offset = 11, container = 8080}}, each offset one of {PORT_OFFSETS}", _are_ports
+        "a table with at least http = {offset = 11, container = 8080},"
+        " each offset one of 11, 12, 13, 58, 59, or 350 to 399",
+        _are_ports,
     ),
     "secrets": Rule(
         'a list of different names such as ["api_key"]',

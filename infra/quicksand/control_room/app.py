@@ -15,6 +15,7 @@ from starlette.middleware import Middleware
 from starlette.types import Scope
 
 from chassis.runtime import HeadAsGet
+from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.control_room import dashboards, extension, manual
@@ -62,6 +63,12 @@ class Files(StaticFiles):
 @router.get("/")
 async def show_page() -> Response:
     return FileResponse(PAGE / "room.html", headers=HEADERS)
+
+
+@router.get("/openapi.json")
+async def describe_api() -> Response:
+    """The edge routes this here if the document is too large for its buffer."""
+    return FileResponse(INFRA / "edge" / "pages" / "openapi.json", headers=HEADERS)
 
 
 @router.get("/room/healthz")

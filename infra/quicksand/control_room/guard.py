@@ -33,6 +33,8 @@ class Guard:
 def _refusal(scope: Scope) -> JSONResponse | None:
     path, headers, reads = scope["path"], Headers(scope=scope), scope["method"] in {"GET", "HEAD"}
     host, origin = headers.get("host", ""), headers.get("origin")
+    if reads and path == "/openapi.json":  # as open as when the edge serves it
+        return None
     if not OWN.fullmatch(host):
         return _refused(421, "the control room serves only loopback host names: use http://localhost")
     own = origin in {None, f"http://{host}", f"https://{host}"} and headers.get("sec-fetch-site") in SAME

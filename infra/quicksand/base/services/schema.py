@@ -3,7 +3,7 @@
 from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_the_edges
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
-PORT_OFFSETS = (20, 30, 40, 60, 70, 80, 90)  # of ten free ports each: quicksand.base.ports
+PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # of ten free ports each: quicksand.base.ports
 NAME = r"\w[\w.-]*"
 PATH = r"(/[\w.~-]+)+"
 SIZE = r"(?i)\d+(\.\d+)? ?[kmg]i?b?|\d{7,}b?"
@@ -20,7 +20,8 @@ FIELDS = COMMON | {
         lambda value: all_match(PATH, value) and not any(map(is_the_edges, value)),
     ),
     "port_offset": Rule(
-        f"one of {', '.join(map(str, PORT_OFFSETS))}", lambda value: type(value) is int and value in PORT_OFFSETS
+        f"one of 20, 30, 40, or 60 to {PORT_OFFSETS[-1]} by tens (a stack has at most {len(PORT_OFFSETS)} services)",
+        lambda value: type(value) is int and value in PORT_OFFSETS,
     ),
     "depends_on": Rule('a list such as ["carrier"]', lambda value: all_match(NAME, value)),
     "replicas": Rule("a whole number such as 2", lambda value: type(value) is int and value >= 0),

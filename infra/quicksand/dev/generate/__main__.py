@@ -18,7 +18,7 @@ from quicksand.base.frontends import FRONTENDS
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.contracts import committed
-from quicksand.dev.generate import conflicts, contracts, openapi
+from quicksand.dev.generate import conflicts, contracts, limits, openapi
 from quicksand.dev.project import files as project_files
 from quicksand.dev.scaffold import dependency
 from quicksand.runtimes.kubernetes import chart_files
@@ -64,6 +64,8 @@ def main() -> None:
     for path in stale:
         path.unlink()
     _refuse_conflicts()
+    for warning in limits.of_checkout():
+        print(f"warning: {warning}")
 
 
 def _check_contracts(accept: list[str]) -> None:

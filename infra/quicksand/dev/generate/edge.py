@@ -1,8 +1,8 @@
 """The generated regions of HAProxy's configuration, from the services' and the front ends' declarations."""
 
 import re
-from collections.abc import Collection, Iterator
-from pathlib import Path
+from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path, PurePosixPath
 
 from quicksand.base import text
 from quicksand.base.addresses import dashboards_path
@@ -11,7 +11,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.frontends import FRONTENDS, Frontend
 from quicksand.base.services import ROOM, SERVICES, Service
 from quicksand.base.simulators import SIMULATORS
-from quicksand.dev.generate.frontends import backend, route
+from quicksand.dev.generate.frontends import LARGEST_BYTES, backend, route
 
 # What the pages link to: each port's name, and the variable that has its number in the edge's environment.
 LINKED = {
@@ -28,12 +28,20 @@ SECTION = re.compile(
 )
 UNROUTED = "http-request return status 503 if {{ path /routes }} {{ nbsrv({}) eq 0 }}"
 LOAD_TABLE = "stick-table type integer size 10 expire 10s store http_req_rate(1s),gpc_rate(3,1s)"
+PATHS_PER_LINE = 20  # HAProxy reads at most 64 words in a line, and a route names each path twice
+OPENAPI_FILE = "status 200 content-type application/json file pages/openapi.json"
+OPENAPI_UNAVAILABLE = (
+    """status 503 content-type application/problem+json string '{"type":"about:blank","title":"Service Unavailable","""
+    """"status":503,"detail":"only the control room serves a document of this size, and it is not running:"""
+    """ read infra/edge/pages/openapi.json"}'"""
+)
 
 
 def regions(
     services: Collection[Service] = SERVICES.values(),
     frontends: Collection[Frontend] = FRONTENDS.values(),
     retry_rules: Collection[str] = (),
+    openapi_bytes: int = 0,
 ) -> dict[str, dict[str, str]]:
     """The text of each region, by file and name. Raises `StackError` for a file that cannot be used."""
     names = [service.name for service in services]
@@ -41,14 +49,15 @@ def regions(
     routed = [service for service in services if service.paths]
     rules = "".join(own_rules(CHECKOUT / "services" / name / "edge.cfg") for name in names)
     dashboards = dashboards_path(services, frontends)
+    fits = openapi_bytes <= LARGEST_BYTES
+    to_room, room_serves = f"http-request set-var(txn.service) str({ROOM})", f"{{ nbsrv({ROOM}) gt 0 }}"
     return {
         "infra/edge/haproxy.cfg": {
             "frontends": _indented(*map(route, frontends)),
             "paths": _indented(*_routes(routed)),
             "internal": _indented(*_routes(routed)),
             "room": _indented(
-                f"http-request set-var(txn.service) str({ROOM})"
-                f" if {{ path / }} {{ nbsrv({ROOM}) gt 0 }}"
+                f"{to_room} if {{ path /{'' if fits else ' /openapi.json'} }} {room_serves}"
                 f" || {{ path {dashboards} }} || {{ path_beg /room/ {dashboards}/ }}"
             ),
             "rules": rules and _indented(FINAL_SLASHES) + rules,
@@ -60,6 +69,9 @@ def regions(
             "routes": _indented(*(UNROUTED.format(service.name) for service in routed[:1])),
         },
         "infra/edge/front.cfg": {
+            "openapi": _indented(
+                f"http-request return {OPENAPI_FILE if fits else OPENAPI_UNAVAILABLE} if {{ path /openapi.json }}"
+            ),
             "addresses": _json("/front/addresses", {name: f'"%[env({port})]"' for name, port in LINKED.items()}),
             "instances": _json("/front/services", {name: f"%[nbsrv({name})]" for name in names}),
             "room": f"backend {ROOM} from common\n",
@@ -90,10 +102,14 @@ def _routes(services: Collection[Service]) -> Iterator[str]:
     """The last rule that matches wins. So a path below another one is repeated, the longest last."""
     owners = {path: service.name for service in services for path in service.paths}
     for service in services:
-        yield _route(service.name, service.paths)
+        yield from (_route(service.name, paths) for paths in _by_line(service.paths))
     for path in sorted(owners, key=len):
-        if any(path.startswith(f"{other}/") for other in owners):
+        if any(str(parent) in owners for parent in PurePosixPath(path).parents):
             yield _route(owners[path], [path])
+
+
+def _by_line(paths: Sequence[str]) -> Iterator[Sequence[str]]:
+    return (paths[start : start + PATHS_PER_LINE] for start in range(0, len(paths), PATHS_PER_LINE))
 
 
 def _route(service: str, paths: Collection[str]) -> str:
@@ -106,7 +122,8 @@ def _cached(paths: list[str]) -> Iterator[str]:
     if not paths:
         return
     prefixes = dict.fromkeys(f"{path}/".partition("*")[0] for path in paths)
-    yield rf"http-request replace-path ^(.+)/$ \1 if {{ path_end / }} {{ path_beg {' '.join(prefixes)} }}"
+    for some in _by_line([*prefixes]):
+        yield rf"http-request replace-path ^(.+)/$ \1 if {{ path_end / }} {{ path_beg {' '.join(some)} }}"
     for path in paths:
         pattern = path.replace(".", "[.]").replace("*", "[^/]+")
         yield f"acl page path_reg ^{pattern}$" if "*" in path else f"acl page path {path}"

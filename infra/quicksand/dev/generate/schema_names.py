@@ -1,8 +1,10 @@
-"""Services name their models independently, and the edge's OpenAPI document has one namespace for all of them."""
+"""Services name their models and routes independently, and the edge's OpenAPI document has one namespace for all."""
 
 import json
 import re
+from collections import Counter
 from collections.abc import Collection, Mapping
+from copy import deepcopy
 from typing import Any
 
 Document = dict[str, Any]
@@ -11,11 +13,20 @@ REFERENCE = re.compile(r'(?<="#/components/schemas/)[^"/]+')
 
 
 def qualified(documents: Mapping[str, Document]) -> dict[str, Document]:
-    """The services' documents, in which a schema is called `SERVICE.Name` if `Name` has several meanings."""
-    found = dict(documents)
+    """The services' documents, with `SERVICE.Name` for an ambiguous schema and `SERVICE_name` for such an operation."""
+    found = deepcopy(dict(documents))
     while names := _ambiguous(found.values()):  # equal schemas differ once their references are renamed
         found = {service: _renamed(document, service, names) for service, document in found.items()}
+    uses = Counter(name for one in found.values() for name in {each["operationId"] for each in _operations(one)})
+    for service, document in found.items():
+        for operation in _operations(document):
+            if uses[operation["operationId"]] > 1:
+                operation["operationId"] = f"{service}_{operation['operationId']}"
     return found
+
+
+def _operations(document: Document) -> list[Document]:
+    return [each for methods in document["paths"].values() for each in methods.values() if "operationId" in each]
 
 
 def _ambiguous(documents: Collection[Document]) -> set[str]:

@@ -11,7 +11,7 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.passwords import FILES
 from quicksand.base.services import SERVICES, Service
 from quicksand.cli.environment import source_directories
-from quicksand.dev.generate import compose, edge, monitoring, openapi, retries
+from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing
 from quicksand.dev.generate.conflicts import REGION
 
 SECRETS = "infra/compose/secrets"  # development's own passwords
@@ -26,11 +26,15 @@ def files() -> dict[str, str]:
     routes = [route for name in SERVICES for route in openapi.routes_of(name)]
     parts = {
         **compose.regions(),
-        **edge.regions(retry_rules=[*retries.rules(routes)]),
+        **edge.regions(
+            retry_rules=[*retries.rules(routes)], openapi_bytes=len(openapi.files()[f"{openapi.PAGES}/openapi.json"])
+        ),
         **monitoring.regions(),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
         "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, SERVICES.values()))},
     }
+    for path, regions in sizing.regions(sizing.size()).items():
+        parts.setdefault(path, {}).update(regions)
     for path in SCRAPING:
         parts[path]["own"] = indent(own_settings("scrape.yml"), "  ")
     if KIT == CHECKOUT:  # a project's is its owner's

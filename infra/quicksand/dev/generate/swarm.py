@@ -9,6 +9,7 @@ from quicksand.base.compose_files import HERE, merged
 from quicksand.base.plain_yaml import Dumper, dump
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.dev.generate import services as generated
+from quicksand.dev.generate.edge import OPENAPI_FILE
 from quicksand.runtimes.swarm.clusters import MEMBERS, in_threes
 from quicksand.runtimes.swarm.translate import TOKEN_KEYS, Octal, is_job, service
 
@@ -16,6 +17,7 @@ Row = dict[str, Any]
 
 STACK = "infra/swarm/stack.yml"
 PROMETHEUS = "infra/swarm/prometheus.yml"
+OPENAPI = "edge-pages-openapi.json"
 PATTERNS = [STACK, PROMETHEUS]
 HEAD = "# Generated from {} by `quicksand generate`: see docs/how-to/docker-swarm.md.\n"
 # What Compose does not have. quicksand.runtimes.swarm.broker_secrets makes the first two when the stack is deployed.
@@ -35,8 +37,13 @@ def files() -> dict[str, str]:
     if KIT != CHECKOUT:
         return {}
     own = generated.files()  # what is being generated now, not what was there before
+    described = stack(merged(lambda path: own.get(path) or HERE(path)))
+    if OPENAPI_FILE not in own["infra/edge/front.cfg"]:  # too large for the edge, and maybe for a config
+        del described["configs"][OPENAPI]
+        edge = described["services"]["edge"]
+        edge["configs"] = [each for each in edge["configs"] if each["source"] != OPENAPI]
     return {
-        STACK: _dump("docker-compose.yml", stack(merged(lambda path: own.get(path) or HERE(path)))),
+        STACK: _dump("docker-compose.yml", described),
         PROMETHEUS: _dump(
             "infra/prometheus/compose.yml", prometheus(yaml.safe_load(own["infra/prometheus/compose.yml"]))
         ),

@@ -48,7 +48,7 @@ def rules(panel: Panel) -> list[Rule]:
 
 def _services(legends: list[str]) -> Iterator[Rule]:
     named = [legend for legend in legends if (first := LABEL.match(legend)) and first[1] in SERVICE_LABELS]
-    if named:
+    if named and len(SERVICES) <= len(IDENTITIES):  # Grafana's own palette tells more series apart
         several = len(named) > 1 or len(LABEL.findall(named[0])) > 1
         coloured = sorted(zip(SERVICES, cycle(IDENTITIES)), key=lambda pair: len(pair[0]))
         yield from (Rule(f"{service}.*", shade, several) for service, shade in coloured)

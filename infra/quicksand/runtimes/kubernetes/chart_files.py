@@ -41,6 +41,8 @@ def files(sources: Mapping[str, bytes], version: str) -> dict[str, bytes]:
     """Each file by its path below the checkout. `sources` has the checkout's files as they are being generated."""
     copies = {found[1]: content for path, content in sources.items() if (found := COPIED.fullmatch(path))}
     del copies["edge/compose.cfg"]
+    if b" file pages/openapi.json " not in copies["edge/front.cfg"]:  # a large one is in the control room's image
+        del copies["edge/pages/openapi.json"]
     for one in FRONTENDS.values():
         copies |= {
             f"{_directory(one.name)}/{name}": sources[f"{one.place}/{name}"] for name in _below(one.place, sources)

@@ -3,7 +3,8 @@ const $ = (id) => document.getElementById(id);
 const element = (tag, text = "", more = {}) => Object.assign(document.createElement(tag), { textContent: text, ...more });
 const text = async (url) => (await fetch(url)).text();
 
-const api = JSON.parse(await text("/openapi.json"));
+const served = JSON.parse(await text("/openapi.json"));
+const api = served.paths ? served : { info: { description: `openapi.json: ${served.detail}` }, paths: {} };
 const meant = (schema) => (schema?.$ref ? api.components.schemas[schema.$ref.split("/").pop()] : (schema ?? {}));
 const known = { "X-Consistency-Token": "" };
 

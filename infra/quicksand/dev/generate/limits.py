@@ -1,0 +1,73 @@
+"""Warnings about limits that only some deployments have, so that `generate` must not fail: docs/reference/limits.md."""
+
+import zlib
+from base64 import b64encode
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
+from pathlib import Path
+
+from quicksand.base import compose_files
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.services import SERVICES, Service
+from quicksand.dev.generate import sizing
+from quicksand.runtimes.kubernetes.chart_files import CHART
+
+OBJECT_BYTES = 2**20  # the data of a ConfigMap, and of the Secret in which Helm stores a release
+NETWORKS = 30  # Docker's default address pools have 31, and its own bridge takes one
+MANIFEST_BYTES, SERVICE_BYTES = 20_000, 1000  # compressed: the rendered objects without the files, and a service's
+
+
+def warnings(chart: Mapping[str, bytes], networks: int, services: Collection[Service]) -> Iterator[str]:
+    """One sentence for each limit that is exceeded. `chart` has the chart's files, by their paths below it."""
+    size, instances = sizing.size(services), sizing.instances(services)
+    if instances > size.instances:
+        yield (
+            f"the services declare {instances} instances, and Postgres' {size.connections} connections fill the default"
+            f" pools of {size.instances}: lower replicas or QS_DATABASE_POOL_SIZE, or use external servers"
+        )
+    if networks > NETWORKS:
+        yield (
+            f"the stack has {networks} networks, and Docker has addresses for {NETWORKS} by default:"
+            " set default-address-pools in its daemon.json"
+        )
+    for source, total in _config_maps(chart).items():
+        if total > OBJECT_BYTES:
+            yield (
+                f"{CHART}/{source} has {total:,} bytes, and a ConfigMap holds {OBJECT_BYTES:,}:"
+                " shrink its sources before you deploy to Kubernetes"
+            )
+    if (total := release_bytes(chart, len(services))) > OBJECT_BYTES:
+        yield (
+            f"a Helm release would have about {total:,} bytes, and Helm stores {OBJECT_BYTES:,}:"
+            " move front ends' files to a CDN before you deploy to Kubernetes"
+        )
+
+
+def of_checkout() -> Iterator[str]:
+    """The warnings about the files that `generate` has written."""
+    return warnings(read_chart(CHECKOUT / CHART), len(compose_files.merged()["networks"]), SERVICES.values())
+
+
+def read_chart(directory: Path) -> dict[str, bytes]:
+    files = sorted(file for file in directory.rglob("*") if file.is_file())
+    return {file.relative_to(directory).as_posix(): file.read_bytes() for file in files}
+
+
+def release_bytes(chart: Mapping[str, bytes], services: int) -> int:
+    """An estimate. Helm stores the chart's files in Base64 and the rendered objects, compressed and in Base64 again."""
+    rendered = (
+        b64encode(content) if path.startswith(("files/edge/", "files/frontend-")) else content
+        for path, content in chart.items()
+        if path.startswith("files/")
+    )
+    compressed = zlib.compress(b"".join([*map(b64encode, chart.values()), *rendered]))
+    return (len(compressed) + MANIFEST_BYTES + SERVICE_BYTES * services) * 4 // 3
+
+
+def _config_maps(chart: Mapping[str, bytes]) -> Counter[str]:
+    """The bytes of each dashboard, and of each other directory in `files`."""
+    sizes = Counter[str]()
+    for path, content in chart.items():
+        if path.startswith("files/") and not path.startswith("files/prometheus-operator/"):  # no ConfigMap
+            sizes[path if path.startswith("files/grafana/") else "/".join(path.split("/")[:2])] += len(content)
+    return sizes

@@ -1,0 +1,43 @@
+"""The servers' limits, which grow with the services' declared instances.
+
+They grow in few steps, because another `max_connections` restarts Postgres.
+"""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from quicksand.base.services import SERVICES, Service
+
+
+class Size(NamedTuple):
+    instances: int  # of all services together, at most
+    connections: int  # infra/postgres/renew_settings.py lists these values, too
+
+
+# An instance opens up to 31 connections. The larger sizes fit 15 and 32 services with two instances each, as in a
+# rollout or on Kubernetes.
+SIZES = (Size(7, 260), Size(15, 1040), Size(66, 2080))
+
+
+def instances(services: Collection[Service]) -> int:
+    return sum(max(1, service.replicas) for service in services)
+
+
+def size(services: Collection[Service] = SERVICES.values()) -> Size:
+    """The smallest size that fits these services, or else the largest."""
+    return next((one for one in SIZES if instances(services) <= one.instances), SIZES[-1])
+
+
+def regions(chosen: Size) -> dict[str, dict[str, str]]:
+    """The text of each region, by file and name."""
+    factor = chosen.connections // SIZES[0].connections
+    return {
+        "infra/compose/servers.yml": {"postgres": f"  mem_limit: {640 * factor}m\n  pids_limit: {512 * factor}\n"},
+        "infra/compose/monitoring.yml": {"prometheus": f"    mem_limit: {320 * factor}m\n"},
+        "infra/kubernetes/chart/values.yaml": {
+            "postgres": f"    limits: {{memory: {1536 * factor}Mi}}\n",
+            "prometheus": f"    limits: {{memory: {448 * factor}Mi}}\n",
+        },
+        "infra/postgres/patroni.yml": {"connections": f"        max_connections: {chosen.connections}\n"},
+        "infra/postgres/postgresql.conf": {"connections": f"max_connections = {chosen.connections}\n"},
+    }
