@@ -194,6 +194,9 @@ RelayHung:
 EffectsStalled:
   fires: {'effects_oldest_age_seconds{service="payment",kind="charge"}': "60+5"}
   silent: {'effects_oldest_age_seconds{service="payment",kind="charge"}': 3}
+ErasurePending:
+  fires: {'erasures_oldest_age_seconds{service="order"}': "90000+5"}
+  silent: {'erasures_oldest_age_seconds{service="order"}': 3600}
 TimersOverdue:
   fires: {'timers_overdue_seconds{service="shipping"}': "60+5"}
   silent: {'timers_overdue_seconds{service="shipping"}': 1}

@@ -46,6 +46,7 @@ NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
     "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
+    "ErasurePending",  # takes a day
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
     "SnapshotHeld",  # takes five minutes; tests/oncall/test_symptoms.py holds a snapshot for one

@@ -159,6 +159,14 @@ groups:
           summary: a timer of {{ $labels.service }} is overdue by {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#TimersOverdue"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
+      - alert: ErasurePending
+        expr: max by (service) (erasures_oldest_age_seconds) > 24 * 3600
+        for: 15s
+        labels: {severity: ticket}
+        annotations:
+          summary: an erasure of personal data has been pending in {{ $labels.service }} for {{ $value | humanizeDuration }}
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#ErasurePending"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: MessageAgeHigh
         expr: histogram_quantile(0.9, sum by (service, vhost, le) (rate(message_age_seconds_bucket[1m]))) > 5
         for: 30s
