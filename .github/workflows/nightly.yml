@@ -25,6 +25,7 @@ jobs:
           - test-faults-all
           - test-upgrade
           - test-first-year
+          - test-large
           - test-surge
           - test-front
           - test-room-drills

@@ -68,6 +68,10 @@ test-upgrade: dev  # each release: its services beside today's while orders flow
 test-first-year: dev  # a project of init changes its events, tables, services and jobs under load; each unsafe change is stopped
 	@$(PY) -m pytest tests/first_year
 
+.PHONY: test-large
+test-large: dev  # a project of 30 services: generate is linear, and HAProxy, Prometheus, Compose and Helm accept it; twelve run natively
+	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest tests/large -s
+
 .PHONY: test-surge
 test-surge: dev  # ten times what the stack can do, for half a minute, on a stack of its own
 	@$(PY) -m pytest tests/surge -s

@@ -12,7 +12,7 @@ from quicksand.runtimes.native import jobs, passwords
 from quicksand.runtimes.native.layout import Layout, write
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
-from quicksand.stack import probes
+from quicksand.stack import JOB_SECONDS, probes
 from quicksand.stack.alarms import alarm
 from quicksand.topology.management import Management, ManagementError
 
@@ -115,7 +115,7 @@ def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -
     """
     command: list[str | Path] = [PYTHON, "-m", "quicksand.topology", "apply", "--users", _users(layout)]
     command += ["--while-serving"] if while_serving else []
-    said = jobs.run(layout, "topology", command, env=topology_environment(layout, plan))
+    said = jobs.run(layout, "topology", command, env=topology_environment(layout, plan), timeout_seconds=JOB_SECONDS)
     return [line for line in said.splitlines() if line.startswith("warning: ")]
 
 
