@@ -17,7 +17,7 @@ from chassis.messaging.consuming.handling import Consumer, rehandle
 from chassis.messaging.events import Contract, Envelope, MalformedEventError, read
 from chassis.messaging.parked.parking import described
 from chassis.messaging.publishing.message import Message
-from chassis.schema.catalog import OWN_TABLES
+from chassis.schema.catalog import ALL_TABLES, CHASSIS_TABLES
 from chassis.schema.row_security import HiddenRowsError, all_rows
 
 OTHER_WRITERS = text("""
@@ -37,7 +37,7 @@ FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handle
 
 async def tables_of(database: Database) -> list[str]:
     """The service's own tables. None can be spared: a replay would apply its handlers' writes to it a second time."""
-    return [row.name for row in await database.fetch(OWN_TABLES)]
+    return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
 
 
 async def other_writers(database: Database) -> list[str]:

@@ -7,11 +7,11 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.personal.aliases import Fields
 from chassis.personal.inventory import Inventory, quoted
-from chassis.schema.catalog import OWN_TABLES
+from chassis.schema.catalog import ALL_TABLES, CHASSIS_TABLES
 
 COLUMNS = text(f"""
     SELECT own.name AS table, attname AS name, attnotnull AS required, model
-    FROM ({OWN_TABLES.text}) AS own JOIN pg_attribute ON attrelid = own.oid
+    FROM ({ALL_TABLES.text}) AS own JOIN pg_attribute ON attrelid = own.oid
     LEFT JOIN unnest(CAST(:models AS text[])) AS model ON to_regclass(model) = own.oid
     WHERE attname = ANY(CAST(:names AS text[])) AND attgenerated = '' AND has_table_privilege(own.oid, 'SELECT')
     ORDER BY 1, 2
@@ -24,7 +24,8 @@ async def find(connection: AsyncConnection, inventory: Inventory, of_others: Fie
     tables = {quoted(each): each for each in inventory.metadata.tables.values()}
     for column in await connection.execute(COLUMNS, {"models": [*tables], "names": [*fields, *of_others]}):
         name, table = f"{column.table}.{column.name}", tables.get(column.model)
-        if name in inventory.kept_paths or (table is not None and column.name in {each.name for each in table.c}):
+        is_mapped = table is not None and column.name in {each.name for each in table.columns}
+        if is_mapped or name in inventory.kept_paths or column.table in CHASSIS_TABLES:
             continue
         if column.model not in inventory.tables:
             remedy = "give its table a model, with a column in the erasure's `subjects` or `users`"

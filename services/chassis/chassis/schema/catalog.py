@@ -1,4 +1,4 @@
-"""A service's own tables, from Postgres' catalogue, because a table or a column may have no model."""
+"""A service's tables, from Postgres' catalogue, because a table or a column may have no model."""
 
 import re
 
@@ -6,13 +6,12 @@ from sqlalchemy import text
 
 from chassis.schema.tables import TABLES
 
-CHASSIS_TABLES = [*re.findall(r"CREATE TABLE (\w+)", TABLES), "timers", "applied_migrations", "alembic_version"]
+CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", TABLES), "timers", "applied_migrations", "alembic_version"}
 # The names are quoted where necessary.
-OWN_TABLES = text(f"""
+ALL_TABLES = text("""
     SELECT oid, name FROM pg_class, CAST(CAST(oid AS regclass) AS text) AS name
-    WHERE relkind IN ('r', 'p') AND NOT relispartition
-      AND relname !~ '^chassis_' AND name <> ALL(ARRAY{CHASSIS_TABLES})
+    WHERE relkind IN ('r', 'p') AND NOT relispartition AND relname !~ '^chassis_'
       AND CAST(CAST(relnamespace AS regnamespace) AS text) !~ '^(pg_|information_schema$)'
       AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
     ORDER BY name
-""")  # noqa: S608  constants
+""")
