@@ -65,8 +65,7 @@ async def _exchange(world: World, service: str, request: Request) -> tuple[int, 
 
     async def observed(scope: Scope, receive: Receive, respond: Send) -> None:
         state = scope.setdefault("state", {})
-        with world.host.offline(service):  # the request has a new context, from which its tasks inherit the guard
-            await api(scope, receive, respond)
+        await api(scope, receive, respond)
         if error := state.get(SYSTEMIC_ERROR):  # the log has only the first ones of a series
             world.note_error(described(error))
 

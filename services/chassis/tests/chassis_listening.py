@@ -6,16 +6,20 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from chassis_kit import Note, Noted, Sql, Thing, cancelled, contract_of, envelope
+from chassis_kit import Noted, Sql, Thing, cancelled, contract_of, envelope
 from sqlalchemy import text
 
-from chassis.data import ParkError
+from chassis.data import ParkError, Write
 from chassis.data.database import Database, Transaction
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Envelope
 
-BROKEN = "DO $$ BEGIN RAISE EXCEPTION 'on purpose' USING ERRCODE = '40001'; END $$"
+BROKEN = "DO $$ BEGIN RAISE EXCEPTION 'on purpose' USING ERRCODE = '40P01'; END $$"
+NOTE = """
+    INSERT INTO notes (subject, word, once) SELECT subject, word, CASE word WHEN 'once' THEN 'x' END
+    FROM unnest(CAST(:note_subject AS uuid[]), CAST(:note_word AS text[])) AS given (subject, word)
+"""
 
 
 class Listening:
@@ -38,17 +42,18 @@ class Listening:
     async def _handle(self, event: Noted, transaction: Transaction) -> None:
         self.calls[event.word] += 1
         await self._act(event, transaction)
-        transaction.session.add(
-            Note(subject=event.subject, word=event.word, once="x" if event.word == "once" else None)
-        )
+
+        async def note(_: Transaction) -> Write:
+            return Write("note", NOTE, {"subject": [event.subject], "word": [event.word]})
+
+        transaction.defer(note)  # without the session, so that events share a batch
 
     async def _act(self, event: Noted, transaction: Transaction) -> None:
         if self.broken is not None:
             raise self.broken
         match event.word:
             case "raise" if not self.repaired:
-                transaction.session.add(Note(subject=event.subject, word="half done"))
-                await transaction.session.flush()
+                await transaction.access.fetch(text(NOTE), {"note_subject": [event.subject], "note_word": ["half"]})
                 raise self.error
             case "sql" if not self.repaired:
                 await transaction.execute(
@@ -63,7 +68,7 @@ class Listening:
             case "wait":
                 await self.go_on.wait()
             case "transient" if self.calls["transient"] <= self.transient_failures:
-                await transaction.execute(text(BROKEN))
+                await transaction.access.fetch(text(BROKEN), {})
 
 
 def said(*words: str, subject: UUID | None = None) -> list[Envelope]:

@@ -310,9 +310,9 @@ async def test_no_context_variable_passes_to_the_next_request_of_a_connection(lo
         writer.close()
 
 
-async def test_no_context_variable_passes_between_a_test_and_its_calls(send):
+async def test_no_context_variable_passes_from_a_call_to_the_test_or_the_next_call(send):
     token = variable.set("the test's")
-    assert [(await send(routed(swap), caller="ann")).json for _ in "12"] == ["unset"] * 2
+    assert [(await send(routed(swap), caller="ann")).json for _ in "12"] == ["the test's"] * 2
     assert variable.get() == "the test's"
     variable.reset(token)
 

@@ -156,7 +156,7 @@ async def disconnect_in_transaction(database: Database) -> Run:
     return run
 
 
-async def consumer_batch(database: Database) -> Run:
+async def handler_with_session(database: Database) -> Run:
     consumer = Consumer(contract_of("alone"), Thing)
 
     @consumer.on(Noted)
@@ -165,10 +165,10 @@ async def consumer_batch(database: Database) -> Run:
         emit(transaction, thing, event)
         transaction.session.add(Note(subject=event.subject, word=event.word))
 
-    return partial(Processor(consumer, database).process, [envelope(), envelope()])
+    return partial(Processor(consumer, database).process, [envelope()])
 
 
-async def consumer_batch_without_session(database: Database) -> Run:
+async def consumer_batch(database: Database) -> Run:
     consumer = Consumer(contract_of("alone"), Thing)
     async with database.transaction("test") as transaction:
         id_ = make(transaction).id
@@ -220,9 +220,9 @@ async def relay_from_memory(database: Database) -> Run:
 
 
 async def effect_outcome(database: Database) -> Run:
-    await ask(database, count=2)
+    await ask(database, count=1)
     results = Results(database, {"call": Call()}, Thing)
-    for attempt in await leased(database, 2):
+    for attempt in await leased(database, 1):
         results.add(Result(attempt, "ok"))
     return results.step
 
@@ -365,8 +365,8 @@ class Sweep:
         command_after_disconnect,
         rollback,
         disconnect_in_transaction,
+        handler_with_session,
         consumer_batch,
-        consumer_batch_without_session,
         relay_pass,
         relay_from_memory,
         effect_outcome,

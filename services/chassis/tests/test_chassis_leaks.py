@@ -137,7 +137,7 @@ async def test_a_listener_begins_each_handler_with_its_own_tenant(app, owner, li
 
 @pytest.mark.parametrize(("target", "name"), [(Session, "after_begin"), (Engine, "begin")])
 async def test_commands_share_no_transaction_that_has_a_listener(app, owner, listen, target, name):
-    listen(target, name, lambda *_: None)
+    listen(target, name, enter)
 
     @idempotent
     async def endpoint(changes: CurrentChanges) -> None:

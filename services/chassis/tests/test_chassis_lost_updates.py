@@ -1,12 +1,15 @@
 """Code that reads without a lock, and then writes, loses no update."""
 
 import asyncio
+from contextlib import nullcontext
 
 import pytest
 from chassis_kit import Noted, Thing, contract_of, envelope, eventually, make
 from chassis_requests import post
-from sqlalchemy import func, select
-from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
+from sqlalchemy import Column, ForeignKey, Table, func, select
+from sqlalchemy.ext.associationproxy import association_proxy
+from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
+from sqlalchemy.orm.exc import StaleDataError
 
 from chassis.data import Database
 from chassis.data.ids import uuid7
@@ -30,6 +33,12 @@ class Purse(OtherBase):
     balance: Mapped[int] = mapped_column("cents")
 
 
+class Pocket(OtherBase):
+    __table__ = Table("pockets", OtherBase.metadata, Column("number", ForeignKey("purses.number"), primary_key=True))
+    purse = relationship(Purse, lazy="joined")
+    balance = association_proxy("purse", "balance")
+
+
 class PurseView(OtherBase):
     __tablename__ = "purse_view"
     number: Mapped[int] = mapped_column(primary_key=True)
@@ -41,6 +50,7 @@ async def purses(lone_sql):
     await lone_sql.execute("""
         CREATE TABLE purses (owner text, number int, cents int, PRIMARY KEY (owner, number));
         CREATE VIEW purse_view AS TABLE purses;
+        CREATE VIEW pockets AS TABLE purses;
         INSERT INTO purses VALUES ('ann', 1, 0), ('ann', 2, 0)
     """)
     yield
@@ -91,7 +101,7 @@ async def test_300_increments_by_routes_and_handlers_of_two_instances_all_count(
     assert await lone_sql.fetchval(BALANCE) == 300
 
 
-@pytest.mark.parametrize(("model", "key"), [(Purse, KEY), (PurseView, 1)])
+@pytest.mark.parametrize(("model", "key"), [(Purse, KEY), (PurseView, 1), (Pocket, 1)])
 @pytest.mark.parametrize("run", [by_route, by_handler])
 async def test_the_retry_beats_a_writer_that_is_always_faster(lone, lone_sql, run, model, key):
     overtaken = []
@@ -104,6 +114,31 @@ async def test_the_retry_beats_a_writer_that_is_always_faster(lone, lone_sql, ru
 
     await run(lone, increment)
     assert (overtaken, await lone_sql.fetchval(BALANCE)) == (["UPDATE 1", "UPDATE 0"], 11)
+
+
+@pytest.mark.parametrize("origin", ["updated", "inserted", "query"])
+@pytest.mark.parametrize("overtaken", [True, False])
+async def test_an_object_from_before_the_transaction_is_compared_too(lone, lone_sql, origin, overtaken):
+    async with lone.query("primary") as query:
+        purse = Purse(owner="bob", number=3, balance=0) if origin == "inserted" else await query.get(Purse, KEY)
+    with pytest.raises(StaleDataError) if overtaken else nullcontext():
+        async with lone.transaction("test") as transaction:
+            transaction.session.add(purse)
+            if origin != "query":
+                purse.balance = True  # the server stores another value
+                await transaction.session.commit()
+            await lone_sql.execute("UPDATE purses SET cents = 10 WHERE $1", overtaken)
+            purse.balance += 1
+
+
+async def test_an_atomic_increment_is_no_conflict_whatever_else_has_changed(lone, lone_sql):
+    async with lone.transaction("test") as transaction:
+        id_ = make(transaction).id
+    async with lone.transaction("test") as transaction:
+        thing = await transaction.session.get(Thing, id_)
+        await lone_sql.execute("UPDATE things SET label = 'theirs', partition = 1")
+        thing.partition = Thing.partition + 1
+    assert await lone_sql.fetchrow("SELECT label, partition FROM things") == ("theirs", 2)
 
 
 async def test_a_conflict_does_not_repeat_what_a_route_has_committed(lone, lone_sql):

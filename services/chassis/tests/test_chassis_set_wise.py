@@ -7,7 +7,7 @@ import pytest
 from chassis_kit import Noted, contract_of, envelope, round_trips
 from chassis_requests import post
 from fastapi import APIRouter
-from sqlalchemy import Index, func, select, text
+from sqlalchemy import JSON, Index, func, select, text
 from sqlalchemy.orm import Mapped, mapped_column
 from structlog.testing import capture_logs
 
@@ -28,6 +28,7 @@ class Lease(Aggregate):
     __table_args__ = (Index("one_lease", "partition", unique=True, postgresql_where=text("active")),)
     active: Mapped[bool] = mapped_column(default=False)
     word: Mapped[str] = mapped_column(default="")
+    terms: Mapped[dict | None] = mapped_column(JSON)
     created_at: Mapped[datetime] = mapped_column(server_default=func.now())
     updated_at: Mapped[datetime] = mapped_column(default=func.now(), onupdate=func.now())
     touched_at: Mapped[datetime] = mapped_column(default=datetime.now, onupdate=lambda: datetime.now(UTC))
@@ -72,6 +73,14 @@ async def test_any_read_fills_in_timestamps_as_an_autoflush_does_and_given_ones_
         assert row.created_at == given < row.updated_at
         row.updated_at = row.touched_at = given
     assert await lone.fetch(select(Lease.updated_at, Lease.touched_at)) == [(given, given)]
+
+
+async def test_a_change_in_place_is_an_update(lone):
+    async with lone.transaction("test") as transaction:
+        before = transaction.create(lease(id=ID, terms={}))
+    async with lone.transaction("test") as transaction:
+        (after := await transaction.locked(Lease, ID)).terms["months"] = 1
+    assert after.touched_at > before.touched_at
 
 
 async def test_a_row_is_replaced_under_a_partial_unique_index(lone, lone_sql):

@@ -65,7 +65,7 @@ class Backfill:
         Raises `BackfillError`, `LostPartitionError` and the database's errors. From the first change on, the consumers
         then stay paused.
         """
-        async with self._database.transaction("partitions") as transaction:
+        async with self._database.transaction("partitions", serializable=False) as transaction:
             before = await pause.current(transaction)
         self._check_holder(before)
         self._check_since(before)
@@ -96,30 +96,30 @@ class Backfill:
         """Pause the consumers, or take an unfinished backfill over. Returns when their transactions have ended."""
         async for attempt in self._database.retrying():
             with attempt:
-                async with self._database.transaction("partitions") as transaction:
+                async with self._database.transaction("partitions", serializable=False) as transaction:
                     self._check_holder(before := await pause.current(transaction))
                     paused = await pause.take(transaction, before.held.holder if before else BACKFILL)
                     self.has_paused = True
-                async with self._database.transaction("partitions") as transaction:
+                async with self._database.transaction("partitions", serializable=False) as transaction:
                     await transaction.execute(text(AWAIT_CONSUMERS))
         self._say(f"{self._service} is paused: new events wait in its queues")
         return paused
 
     async def cancel(self) -> None:
         """End the pause. A backfill that still runs fails at its next transaction."""
-        async with self._database.transaction("partitions") as transaction:
+        async with self._database.transaction("partitions", serializable=False) as transaction:
             if not (paused := await pause.current(transaction)):
                 raise BackfillError(f"{self._service} is not paused, so there is nothing to cancel")
             paused = await pause.take(transaction, paused.held.holder)
         self._database.shared[Held] = paused.held
         if parked := await withdrawal.restore(self._database, self._consumer):
             self._say(f"{parked} events are parked again: see quicksand parked list {self._service}")
-        async with self._database.transaction("partitions") as transaction:
+        async with self._database.transaction("partitions", serializable=False) as transaction:
             await pause.release(transaction, paused)
         self._say(f"{self._service} consumes again; its data may be incomplete until a {paused.held.holder} has ended")
 
     async def _release(self, paused: Pause) -> None:
-        async with self._database.transaction("partitions") as transaction:
+        async with self._database.transaction("partitions", serializable=False) as transaction:
             await pause.release(transaction, paused)
         self.has_paused = False
         self._say(f"{self._service} consumes again")

@@ -124,6 +124,7 @@ class Database:
         transaction.contended = self._contended.pop(task, {})
         try:
             yield transaction
+            transaction.is_final = True
             await transaction.commit()
         except Exception as error:
             if is_conflict(error) and transaction.has_committed and pool == "api":  # a retry would repeat that part

@@ -9,6 +9,7 @@ from weakref import ref
 
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
+from sqlalchemy.util import greenlet_spawn
 
 from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Aggregate, Base
@@ -55,7 +56,7 @@ class Transaction(Changes, FormerSession):
         self._ending = False
         self.is_atomic = False  # whether `commit` is left to the boundary
         self._commit_asked = False  # since then
-        self.has_committed = False
+        self.has_committed = self.is_final = False  # the final commit is that of the boundary
         self.contended: Contended = {}
         self._is_batch = self._follows_hooks = False
         super().__init__(cause, shared)
@@ -214,6 +215,8 @@ class Transaction(Changes, FormerSession):
             await self.write()
         finally:
             self._ending = False
+        if not self.is_final:
+            await greenlet_spawn(self.rows.session().sync_session.remember_locked)
         crash_points.reach(f"{self._boundary}.before_commit")
         await self._commit_uncancelled()
         self.has_committed = True

@@ -9,7 +9,6 @@ import json as jsonlib
 import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from contextvars import Context
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -152,5 +151,5 @@ async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str,
         if message["type"] == "http.response.body" and not message.get("more_body", False):
             received.put_nowait({"type": "http.disconnect"})
 
-    await Context().run(asyncio.ensure_future, api(scope, received.get, send))
+    await asyncio.ensure_future(api(scope, received.get, send))  # a task, so that its context variables end with it
     return messages

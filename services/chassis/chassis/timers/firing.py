@@ -35,7 +35,7 @@ Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awa
 Setup = Callable[[Any, Transaction], Awaitable[None]]
 
 HIDDEN = (
-    "row-level security or a loader criterion hides the {model} of this timer:"
+    "row-level security or a loader criterion may hide the {model} of this timer:"
     " choose its tenant in the `setup` of `Timers`"
 )
 

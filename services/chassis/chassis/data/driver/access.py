@@ -113,7 +113,8 @@ class DriverAccess:
             assert not self._autocommit, "SQLAlchemy would begin a transaction"
             return _all(await greenlet_spawn(connection.execute, statement, parameters))
         if not self._autocommit and not connection.in_transaction():
-            connection.begin()  # only bookkeeping; `call_driver` sends BEGIN
+            # Only bookkeeping, unless a listener runs SQL: `call_driver` sends BEGIN.
+            await greenlet_spawn(connection.begin) if self.has_listeners else connection.begin()
         fetch = methodcaller("fetch", query.sql, *query.arguments(parameters))
         return rows_of(await call_driver(connection, fetch, begin=not self._autocommit))
 

@@ -78,7 +78,9 @@ class Buffer:
     def can_write(self, keys: Iterable[Key], catalog: Catalog) -> bool:
         """Whether the pending changes of these rows are plain. A change in place always is."""
         for key in keys:
-            if (snapshot := self.used.get(key)) and instance_state(row := snapshot.row).modified:
+            if (snapshot := self.used.get(key)) and plain.timestamps(key[0]):
+                snapshot.flag_changes()
+            if snapshot and instance_state(row := snapshot.row).modified:
                 has_same_id = vars(row).get("id") == key[1]
                 if not (has_same_id and plain.has_plain_values(row, catalog)):
                     return False

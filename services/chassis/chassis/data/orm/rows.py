@@ -13,6 +13,7 @@ from chassis.data.driver.access import Access
 LOCK_SECONDS = 0.25  # how long a transaction that several commands or events share waits for a row lock
 # A condition that sets `lock_timeout` for the rest of the transaction, before its statement locks the first row.
 TIMEOUT_IS_SET = select(func.set_config("lock_timeout", bindparam("timeout"), true())).scalar_subquery().is_not(None)
+SET_TIMEOUT = select(TIMEOUT_IS_SET)
 
 Model = type[DeclarativeBase]
 Found = dict[Any, Row[Any]]  # by primary key; a composite one is a tuple

@@ -8,7 +8,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
-from itertools import islice
+from itertools import filterfalse, islice
 from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
@@ -35,7 +35,7 @@ from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate
 from chassis.data.driver.access import DriverAccess
 from chassis.data.driver.compiled import DIALECT
-from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
+from chassis.data.driver.internals import GuardedConnection, lock_clause, previous_values, save_in_sequence
 from chassis.data.errors import ClosedError
 
 RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
@@ -210,16 +210,22 @@ class TrackingSession(Session):
 
     def _remember(self, state: State, names: Iterable[str] | None = None) -> None:
         columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
-        self._unlocked.setdefault(state, {}).update({name: repr(state.dict[name]) for name in columns})
+        values = {**state.dict, **previous_values(state.obj())} if state.modified else state.dict
+        self._unlocked.setdefault(state, {}).update({name: repr(values[name]) for name in columns})
+
+    def remember_locked(self) -> None:
+        """A commit is about to end the locks. The server may have normalized the values that were assigned."""
+        held = [state for state in self.identity_map.all_states() if state.key in self._held]
+        self._unlocked.update(self._stored(held, lock=False))
+
+    def detached_to_persistent(self, row: object) -> None:
+        if (state := instance_state(row)).key not in self._held:
+            self._remember(state)
 
     def before_flush(self, flush: UOWTransaction, _: object) -> None:
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
-        by_mapper: dict[Mapper[Any], list[State]] = {}
-        for state in map(instance_state, (*changed, *self.deleted)):
-            if state in self._unlocked:
-                by_mapper.setdefault(state.mapper, []).append(state)
-        for mapper, states in by_mapper.items():
-            self._lock_unchanged(mapper, states)
+        states = map(instance_state, (*filterfalse(_has_only_expressions, changed), *self.deleted))
+        self._lock_unchanged([state for state in states if state in self._unlocked])
         if self._created:  # a set-wise write would check foreign keys at its end
             updated = (instance_state(row).mapper for row in self.dirty if isinstance(row, Aggregate))
             unrelated = (each for each in (*self._created, *updated) if not each.relationships and not each.inherits)
@@ -228,51 +234,64 @@ class TrackingSession(Session):
                 save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
         self._created.clear()
 
-    def _lock_unchanged(self, mapper: Mapper[Any], states: list[State]) -> None:
+    def _lock_unchanged(self, states: list[Any]) -> None:
         """Lock these rows. Raises `StaleDataError` if another transaction has changed one since it was read."""
-        by_key = {state.identity: state for state in states if state.identity}
-        names = sorted({name for state in states for name in self._unlocked[state]})
-        for key, values in self._lock(mapper, by_key, *(mapper.attrs[name].class_attribute for name in names)):
-            state, stored = by_key[key], dict(zip(names, values, strict=True))
+        for state, stored in self._stored(states):
             differs = any(
-                ADDRESS.sub("", read) != ADDRESS.sub("", repr(stored[name]))
+                ADDRESS.sub("", read) != ADDRESS.sub("", stored.get(name, read))
                 for name, read in self._unlocked[state].items()
-                if not isinstance(state.dict.get(name), ClauseElement)  # an expression works on the current value
+                if not isinstance(state.dict.get(name), ClauseElement)
             )
-            if differs and not self._is_own_write(mapper, key):
-                self.owner.contended.setdefault(mapper.base_mapper, set()).update(by_key)
-                raise StaleDataError(f"a {mapper.class_.__name__} was changed by another transaction after it was read")
+            if differs and not self._is_own_write(state.mapper, state.identity):
+                for each in states:
+                    self.owner.contended.setdefault(each.mapper.base_mapper, set()).add(each.identity)
+                raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
             self.hold(state)
+
+    def _stored(self, states: Iterable[Any], *, lock: bool = True) -> Iterator[tuple[Any, dict[str, str]]]:
+        """Yields each object with the stored values of its loaded columns."""
+        by_mapper: dict[Mapper[Any], dict[tuple[str, ...], Any]] = {}
+        for state in states:  # by text, because a new object may have a string for a UUID
+            by_mapper.setdefault(state.mapper, {})[*map(str, state.identity)] = state
+        for mapper, by_key in by_mapper.items():
+            names = sorted(_columns(mapper) & {name for state in by_key.values() for name in state.dict})
+            keys, columns = (
+                (state.identity for state in by_key.values()),
+                (mapper.class_manager[name] for name in names),
+            )
+            for key, values in self._read(mapper, keys, *columns, lock=lock):
+                if state := by_key.get(tuple(map(str, key))):
+                    yield state, dict(zip(names, map(repr, values), strict=True))
 
     def _is_own_write(self, mapper: Mapper[Any], key: tuple[Any, ...]) -> bool:
         tables = (DIALECT.identifier_preparer.quote(table.name) for table in mapper.tables)
         try:
-            [(_, ages)] = self._lock(mapper, [key], *(literal_column(f"age({table}.xmin)") for table in tables))
+            [(_, ages)] = self._read(mapper, [key], *(literal_column(f"age({table}.xmin)") for table in tables))
         except ProgrammingError:  # a view has no `xmin`; the retry will hold the lock
             return False
         return bool(self.connection().scalar(IS_OWN_WRITE, {"ages": ages}))
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
         """Lock as late as possible: the code may have to choose its tenant first."""
-        for mapper in (each.base_mapper for each in execution.all_mappers):
+        related = (each.mapper for mapper in execution.all_mappers for each in mapper.relationships)
+        for mapper in (each.base_mapper for each in (*execution.all_mappers, *related)):
             identity = mapper.identity_key_from_primary_key
             keys = [key for key in self.owner.contended.get(mapper, ()) if identity(key) not in self._held]
-            self._held.update((identity(key), None) for key, _ in self._lock(mapper, keys))
+            self._held.update((identity(key), None) for key, _ in self._read(mapper, keys))
 
-    def _lock(self, mapper: Mapper[Any], keys: Iterable[Any], *columns: Any) -> Iterator[tuple[Any, Any]]:
-        """Lock rows by primary key, without a flush. Yields the key and these columns of each."""
+    def _read(self, mapper: Mapper[Any], keys: Iterable[Any], *columns: Any, lock: bool = True) -> Iterator[Any]:
+        """Read rows by primary key, without a flush. Yields the key and these columns of each."""
         key, wanted = mapper.primary_key, iter(keys)
         query = select(*key, *columns).select_from(mapper).order_by(*key)
-        query = query.with_for_update(key_share=True, of=mapper.tables)
+        query = query.with_for_update(key_share=True, of=mapper.tables) if lock else query
         while some := [*islice(wanted, KEYS_PER_STATEMENT)]:
             for row in self.connection().execute(query.where(tuple_(*key).in_(some))):
                 yield row[: len(key)], row[len(key) :]
 
     def pending_to_persistent(self, row: object) -> None:
-        if isinstance(row, Aggregate):
-            self.hold(instance_state(row))
-            if (snapshot := Snapshot(row)).texts:
-                self.watch(snapshot)
+        self.hold(instance_state(row))
+        if isinstance(row, Aggregate) and (snapshot := Snapshot(row)).texts:
+            self.watch(snapshot)
 
     def after_transaction_create(self, scope: SessionTransaction) -> None:
         if self.closed:
@@ -311,6 +330,11 @@ def has_load_listeners(model: Any) -> bool:
     return len(dispatch.load) + len(dispatch.refresh) > 2
 
 
+def _has_only_expressions(row: object) -> bool:
+    """An SQL expression works on the current value, so it loses no update."""
+    return all(isinstance(vars(row).get(name), ClauseElement) for name in previous_values(row))
+
+
 @cache
 def _containers(mapper: Mapper[Any]) -> list[str]:
     """The columns that may hold a dict or a list."""
@@ -330,5 +354,6 @@ def _loaded(state: State, context: object, names: Iterable[str] | None = None) -
         session.loaded(state, context if isinstance(context, QueryContext) else None, names)
 
 
-for _name in ("before_flush", "pending_to_persistent", "after_transaction_create", "after_soft_rollback"):
+LISTENERS = "before_flush pending_to_persistent detached_to_persistent after_transaction_create after_soft_rollback"
+for _name in LISTENERS.split():
     event.listen(TrackingSession, _name, getattr(TrackingSession, _name))

@@ -65,10 +65,9 @@ class UnitOfWork:
         if self._session is None:
             self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self._held)
         if not self.in_session:
+            self._held.update((_identity(*key), None) for key in self._own)  # those that it has inserted, too
             for snapshot in self._buffer.used.values():
                 self._session.sync_session.adopt(snapshot)
-            if self._buffering:  # those that it has inserted are locked, too
-                self._held.update((_identity(*key), None) for key in self._own)
             self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
         return self._session
 
@@ -114,6 +113,8 @@ class UnitOfWork:
         """Lock a batch's rows before its handlers run, without a session. Row-level security needs their tenants."""
         if self._access.catalog.secured.isdisjoint(table.name for table in model.__mapper__.tables):
             await self._lock(self._access, model, {*ids}, seconds)
+        else:
+            await self._access.fetch(rows.SET_TIMEOUT, {"timeout": rows.timeout_of(seconds)})
 
     async def _lock(self, access: Access, model: type[Aggregate], ids: Collection[Any], seconds: float | None) -> None:
         buffered = self._buffers(model)
@@ -201,7 +202,6 @@ class UnitOfWork:
             await greenlet_spawn(Session.commit, self._session.sync_session)
         await self._access.commit()
         self._held.clear()
-        self._buffering = False  # its rows are not locked any more, so only the session may write them
 
     async def rollback(self) -> None:
         self.require_alone(lasting=False)
