@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -139,7 +140,9 @@ def test_a_mistake_is_one_sentence(words: str, status: int, sentence: str) -> No
 
 def test_whoever_has_called_make_is_told_where_the_command_is() -> None:
     without = run("make", "-C", CHECKOUT, "status", RUNTIME="native", PATH="/usr/bin:/bin").stderr
-    assert f"quicksand up --stack there-is-none\nhint: the command `quicksand` is {PROGRAM}\n" in without
+    assert (
+        f"quicksand up --stack there-is-none\nhint: the command `quicksand` is {shlex.quote(str(PROGRAM))}\n" in without
+    )
     assert "hint" not in run("make", "-C", CHECKOUT, "status", RUNTIME="native").stderr
 
 

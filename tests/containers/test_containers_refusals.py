@@ -37,7 +37,7 @@ def docker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     place.mkdir()
     program = place / "docker"
     program.write_text(
-        f"""#!{sys.executable}
+        f"""#!/usr/bin/env -S "{sys.executable}"
 import pathlib, sys
 here = pathlib.Path(__file__).parent
 for words in (sys.argv[1], "-".join(sys.argv[1:3])):

@@ -135,7 +135,8 @@ def test_redis_in_a_container_gets_the_password_that_a_service_reads(tmp_path, p
         (tmp_path / name).write_text(f"{password}\n")
     port = free_port()
     script = yaml.safe_load((INFRA / "compose" / "servers.yml").read_text())["services"]["redis"]["command"][-1]
-    here = {"$$": "$", "/run/secrets": tmp_path, "/etc/redis": INFRA / "redis", "* -::*": f"127.0.0.1\nport {port}"}
+    (etc := tmp_path / "etc").symlink_to(INFRA / "redis")  # the checkout's path may have a blank
+    here = {"$$": "$", "/run/secrets": tmp_path, "/etc/redis": etc, "* -::*": f"127.0.0.1\nport {port}"}
     for theirs, ours in here.items():
         script = script.replace(theirs, str(ours))
     with serving(port, "/bin/sh", "-ec", script):

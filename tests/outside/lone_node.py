@@ -41,6 +41,8 @@ class LoneNode:
             "PGBACKREST_LOCK_PATH": str(place),
             "PGBACKREST_PG1_SOCKET_PATH": str(place),
             "PGBACKREST_PG1_PORT": "5432",
+            "PGBACKREST_PG1_USER": "postgres",
+            "PGBACKREST_SPOOL_PATH": str(place / "spool"),
         }
 
     def configure(self, *lines: str) -> None:

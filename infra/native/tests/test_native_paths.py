@@ -70,9 +70,11 @@ finally:
     assert not (states / "odd").exists()
 
 
-def test_the_plain_pair_of_postgres_nodes_reads_what_was_meant(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_plain_pair_of_postgres_nodes_reads_what_was_meant(
+    tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("quicksand.runtimes.native.postgres.user", lambda: None)
-    monkeypatch.setenv("QUICKSAND_STATE", str(tmp_path / "stäte 5%s"))
+    monkeypatch.setenv("QUICKSAND_STATE", str(tmp_path_factory.mktemp("stäte 5%s")))  # short enough for a socket
     layout = Layout.of("odd")
     passwords.generate(layout)
     pair.configure(layout, Plan())

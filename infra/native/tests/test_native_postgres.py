@@ -52,7 +52,7 @@ def test_a_node_is_told_its_own_place_and_no_password() -> None:
     first, second = (patroni.environment(layout, plan, node) for node in postgres.NODES)
     assert first["PATRONI_POSTGRESQL_CONNECT_ADDRESS"] == "127.0.0.1:9004"
     assert second["PATRONI_RESTAPI_CONNECT_ADDRESS"] == "127.0.0.1:9051"
-    shared = {"PATRONI_ETCD3_HOSTS", BINARIES, "BACKUP_NAME"}
+    shared = {"PATRONI_ETCD3_HOSTS", BINARIES, "BACKUP_NAME", "PGBACKREST_PG1_USER"}
     assert {name for name in first if first[name] == second[name]} == shared
     assert [name for name in first if "PASSWORD" in name] == ["PASSWORDS"]  # the file that has them
 

@@ -87,7 +87,7 @@ def test_scripts_hear_nothing_of_what_a_shell_exports(tmp_path: Path, script: Pa
     disturbing = {"CDPATH": str(tmp_path), "BASH_ENV": str(tmp_path / "env"), "SHELLOPTS": "noclobber"}
     environment = {**os.environ, **disturbing, "BASH_FUNC_pwd%%": "() { echo disturbed; }"}
     said = subprocess.check_output([*interpreter, program, "infra"], cwd=CHECKOUT, env=environment, text=True)
-    assert said.split() == [str(CHECKOUT / "infra"), "noclobber", "off"]
+    assert said.rsplit(maxsplit=2) == [str(CHECKOUT / "infra"), "noclobber", "off"]
 
 
 def test_the_environment_is_made_where_cdpath_is_exported(tmp_path: Path) -> None:

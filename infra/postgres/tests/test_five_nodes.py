@@ -61,6 +61,8 @@ class Pod:
             "PGBACKREST_LOCK_PATH": place,
             "PGBACKREST_PG1_SOCKET_PATH": place,
             "PGBACKREST_PG1_PORT": self.port,
+            "PGBACKREST_PG1_USER": "postgres",
+            "PGBACKREST_SPOOL_PATH": place / "spool",
         }
         self._install()
 

@@ -38,7 +38,8 @@ def test_a_held_node_changes_nothing_until_it_is_released(variables, tmp_path: P
 
 def start(variables: dict[str, str], **options: str) -> subprocess.CompletedProcess[str]:
     """With a Python that runs scripts only: neither Patroni nor the backups start."""
-    (python := Path(variables["SECRETS"], "python")).write_text(f'#!/bin/sh\n[ "$1" = -m ] || {sys.executable} "$@"\n')
+    python = Path(variables["SECRETS"], "python")
+    python.write_text(f'#!/bin/sh\n[ "$1" = -m ] || "{sys.executable}" "$@"\n')
     python.chmod(0o755)
     command = [*START, str(python), "-m", "patroni"]
     return subprocess.run(command, env=variables | options, capture_output=True, text=True, check=False)

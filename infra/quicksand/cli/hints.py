@@ -1,6 +1,7 @@
 """Messages say `quicksand up`. Users of make and of the container `tools` have no such command, and get one hint."""
 
 import os
+import shlex
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -23,7 +24,7 @@ def for_make() -> str:
         return ""
     from shutil import which  # noqa: PLC0415  only make pays for it
 
-    return "" if which(PROGRAM) else f"hint: the command `quicksand` is {PYTHON.with_name(PROGRAM)}"
+    return "" if which(PROGRAM) else f"hint: the command `quicksand` is {shlex.quote(str(PYTHON.with_name(PROGRAM)))}"
 
 
 @contextmanager

@@ -18,6 +18,7 @@ from chassis import durations
 from quicksand import runtimes
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.parser import Parser
+from quicksand.base.scripts import script
 from quicksand.clients.prometheus import Prometheus, Series, Window
 from quicksand.observe.boards import grafana
 from quicksand.observe.preview import boards, png
@@ -101,7 +102,7 @@ def _line(series: Series) -> dict[str, Any]:
 def _photograph(page: Path, height: int) -> bytes:
     browser = next(filter(None, map(shutil.which, BROWSERS)), None)
     if browser is None:
-        raise StackError(f"there is no Chromium: run {KIT / 'infra' / 'native' / 'bootstrap'} browser")
+        raise StackError(f"there is no Chromium: run {script('infra/native/bootstrap')} browser")
     picture = page / "board.png"
     options = ["--headless", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-background-networking"]
     if os.geteuid() == 0:
@@ -119,7 +120,7 @@ def _run(program: str | Path, *words: str | Path) -> str:
     try:
         done = subprocess.run([program, *words], check=True, capture_output=True, text=True, timeout=PATIENCE_SECONDS)  # noqa: S603  ours
     except FileNotFoundError:
-        raise StackError(f"{name} is not installed: run {KIT / 'grafana' / 'install'} pictures") from None
+        raise StackError(f"{name} is not installed: run {script('grafana/install')} pictures") from None
     except subprocess.TimeoutExpired:
         raise StackError(f"{name} did not end within {PATIENCE_SECONDS} s: is the machine busy?") from None
     except subprocess.CalledProcessError as error:

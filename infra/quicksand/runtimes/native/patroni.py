@@ -60,6 +60,8 @@ def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
     theirs = text.read(Path(plan.backup_conf)) if plan.backup_conf else ""
     elsewhere = option_in(theirs, "repo1-path") or option_in(theirs, "repo1-type") not in {None, "posix"}
     local = "" if elsewhere else f"repo1-path={layout.backups}\n"
+    if not option_in(theirs, "spool-path"):  # a restore cleans it, and only the user postgres may enter the default
+        local += f"spool-path={layout.backups / 'spool'}\n"
     return f"{(CONFIGURATION / 'pgbackrest.conf').read_text()}{local}\n{theirs}"
 
 
@@ -99,6 +101,7 @@ def environment(layout: Layout, plan: Plan, node: str) -> dict[str, str]:
         "PGBACKREST_LOCK_PATH": str(layout.postgres_socket(node)),
         "PGBACKREST_PG1_SOCKET_PATH": str(layout.postgres_socket(node)),
         "PGBACKREST_PG1_PORT": str(port),
+        "PGBACKREST_PG1_USER": "postgres",  # the default is the name of the operating system's user
     }
 
 

@@ -4,6 +4,8 @@ Every stack has its own epmd (Erlang's port mapper) on its own loopback port, su
 that Erlang would start by itself outlives the broker and listens on every address.
 """
 
+import os
+import shlex
 from pathlib import Path
 
 from quicksand.base.checkout import INFRA, PYTHON
@@ -65,11 +67,11 @@ def environment(layout: Layout, plan: Plan) -> dict[str, str]:
         "RABBITMQ_NODE_IP_ADDRESS": HOST,
         "RABBITMQ_NODE_PORT": str(plan.ports["rabbitmq"]),
         "RABBITMQ_DIST_PORT": str(plan.ports["rabbitmq-distribution"]),
-        "RABBITMQ_MNESIA_BASE": str(data / "mnesia"),
-        "RABBITMQ_LOG_BASE": str(layout.logs),
+        "RABBITMQ_MNESIA_BASE": _plain_path(layout, data / "mnesia"),
+        "RABBITMQ_LOG_BASE": _plain_path(layout, layout.logs),
         "RABBITMQ_LOGS": "-",
-        "RABBITMQ_CONFIG_FILES": str(layout.config / "rabbitmq" / "*.conf"),
-        "RABBITMQ_ADVANCED_CONFIG_FILE": str(layout.config / "rabbitmq" / "advanced.config"),
+        "RABBITMQ_CONFIG_FILES": _plain_path(layout, layout.config / "rabbitmq" / "*.conf"),
+        "RABBITMQ_ADVANCED_CONFIG_FILE": _plain_path(layout, layout.config / "rabbitmq" / "advanced.config"),
         "RABBITMQ_ENABLED_PLUGINS_FILE": str(layout.config / "rabbitmq" / "enabled_plugins"),
         "ERL_EPMD_ADDRESS": HOST,
         "ERL_EPMD_PORT": str(plan.ports["epmd"]),
@@ -92,9 +94,20 @@ def configure(layout: Layout, plan: Plan) -> None:
 management.tcp.port = {plan.ports["rabbitmq-management"]}
 prometheus.tcp.ip = {HOST}
 prometheus.tcp.port = {plan.ports["rabbitmq-metrics"]}
-load_definitions = {_users(layout)}
+load_definitions = {_plain_path(layout, _users(layout))}
 """,
     )
+
+
+def _plain_path(layout: Layout, path: Path) -> str:
+    """A name for `path` in ASCII and without blanks: if need be, by way of the server's working directory.
+
+    RabbitMQ 3.10's disk monitor gives its directory to a shell unquoted. Its .conf files and its management plugin
+    fail on letters beyond Latin-1.
+    """
+    if shlex.quote(str(path)) == str(path):
+        return str(path)
+    return f"/proc/self/cwd/{os.path.relpath(path, layout.data('rabbitmq'))}"
 
 
 def render_users(layout: Layout) -> None:
