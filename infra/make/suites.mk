@@ -21,7 +21,7 @@ test-slow: dev  # crashes, outages, migrations, released data, alert rules
 	@tests/run slow
 
 .PHONY: test-first-use
-test-first-use:  # test-project and test-bare side by side
+test-first-use:  # test-project and test-bare side by side, as ordinary users
 	@infra/native/bootstrap browser && tests/run first-use
 
 .PHONY: test-compose
@@ -182,7 +182,7 @@ test-lab: dev  # the Kubernetes lab, and every node fault, rollback, rotation an
 	@infra/offline/engine start && infra/offline/build today && $(PY) -m pytest -m long tests/kubernetes --ignore=tests/kubernetes/test_faults.py
 
 .PHONY: test-bare
-test-bare:  # as a new user on a bare Debian: the README's commands, the control room, one drill
+test-bare:  # as a new user on a bare Debian: the README's commands, the control room, one drill, backup, restore, doctor
 	@infra/native/bootstrap browser && $(PY) -m pytest -m "not long" tests/bare
 
 .PHONY: test-bare-all

@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 
+from outside.privileges import require_root
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 
@@ -16,6 +17,12 @@ first last:
 middle:
 \t@echo $@ >> ran; test ! -e broken
 \t@if [ -e hanging ]; then echo hanging >> ran; exec sleep 600; fi
+"""
+AS_USER = """
+first middle:
+last:
+\t@{ id -un; echo "$$PATH"; cat *.txt "$$PIP_CERT"; git status --short; } > "$$TEST_REPORTS/seen"
+\t@if [ "$$TEST_HANGS" ]; then echo hanging; exec sleep 600; fi; test ! -e new.txt
 """
 PARTS = ("first", "middle", "last")
 
@@ -124,3 +131,45 @@ def test_a_suite_over_its_budget_passes(repository):
 @pytest.mark.parametrize("word", ["--relase", "--since=nothing", "--since=HEAD", "../tests", ""])
 def test_a_wrong_argument_runs_nothing(repository, word):
     assert run(repository, word) == (2, [], [])
+
+
+@pytest.fixture
+def closed(repository, monkeypatch):
+    """The part `last` runs as the ordinary user, who can read neither the repository nor root's CA certificate."""
+    require_root("creates an account", "true")
+    repository.chmod(0o700)
+    for name, old, new in (("run", "as_user=(", "as_user=(last "), ("as-user", "$home/quicksand", "$home/small")):
+        (script := repository / ".ci" / name).write_text(script.read_text().replace(old, new))
+    (repository / "infra" / "native").mkdir(parents=True)
+    for name in ("bootstrap", "install-packages"):
+        (repository / "infra" / "native" / name).symlink_to("/bin/true")
+    for name, text in {"Makefile": AS_USER, "old.txt": "old\n", "ca.pem": "certificate\n"}.items():
+        (repository / name).write_text(text)
+    monkeypatch.setenv("PIP_CERT", str(repository / "ca.pem"))
+    monkeypatch.delenv("TEST_COVERAGE", raising=False)
+    commit(repository)
+    return repository
+
+
+@pytest.mark.slow
+def test_the_ordinary_user_tests_the_files_as_they_are_now(closed):
+    seen = closed / ".reports" / "last" / "seen"
+    assert run(closed)[0] == 0
+    user, path, *texts = seen.read_text().splitlines()
+    assert (user, "sbin" in path, texts) == ("qs-test", False, ["old", "certificate"])
+
+    (closed / "old.txt").unlink()
+    (closed / "new.txt").write_text("new\n")
+    assert run(closed) == (1, [], ["passed", "passed", "failed"])
+    assert seen.read_text().splitlines()[2:] == ["new", "certificate", " D old.txt", "?? new.txt"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+def test_an_interruption_reaches_the_ordinary_user_and_keeps_the_reports(closed, monkeypatch, number):
+    monkeypatch.setenv("TEST_HANGS", "1")
+    process = start(closed)
+    assert "hanging\n" in process.stdout
+    os.killpg(process.pid, number)
+    assert outcome(closed, process) == (128 + number, [], ["passed", "passed", "interrupted"])
+    assert (closed / ".reports" / "last" / "seen").exists()

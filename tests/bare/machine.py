@@ -2,7 +2,7 @@
 
 Its root file system is a tmpfs in mount, PID and IPC namespaces that end with the test, even if that is killed. So no
 process and no mount is left, and no tree has to be deleted. It shares this machine's network, and has its Debian
-mirror, proxies, name resolution and CA certificates.
+mirror, proxies, name resolution and CA certificates. Commands run as an ordinary user with sudo, or as root.
 """
 
 import os
@@ -14,15 +14,14 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import NamedTuple
 
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.runtimes.native import free_base
 
 PREREQUISITES = ("curl", "git", "make")
 KEEP = "BARE_KEEP"  # a directory: the root file systems are made in it, and stay there
-CLONE = "/root/quicksand"
 CERTIFICATES = "/etc/host-certificates.pem"
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 NETWORK_VARIABLES = re.compile(r"(https?|no)_proxy|PIP_INDEX_URL|PIP_DEFAULT_TIMEOUT", re.IGNORECASE)
 NETWORK_OF_APT = re.compile(r"^Acquire::(?:https?::Proxy|Check-Valid-Until|Check-Date) .*$", re.MULTILINE)
 NAMESPACES = ("unshare", "--mount", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc")
@@ -34,24 +33,42 @@ MOUNTS = """
     mount -t tmpfs shm dev/shm
     mount -t devpts -o newinstance,ptmxmode=0666 devpts dev/pts
 """
+ADD_USER = """
+    useradd --user-group --create-home --home-dir "$2" "$1"
+    printf '%s\\n' 'Defaults !fqdn, env_keep += "*_proxy"' "$1 ALL=(root) NOPASSWD: ALL" > "/etc/sudoers.d/$1"
+"""
+
+
+class Account(NamedTuple):
+    name: str
+    home: str
+    path: str  # Debian's default
+
+
+ROOT = Account("root", "/root", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin")
+USER = Account("zoe", "/home/Zoë Łoś", "/usr/local/bin:/usr/bin:/bin:/usr/local/games:/usr/games")
 
 
 class Machine:
     """`port` is the edge's: 8080 may be taken on the network that it shares."""
 
-    def __init__(self, root: Path, namespaces: int) -> None:
+    def __init__(self, root: Path, namespaces: int, account: Account) -> None:
         self.port = free_base()
-        self._root = root
+        self.clone = f"{account.home}/quicksand"
+        self._root, self._account = root, account
         own = f"/proc/{namespaces}/ns"
         self._enter = ("nsenter", f"--mount={own}/mnt", f"--ipc={own}/ipc", f"--pid={own}/pid_for_children")
 
     def types(self, command: str) -> str:
         """Run a line in a shell in the clone. Returns its output and its errors; fails unless its status is 0."""
         variables = {name: value for name, value in os.environ.items() if NETWORK_VARIABLES.fullmatch(name)}
-        variables |= {"PATH": PATH, "HOME": "/root", "BASE_PORT": str(self.port)}
+        user, home, path = self._account
+        variables |= {"PATH": ROOT.path, "HOME": home, "USER": user, "BASE_PORT": str(self.port)}
         variables |= dict.fromkeys(("PIP_CERT", "SSL_CERT_FILE"), CERTIFICATES)
-        line = f"cd {CLONE} && {command.replace('localhost:8080', f'localhost:{self.port}')}"
-        return _run(*self._enter, "chroot", self._root, "bash", "-c", line, variables=variables)
+        line = command.replace("localhost:8080", f"localhost:{self.port}")
+        login = ("setpriv", f"--reuid={user}", f"--regid={user}", "--init-groups")
+        shell = ("env", f"--chdir={self.clone}", f"PATH={path}", "bash", "-c", line)
+        return _run(*self._enter, "chroot", self._root, *login, *shell, variables=variables)
 
     def install(self, release: str) -> None:
         """Debian, and a clone of what is committed here."""
@@ -59,15 +76,20 @@ class Machine:
         sources = _run(INFRA / "offline" / "debian", "sources", release).splitlines()
         options = [f"--aptopt={line}" for line in NETWORK_OF_APT.findall(_run("apt-config", "dump"))]
         options += ["--variant=apt", f"--include={','.join(PREREQUISITES)}"]
+        options += [] if self._account == ROOT else ["--include=sudo"]
         _run(*self._enter, "mmdebstrap", *options, release, root, *sources)
         for source, target in (("/etc/hosts", "/etc/hosts"), (_certificates(), CERTIFICATES)):
-            _run(*self._enter, "cp", source, f"{root}{target}")
+            _run(*self._enter, "install", "--mode=0644", source, f"{root}{target}")
         _run(*self._enter, "env", f"--chdir={root}", "sh", "-ec", MOUNTS)
-        _run(*self._enter, "git", "clone", "--quiet", "--no-local", CHECKOUT, f"{root}{CLONE}")
+        user, home, _ = self._account
+        if self._account != ROOT:
+            _run(*self._enter, "chroot", root, "sh", "-ec", ADD_USER, "sh", user, home)
+        _run(*self._enter, "git", "clone", "--quiet", "--no-local", CHECKOUT, f"{root}{self.clone}")
+        _run(*self._enter, "chroot", root, "chown", "--recursive", f"{user}:", self.clone)
 
 
 @contextmanager
-def bare_machine(release: str) -> Iterator[Machine]:
+def bare_machine(release: str, account: Account = USER) -> Iterator[Machine]:
     """With this release of Debian, by its code name."""
     assert os.geteuid() == 0, "namespaces and chroot need root: run these tests with sudo"
     if not shutil.which("mmdebstrap"):
@@ -83,7 +105,7 @@ def bare_machine(release: str) -> Iterator[Machine]:
         ) as init:
             assert init.stdout is not None
             assert init.stdout.readline() == "mounted\n", "this machine allows no namespaces or no mounts"
-            machine = Machine(root, init.pid)
+            machine = Machine(root, init.pid, account)
             machine.install(release)
             yield machine
     finally:

@@ -1,6 +1,8 @@
 """The first run as a user has it: a bare Debian, a fresh clone, and the README's commands as they are printed."""
 
+import json
 import re
+import shlex
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,7 +11,7 @@ from pathlib import Path
 import pytest
 from packaging.utils import canonicalize_name
 
-from bare.machine import CLONE, PREREQUISITES, Machine, bare_machine
+from bare.machine import PREREQUISITES, ROOT, USER, Account, Machine, bare_machine
 from front.chromium import chromium
 from front.room import Room
 from quicksand.base.ports import Ports
@@ -46,13 +48,28 @@ def assert_clean(machine: Machine, demo: str) -> None:
     assert WARNING.findall(demo) == [], demo
     *_, address, hint = demo.splitlines()
     assert f"http://127.0.0.1:{machine.port}/dashboards" in address, demo
-    assert hint == f"hint: the command `quicksand` is {CLONE}/.venv/bin/quicksand", demo
+    assert hint == "hint: the command `quicksand` is " + shlex.quote(f"{machine.clone}/.venv/bin/quicksand"), demo
     exported = machine.types(f"curl -s 127.0.0.1:{Ports(machine.port)['redis-exporter']}/metrics")
     assert "redis_up 1" in exported.splitlines(), "the alert RedisAway would fire"
 
 
+def assert_healthy(machine: Machine) -> None:
+    """Findings without a runbook are hints, such as that the host is busy."""
+    findings = json.loads(machine.types(".venv/bin/quicksand doctor --json"))["findings"]
+    assert [finding for finding in findings if finding["runbook"]] == []
+
+
+def assert_restorable(machine: Machine) -> None:
+    """The restored table is younger than the backup, so it has come through the WAL archive."""
+    machine.types(".venv/bin/quicksand backup")
+    machine.types(".venv/bin/quicksand admin primary -d postgres -c 'CREATE TABLE later AS SELECT 42'")
+    machine.types(".venv/bin/quicksand restore --to latest --into restored")
+    assert machine.types(".venv/bin/quicksand admin --stack restored primary -d postgres -Atc 'TABLE later'") == "42\n"
+    machine.types(".venv/bin/quicksand down --stack restored --volumes")
+
+
 @pytest.mark.timeout(1500)
-async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
+async def test_the_demo_an_order_a_restore_and_a_drill_need_only_the_users_lock(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with bare_machine(RELEASES["Debian 12"]) as machine:
@@ -73,6 +90,10 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
             f"curl -s '127.0.0.1:{machine.port}/room/panels/overview?width=1200'"
         )
         assert "provider-down" in machine.types(".venv/bin/quicksand drill list")
+
+        with timed(capsys, "backup, restore and doctor"):
+            assert_restorable(machine)
+            assert_healthy(machine)
 
         with timed(capsys, "the control room, and a drill in it"):
             async with chromium(tmp_path) as page, Room.opened(page, f"http://127.0.0.1:{machine.port}") as room:
@@ -96,13 +117,15 @@ async def test_the_demo_an_order_and_a_drill_need_only_the_users_lock(
 
 @pytest.mark.long
 @pytest.mark.timeout(3600)
-@pytest.mark.parametrize("release", RELEASES)
-def test_the_commands_of_the_readme(release: str, capsys: pytest.CaptureFixture[str]) -> None:
-    with bare_machine(RELEASES[release]) as machine:
+@pytest.mark.parametrize(("release", "account"), [("Debian 12", ROOT), ("Debian 13", USER)], ids=list(RELEASES))
+def test_the_commands_of_the_readme(release: str, account: Account, capsys: pytest.CaptureFixture[str]) -> None:
+    with bare_machine(RELEASES[release], account) as machine:
         demo, test, *others = printed(machine)
         assert (demo.split()[:2], test.split()[:2]) == (["make", "demo"], ["make", "test"])
         with timed(capsys, f"{release}: make demo"):
             assert_clean(machine, machine.types(demo))
+        assert_restorable(machine)
+        assert_healthy(machine)
         load, drill = (command for command in others if command.startswith(("quicksand load", "quicksand drill")))
         for command in (load, drill):
             assert "\npassed: " in machine.types(f". .venv/bin/activate; {command}")

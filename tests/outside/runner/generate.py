@@ -43,7 +43,10 @@ def _targets(manifest: Manifest) -> Iterator[str]:
 
 def _arrays(manifest: Manifest) -> Iterator[str]:
     budgets = [f"[{name}]={suite.budget_minutes * 60:.0f}" for name, suite in manifest.suites.items() if suite.tier]
-    for name, words in (*((tier, manifest.tier(tier)) for tier in TIERS[1:]), ("declare -A budget", budgets)):
+    arrays: dict[str, list[str]] = {tier: manifest.tier(tier) for tier in TIERS[1:]}
+    arrays["as_user"] = [name for name, suite in manifest.suites.items() if suite.as_user]
+    arrays["declare -A budget"] = budgets
+    for name, words in arrays.items():
         yield from textwrap.wrap(f"{name}=({' '.join(words)})", 120, subsequent_indent="    ", break_on_hyphens=False)
 
 

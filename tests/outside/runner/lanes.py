@@ -13,11 +13,12 @@ from pathlib import Path
 from typing import NamedTuple
 
 from outside.runner import progress
-from outside.runner.manifest import Suite
+from outside.runner.manifest import ROOT, Suite
 
 INTERRUPTED = 130
 REFRESH_SECONDS = 1
 CLAIMS = "TEST_CLAIMS"  # in a shared step: the name of its directory of claims, beside the progress file
+AS_USER = ".ci/as-user"
 
 
 class Step(NamedTuple):
@@ -25,6 +26,7 @@ class Step(NamedTuple):
 
     variables: dict[str, str]
     arguments: list[str]
+    as_user: bool = False
 
 
 def plan(suite: Suite) -> tuple[list[list[Step]], list[Step]]:
@@ -40,15 +42,21 @@ def _parse(step: str, *markers: str) -> Step:
     while words and re.match(r"[A-Z_]+=", words[0]):
         name, _, value = words.pop(0).partition("=")
         variables[name] = value
+    if as_user := words[:1] == [AS_USER]:
+        words = words[1:]
     if words[:1] == ["-m"]:
         markers, words = (words[1], *markers), words[2:]
-    return Step(variables, ["-m", " and ".join(f"({each})" for each in markers if each), *words])
+    return Step(variables, ["-m", " and ".join(f"({each})" for each in markers if each), *words], as_user)
 
 
 def run(name: str, suite: Suite, lane_variables: Mapping[str, str]) -> int:
     """Prints the progress, each process' output and one total. Returns 0, 1 if a process failed, or `INTERRUPTED`."""
     with tempfile.TemporaryDirectory(prefix="quicksand-suite-") as directory:
-        return asyncio.run(_Run(name, Path(directory, "progress")).complete(suite, lane_variables))
+        (file := Path(directory, "progress")).touch()
+        if any(step.as_user for steps in plan(suite)[0] for step in steps):  # that user appends to it, too
+            file.parent.chmod(0o711)
+            file.chmod(0o622)
+        return asyncio.run(_Run(name, file).complete(suite, lane_variables))
 
 
 class _Run:
@@ -87,9 +95,10 @@ class _Run:
         for step in steps:
             if self._signals:
                 return
+            python = (ROOT / AS_USER, ".venv/bin/python") if step.as_user else (sys.executable,)
             with tempfile.TemporaryFile("w+", errors="replace") as log:  # no pipe: a kept stack would hold it open
                 process = await asyncio.create_subprocess_exec(
-                    *(sys.executable, "-m", "pytest", "--quiet", *step.arguments),
+                    *(*python, "-m", "pytest", "--quiet", *step.arguments),
                     env={**self._environment, **variables, **step.variables},
                     stdin=asyncio.subprocess.DEVNULL,
                     stdout=log,

@@ -24,12 +24,13 @@ class Suite(BaseModel, extra="forbid", frozen=True):
     budget_minutes: float = 0  # an aim for two idle cores: reported, never asserted
     replaces: str = ""  # a suite of a lower tier whose tests this one runs, too
     on_tag: bool = False  # whether the workflow `release` runs it, besides the tier `ci`
+    as_user: bool = False  # whether .ci/run runs it through .ci/as-user
     needs: tuple[str, ...] = ()
     defaults: dict[str, str] = {}  # environment variables that the caller may override
     command: str = ""  # for the shell; `pytest` stands for that of .venv
 
     # Lanes run side by side, and at most two may run a stack. Each is a sequence of pytest processes, which are written
-    # as `[NAME=value ..] [-m MARKERS] [argument ..]`.
+    # as `[NAME=value ..] [.ci/as-user] [-m MARKERS] [argument ..]`.
     lanes: tuple[tuple[str, ...], ...] = ()
     # Processes that every lane runs after its own. Each test file goes to the lane that reaches it first, so the lanes
     # end together. These tests start no stack.
