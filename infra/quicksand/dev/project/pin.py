@@ -130,14 +130,27 @@ def _installed() -> Path | None:
 def _of_repository(url: str, revision: str, *, wheel: bool) -> Pin:
     with tempfile.TemporaryDirectory() as directory:
         git("init", directory)
-        git("-C", directory, "fetch", "--depth=1", "--", url, revision)
-        git("-C", directory, "checkout", "FETCH_HEAD")
+        git("-C", directory, "checkout", _fetch(directory, url, revision))
         if not (file := Path(directory, VERSION_FILE)).exists():
             raise PinError(f"the repository at {revision} is not Quicksand's: check its address")
         if wheel or not PUBLIC.fullmatch(url):
             return _built(Path(directory))
         commit = git("-C", directory, "rev-parse", "HEAD").decode().strip()
         return Pin({"version": _version(file.read_bytes()), "git": url, "commit": commit})
+
+
+def _fetch(directory: str, url: str, revision: str) -> str:
+    """Returns the revision's name in the directory. Servers resolve no short hash, so that takes the whole history."""
+    with suppress(PinError):
+        git("-C", directory, "fetch", "--depth=1", "--", url, revision)
+        return "FETCH_HEAD"
+    git("-C", directory, "fetch", "--tags", "--", url, "+refs/heads/*:refs/remotes/origin/*")
+    try:
+        return git("-C", directory, "rev-parse", "--verify", f"{revision}^{{commit}}").decode().strip()
+    except PinError:
+        raise PinError(
+            f"the repository has no tag, branch or unique commit '{revision}': correct what follows the @"
+        ) from None
 
 
 def _built(repository: Path) -> Pin:
