@@ -4,7 +4,8 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from quicksand.control_room.lanes import least_id
-from quicksand.control_room.waterfall import Rows, steps
+from quicksand.control_room.waterfall import steps
+from quicksand.ops.story.steps import Rows
 
 T = 1_800_000_000
 SUBSCRIBERS = {"order": {"order.placed.v1": {"payment"}}, "payment": {}}
@@ -41,7 +42,7 @@ def drawn(outbox: Rows, inbox: Rows = (), effects: Rows = (), subject: UUID | No
 
 def test_each_bar_begins_where_the_one_before_ends_and_retries_and_compensations_are_marked() -> None:
     placed = event(1, 3)
-    charge = effect("charge", 5, 35, id=least_id(T + 6), causation_id=placed["id"], tries=4, outcome="given up")
+    charge = effect("charge", 5, 35, id=least_id(T + 6), causation_id=placed["id"], tries=3, outcome="given up")
     effects = [("payment", charge), ("payment", effect("void", 35, None, outcome="timeout"))]
     assert drawn([("order", placed)], [("payment", delivery(placed["id"], 5, seen=2))], effects) == [
         "order: order.placed commit=0-1 outbox=1-3",

@@ -18,23 +18,9 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.places import Places
-from quicksand.control_room.waterfall import Rows, Step, steps
+from quicksand.control_room.waterfall import Step, steps
+from quicksand.ops.story.steps import read
 
-EVENTS = """
-    SELECT id, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail, traceparent, causation_id,
-           extract(epoch FROM created_at)::float8 AS at, extract(epoch FROM published_at)::float8 AS published
-    FROM outbox WHERE subject = $1
-"""
-HANDLED = """
-    SELECT id, type, seen, extract(epoch FROM handled_at)::float8 AS at,
-           EXISTS (SELECT FROM parked WHERE parked.id = inbox.id) AS parked
-    FROM inbox WHERE subject = $1
-"""
-CALLS = """
-    SELECT id, kind, attempt - untried AS tries, outcome, causation_id,
-           extract(epoch FROM created_at)::float8 AS at, extract(epoch FROM done_at)::float8 AS done
-    FROM effects WHERE subject = $1 ORDER BY seq
-"""
 LOG_BYTES = 2_000_000  # of each service's log, from its end
 LOG_LINES = 20
 
@@ -65,15 +51,10 @@ class Story:
 
 async def tell(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:
     """Raises `StackError` if there is no such subject, or no node responds."""
-
-    async def read(query: str) -> Rows:
-        return [(name, dict(row)) for name in SERVICES for row in await databases.ask(name, query, subject)]
-
-    # Inboxes first: a delivery commits with what follows from it, so the saga never seems complete too early.
-    inbox, effects, rows = await read(HANDLED), await read(CALLS), await read(EVENTS)
+    history = await read(databases.ask, subject)
+    rows, inbox, effects, handled = history.events, history.deliveries, history.effects, history.handled
     if not rows:
         raise StackError(f"there is no {PROJECT.subject} {subject}")
-    handled = {(name, row["id"]): row["at"] for name, row in inbox}
     began, subscribers = min(row["at"] for _, row in rows), declared()
 
     def after(moment: float | None) -> float | None:
@@ -90,7 +71,7 @@ async def tell(databases: Databases, logs: Path | None, subject: UUID, compensat
     ]
     log = await asyncio.to_thread(_logged, logs, str(subject)) if logs else None
     calls = [{"kind": row["kind"], "tries": row["tries"]} for _, row in effects]
-    trace = next((row["traceparent"].split("-")[1] for _, row in rows if row["traceparent"]), None)
+    trace = next(iter(history.values("trace")), None)
     events.sort(key=lambda event: event.after)
     waterfall = steps(subject, rows, inbox, effects, subscribers=subscribers, compensations=compensations)
     return Story(subject, events, calls, waterfall, time.time(), log, trace)

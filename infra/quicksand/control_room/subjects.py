@@ -20,6 +20,7 @@ from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, Lanes, least_id
 from quicksand.control_room.seen import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.waterfall import unversioned
 from quicksand.load.script import script
+from quicksand.ops.story.steps import TRIES
 
 SHOWN = 8
 NEW_AT_A_TIME = 2  # of those that were not started from the page
@@ -44,10 +45,10 @@ EVENTS = """
     FROM outbox WHERE subject = ANY($1) AND id >= $2
 """
 HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1) AND id >= $2"
-EFFECTS = """
-    SELECT subject, kind, attempt - untried AS tries, done_at IS NULL AS pending
+EFFECTS = f"""
+    SELECT subject, kind, {TRIES} AS tries, done_at IS NULL AS pending
     FROM effects WHERE subject = ANY($1) AND (attempt > untried + 1 OR done_at IS NULL)
-"""
+"""  # noqa: S608  a constant
 TODO = "SELECT kind, count(*) AS number FROM effects WHERE open GROUP BY kind"
 STALLED = "SELECT subject FROM effects WHERE open AND created_at < now() - make_interval(secs => $1) LIMIT 5000"
 COUNTS = "SELECT (SELECT count(*) FROM outbox WHERE id >= $1) AS events, (SELECT count(*) FROM parked) AS parked"

@@ -5,13 +5,13 @@ of a commit is not stored, so it counts towards the next bar.
 """
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Literal
 from uuid import UUID
 
-Row = Mapping[str, Any]
-Rows = Sequence[tuple[str, Row]]  # each with its service
+from quicksand.ops.story.steps import Row, Rows
+
 SKEW_SECONDS = 30.0  # an id that is further from its row's time comes from a wrong clock, or has no time
 
 
@@ -86,8 +86,7 @@ def _handled(service: str, row: Row, before: list[Bar], end: float, undoing: Col
 def _called(service: str, row: Row, undoing: Collection[str]) -> Step:
     """An effect, with all its attempts and the backoff between them."""
     failed = row["done"] is not None and row["outcome"] in {"given up", "parked"}
-    tries = row["tries"] - (row["outcome"] == "given up")  # giving up takes a lease, but makes no call
-    notes = [f"{tries} attempts"] if tries > 1 else []
+    notes = [f"{row['tries']} attempts"] if row["tries"] > 1 else []
     if row["done"] is not None and row["outcome"] not in {None, "done"}:
         notes.append(row["outcome"])
     start = max(row["at"], _made(row["id"], row["at"]))

@@ -171,7 +171,7 @@ async def test_the_tools_tell_a_webhook_from_an_event(site: Site) -> None:
     subject = uuid7()
     await site.post(body_of(subject=subject))
     assert await site.sql.fetch(snapshot.RECEIVED, subject, subject, UUID(int=0)) == []
-    assert [row["type"] for row in await site.sql.fetch(steps.HANDLED, subject)] == ["the webhook parcel.moved"]
+    assert [row["webhook"] for row in await site.sql.fetch(steps.DELIVERIES, subject)] == [True]
 
 
 def test_a_simulator_signs_without_the_libraries_of_a_service() -> None:

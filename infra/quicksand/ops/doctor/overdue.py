@@ -11,6 +11,7 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
 from quicksand.ops.doctor.project import PLACE, declarations
+from quicksand.ops.story.steps import TRIES
 
 SLICE = 1_000  # subjects
 DEADLINE_SECONDS = 60  # after a subject's last event, unless the project declares its own query
@@ -28,11 +29,12 @@ EVENTS = """
 HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1)"
 PARKED = f"SELECT * FROM {PARKED_ROWS} WHERE subject = ANY($1) ORDER BY position"  # noqa: S608  a constant
 # One that has just been requested is not late: a saga may poll an external system for days.
-EFFECTS = """
-    SELECT subject, kind, attempt, outcome, greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
+EFFECTS = f"""
+    SELECT subject, kind, {TRIES} AS tries, outcome,
+           greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
     FROM effects WHERE subject = ANY($1) AND done_at IS NULL
       AND (outcome IS NOT NULL OR created_at < now() - interval '5 seconds') ORDER BY id
-"""
+"""  # noqa: S608  a constant
 TIMERS = """
     SELECT aggregate_id, kind, error FROM timers WHERE aggregate_id = ANY($1) AND due_at < now() - interval '5 seconds'
 """
@@ -122,5 +124,5 @@ async def _effects(node: Node, overdue: dict[UUID, Overdue]) -> None:
     for name in SERVICES:
         for row in await node[name].fetch(EFFECTS, list(overdue)):
             last = f", last: {row['outcome']}" if row["outcome"] else ""
-            words = f"{name}'s {row['kind']}: attempt {row['attempt']}, next in {row['due_in_seconds']} s{last}"
+            words = f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"
             overdue[row["subject"]].waits.append(words)

@@ -20,7 +20,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.primary import primary
 from quicksand.ops.story import logs
-from quicksand.ops.story.steps import Rows, Step, read, subjects_of
+from quicksand.ops.story.steps import History, Step, read, subjects_of, utc
 from quicksand.stack import Stack
 
 TRACEPARENT = re.compile(r"\w\w-(\w{32})-\w{16}-\w\w")
@@ -39,8 +39,8 @@ def identifier(text: str) -> UUID:
         ) from None
 
 
-def told(stack: Stack | None, subject: UUID, rows: Rows) -> Iterator[str]:
-    emitted = {str(row["id"]): row["created_at"] for events in rows.events.values() for row in events}
+def told(stack: Stack | None, subject: UUID, rows: History) -> Iterator[str]:
+    emitted = {str(row["id"]): utc(row["at"]) for _, row in rows.events}
     correlations, traces, began = rows.values("correlation_id"), rows.values("trace"), min(emitted.values())
     found = logs.search(stack, {str(subject), *correlations, *traces}, began - CLOCKS)
     yield f"{PROJECT.subject} {subject}, from {began:%Y-%m-%dT%H:%M:%SZ}"

@@ -1,9 +1,10 @@
-"""The steps of a subject, from the rows that the chassis keeps in each service's database."""
+"""Reads a subject's history from the chassis' tables, for `quicksand story` and the control room."""
 
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 from enum import IntEnum
+from typing import Any
 from uuid import UUID
 
 import asyncpg
@@ -13,7 +14,11 @@ from quicksand.clients.broker import declared
 from quicksand.clients.database import IS_WEBHOOK
 
 Ask = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # a service, a query and its argument
+Row = Mapping[str, Any]
+Rows = Sequence[tuple[str, Row]]  # each with its service
 
+# An effect's calls. `attempt` counts leases, also those that an open breaker returned, and the one for giving up.
+TRIES = "attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int"
 ITSELF = "SELECT subject FROM outbox WHERE subject = $1 LIMIT 1"
 # No index has these two, so they are looked for second.
 CAUSED = """
@@ -21,16 +26,24 @@ CAUSED = """
     GROUP BY subject ORDER BY min(seq)
 """
 EVENTS = """
-    SELECT id, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail, created_at, published_at,
-           correlation_id, substr(traceparent, 4, 32) AS trace
+    SELECT id, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail, correlation_id, causation_id,
+           substr(traceparent, 4, 32) AS trace,
+           extract(epoch FROM created_at)::float8 AS at, extract(epoch FROM published_at)::float8 AS published
     FROM outbox WHERE subject = $1 ORDER BY seq
 """
-HANDLED = f"""
-    SELECT id, CASE WHEN {IS_WEBHOOK} THEN 'the webhook ' || type ELSE type END AS type, seen, handled_at
-    FROM inbox WHERE subject = $1 AND id NOT IN (SELECT id FROM parked WHERE subject = $1) ORDER BY position
-"""  # noqa: S608  a constant. A parked event is in the inbox, too
-EFFECTS = "SELECT kind, attempt, outcome, created_at, done_at FROM effects WHERE subject = $1 ORDER BY seq"
-PARKED = "SELECT id, type, reason, parked_at FROM parked WHERE subject = $1 ORDER BY position"
+DELIVERIES = f"""
+    SELECT id, type, seen, {IS_WEBHOOK} AS webhook, EXISTS (SELECT FROM parked WHERE parked.id = inbox.id) AS parked,
+           extract(epoch FROM handled_at)::float8 AS at
+    FROM inbox WHERE subject = $1 ORDER BY position
+"""  # noqa: S608  a constant
+EFFECTS = f"""
+    SELECT id, kind, {TRIES} AS tries, outcome, causation_id,
+           extract(epoch FROM created_at)::float8 AS at, extract(epoch FROM done_at)::float8 AS done
+    FROM effects WHERE subject = $1 ORDER BY seq
+"""  # noqa: S608  a constant
+PARKED = """
+    SELECT type, reason, extract(epoch FROM parked_at)::float8 AS at FROM parked WHERE subject = $1 ORDER BY position
+"""
 
 
 class Turn(IntEnum):
@@ -50,52 +63,60 @@ class Step:
 
 
 @dataclass(frozen=True)
-class Rows:
-    """What is stored about one subject, by service. All times are by the database's clock."""
+class History:
+    """What is stored about one subject. The rows have Unix times, by the database's clock."""
 
-    events: dict[str, Sequence[asyncpg.Record]]
-    handled: dict[str, Sequence[asyncpg.Record]]
-    effects: dict[str, Sequence[asyncpg.Record]]
-    parked: dict[str, Sequence[asyncpg.Record]]
+    deliveries: Rows
+    effects: Rows
+    events: Rows
+    parked: Rows
+
+    @property
+    def handled(self) -> dict[tuple[str, UUID], float]:
+        """When each service handled each event. A parked event is in the inbox, too, but was not handled."""
+        return {(name, row["id"]): row["at"] for name, row in self.deliveries if not row["parked"]}
 
     def values(self, column: str) -> list[str]:
         """The different values of a column of its events, such as `correlation_id`."""
-        found = (row[column] for rows in self.events.values() for row in rows)
-        return [str(value) for value in dict.fromkeys(found) if value]
+        return [str(value) for value in dict.fromkeys(row[column] for _, row in self.events) if value]
 
     def steps(self) -> Iterator[Step]:
         """What has happened, in no particular order."""
-        for name in SERVICES:
-            for row in self.events[name]:
-                detail = f" ({row['detail']})" if row["detail"] else ""
-                yield Step(row["created_at"], Turn.RESULT, name, f"emitted {row['type']}{detail}")
-            for row in self.handled[name]:
+        for name, row in self.events:
+            detail = f" ({row['detail']})" if row["detail"] else ""
+            yield Step(utc(row["at"]), Turn.RESULT, name, f"emitted {row['type']}{detail}")
+        for name, row in self.deliveries:
+            if not row["parked"]:
+                what = f"the webhook {row['type']}" if row["webhook"] else row["type"]
                 again = f", delivered {row['seen']} times" if row["seen"] > 1 else ""
-                yield Step(row["handled_at"], Turn.CAUSE, name, f"handled {row['type']}{again}")
-            for row in self.effects[name]:
-                yield Step(row["created_at"], Turn.RESULT, name, f"requested a {row['kind']}")
-                if row["done_at"]:
-                    words = f"{row['kind']} ended in attempt {row['attempt']}: {row['outcome']}"
-                    yield Step(row["done_at"], Turn.CAUSE, name, words)
-            for row in self.parked[name]:
-                reason = row["reason"].partition("\n")[0]
-                yield Step(row["parked_at"], Turn.CAUSE, name, f"parked {row['type']}: {reason}")
+                yield Step(utc(row["at"]), Turn.CAUSE, name, f"handled {what}{again}")
+        for name, row in self.effects:
+            yield Step(utc(row["at"]), Turn.RESULT, name, f"requested a {row['kind']}")
+            if row["done"]:
+                when = f"in attempt {row['tries']}" if row["tries"] else "without a call"
+                yield Step(utc(row["done"]), Turn.CAUSE, name, f"{row['kind']} ended {when}: {row['outcome']}")
+        for name, row in self.parked:
+            reason = row["reason"].partition("\n")[0]
+            yield Step(utc(row["at"]), Turn.CAUSE, name, f"parked {row['type']}: {reason}")
 
     def outstanding(self) -> Iterator[str]:
         """What has not happened yet."""
-        listeners = declared()
-        for name in SERVICES:
-            for row in self.events[name]:
-                if row["published_at"] is None:
-                    yield f"{name} has not published {row['type']}"
-                    continue
-                for listener in sorted(listeners[name].get(row["type"], ())):
-                    if row["id"] not in {each["id"] for each in self.handled[listener]}:
-                        yield f"{listener} has not handled {row['type']}"
-            for row in self.effects[name]:
-                if row["done_at"] is None:
-                    last = f": {row['outcome']}" if row["outcome"] else ""
-                    yield f"{name}'s {row['kind']} is open after {row['attempt']} attempts{last}"
+        listeners, handled = declared(), self.handled
+        for name, row in self.events:
+            if row["published"] is None:
+                yield f"{name} has not published {row['type']}"
+                continue
+            for listener in sorted(listeners[name].get(row["type"], ())):
+                if (listener, row["id"]) not in handled:
+                    yield f"{listener} has not handled {row['type']}"
+        for name, row in self.effects:
+            if row["done"] is None:
+                last = f": {row['outcome']}" if row["outcome"] else ""
+                yield f"{name}'s {row['kind']} is open after {row['tries']} attempts{last}"
+
+
+def utc(unix_time: float) -> datetime:
+    return datetime.fromtimestamp(unix_time, UTC)
 
 
 async def subjects_of(ask: Ask, id_: UUID) -> list[UUID]:
@@ -106,7 +127,11 @@ async def subjects_of(ask: Ask, id_: UUID) -> list[UUID]:
     return []
 
 
-async def read(ask: Ask, subject: UUID) -> Rows:
+async def read(ask: Ask, subject: UUID) -> History:
     """Everything about the subject, as long as it is kept: events for seven days."""
-    queries = (EVENTS, HANDLED, EFFECTS, PARKED)
-    return Rows(*[{name: await ask(name, query, subject) for name in SERVICES} for query in queries])
+
+    async def rows(query: str) -> Rows:
+        return [(name, dict(row)) for name in SERVICES for row in await ask(name, query, subject)]
+
+    # Inboxes first: a delivery commits with what follows from it, so the saga never seems complete too early.
+    return History(await rows(DELIVERIES), await rows(EFFECTS), await rows(EVENTS), await rows(PARKED))
