@@ -10,9 +10,12 @@ from collections.abc import Iterator
 
 import pytest
 
+from outside.terminal import CTRL_C, terminal
+from quicksand.base.checkout import PYTHON
 from quicksand.dev.stacks import alone
 from quicksand.drill import chaos
 from quicksand.drill.__main__ import main
+from quicksand.load import results
 from quicksand.load.runs import RUNS
 from quicksand.runtimes.native import NativeStack, free_base
 
@@ -75,3 +78,17 @@ def test_nobody_is_charged_twice_and_no_money_is_kept_for_a_cancelled_order(
     assert counts["failed refunds"] or seed != SEEDS[-1]  # the provider draws them, and one run has only a few
     assert ended.value.code == 0
     shutil.rmtree(RUNS / name)
+
+
+def test_after_ctrl_c_the_report_has_the_faults_that_were_completed(own_stack):
+    run = RUNS / f"{own_stack.name}-ctrl-c"
+    shutil.rmtree(run, ignore_errors=True)
+    words = ["--faults", "gray", "--rate", RATE, "--stack", own_stack.name, "--id", run.name]
+    with terminal(PYTHON, "-m", "quicksand", "chaos", *words) as command:
+        command.expect("begin and end:")
+        command.expect(" orders ")
+        command.type(CTRL_C)
+        assert "report.html" in command.expect("interrupted: the load ran for")
+        assert command.process.wait() == 2
+    assert results.read(run)["beside"]
+    shutil.rmtree(run)

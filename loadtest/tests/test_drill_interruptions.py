@@ -97,7 +97,7 @@ async def test_a_control_room_that_stops_while_its_page_is_left_finishes_the_und
 
 async def test_a_run_whose_load_ends_first_fails(tmp_path):
     generator = SimpleNamespace(wait=turns)
-    (check,) = await _beside(lambda _: asyncio.Event().wait(), plan(tmp_path), generator)
+    (check,) = await _beside(lambda _: asyncio.Event().wait(), plan(tmp_path), generator, asyncio.Event())
     assert (check.ok, check.found) == (False, "the load ended first")
 
 
@@ -108,9 +108,10 @@ async def test_an_undo_that_fails_after_ctrl_c_is_reported(tmp_path):
         finally:
             raise StackError("cannot resume order")
 
-    running = asyncio.create_task(_beside(act, plan(tmp_path), SimpleNamespace(wait=asyncio.Event().wait)))
+    generator, interrupted = SimpleNamespace(wait=asyncio.Event().wait), asyncio.Event()
+    running = asyncio.create_task(_beside(act, plan(tmp_path), generator, interrupted))
     await turns()
-    running.cancel()
+    interrupted.set()
     with pytest.raises(StackError, match=r"a fault may still be active \(cannot resume order\)"):
         await running
 

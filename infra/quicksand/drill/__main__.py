@@ -1,6 +1,6 @@
 """`python -m quicksand.drill`: run drills, or only break what they break; --help lists the commands.
 
-Exit status as of a load test: 0 passed, 1 failed, 2 could not be made, 3 invalid.
+Exit status as of a load test: 0 passed, 1 failed, 2 could not be made or was interrupted, 3 invalid.
 """
 
 import argparse
@@ -106,8 +106,14 @@ def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
     for (load, rate), same in groupby(sorted(wanted, key=load_of), load_of):
         campaign = Campaign(target, list(same))
         name = campaign.drills[0].name if len(campaign.drills) == 1 else "drills"
-        verdict = loaded(arguments, target, name, campaign.act, load=load, rate=rate or None, panels=campaign.panels)
-        print("\n".join(results.table(campaign.drills, campaign.results)))
+        try:
+            verdict = loaded(
+                arguments, target, name, campaign.act, load=load, rate=rate or None, panels=campaign.panels
+            )
+        finally:
+            if campaign.results:
+                unfinished = campaign.results.keys() - campaign.checks.keys()
+                print("\n".join(results.table(campaign.drills, campaign.results, unfinished)))
         codes.append(EXIT[verdict.outcome])
     return max(codes)
 

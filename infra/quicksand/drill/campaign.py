@@ -52,6 +52,7 @@ class Campaign:
         self.drills = drills
         self.panels = [drill.symptom.shown()[1] for drill in drills]
         self.results: dict[str, Result] = {}
+        self.checks: dict[str, list[Check]] = {}  # of the drills that have ended
         self.repaired = asyncio.Event()
         self._target = target
         self._reporter = report or terminal_reporter()
@@ -65,6 +66,10 @@ class Campaign:
         load = f"{plan.profile.phases[0].per_second:.1f} {PROJECT.subjects} a second"
         try:
             return await self.run(plan.directory / TOLD, load, plan)
+        except asyncio.CancelledError:
+            if not plan.interrupted:
+                raise
+            return [check for checks in self.checks.values() for check in checks]
         finally:
             results.write(plan.directory, self.results)
 
@@ -208,7 +213,8 @@ class Campaign:
         if fired:
             self._report(drill.name, "alerts ended", f"alerts ended {after(result.resolved)}", result.resolved)
         await self._show(drill, "over", None if self.repaired.is_set() else result)
-        return list(result.checks(drill))
+        self.checks[drill.name] = list(result.checks(drill))
+        return self.checks[drill.name]
 
     async def _unless_repaired(self, work: Awaitable[None]) -> None:
         working, repaired = asyncio.ensure_future(work), asyncio.create_task(self.repaired.wait())

@@ -254,18 +254,23 @@ async def chaos(
         print(f"throughout: {fault}")
     print(f"seed {plan.seed}; recovered after the fault's begin and end:", flush=True)
     checks = []
-    async with recovery.watching(), AsyncExitStack() as active:
-        await _inject(active, target.stack, lasting)
-        await recovery.baseline()
-        async for outcome in outcomes(target.stack, recovery, plan.seed, faults):
-            print(f"{len(recovery.accepted):7} {PROJECT.subjects} {outcome}", flush=True)
-            ok = isfinite(outcome.slowest)
-            found = f"after {outcome.slowest:.1f} s" if ok else "never"
-            wanted = f"recovers within {PATIENCE_SECONDS:g} s"
-            checks.append(Check("; ".join(map(str, outcome.strikes)), wanted, found, ok))
+    try:
+        async with recovery.watching(), AsyncExitStack() as active:
             await _inject(active, target.stack, lasting)
-            if len(recovery.accepted) >= sagas:
-                break
-        last = await no_request_fails(told, outcome.undone)
+            await recovery.baseline()
+            async for outcome in outcomes(target.stack, recovery, plan.seed, faults):
+                print(f"{len(recovery.accepted):7} {PROJECT.subjects} {outcome}", flush=True)
+                ok = isfinite(outcome.slowest)
+                found = f"after {outcome.slowest:.1f} s" if ok else "never"
+                wanted = f"recovers within {PATIENCE_SECONDS:g} s"
+                checks.append(Check("; ".join(map(str, outcome.strikes)), wanted, found, ok))
+                await _inject(active, target.stack, lasting)
+                if len(recovery.accepted) >= sagas:
+                    break
+            last = await no_request_fails(told, outcome.undone)
+    except asyncio.CancelledError:
+        if not plan.interrupted:
+            raise
+        return checks
     print(f"{last.name}: {last.found}", flush=True)
     return [*checks, last]

@@ -1,6 +1,6 @@
 """What was observed of each drill, how it is judged, and its record in a run's directory."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from math import inf
 from pathlib import Path
 
@@ -70,13 +70,17 @@ def after(seconds: float) -> str:
     return "never" if seconds == inf else f"after {seconds:.1f} s"
 
 
-def table(drills: Sequence[Drill], results: Mapping[str, Result]) -> Iterator[str]:
-    """The lines of a summary for the terminal."""
+def table(drills: Sequence[Drill], results: Mapping[str, Result], unfinished: Collection[str] = ()) -> Iterator[str]:
+    """The lines of a summary for the terminal. `unfinished` names the drills that were cut short."""
     rows = [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED")]
     for drill in drills:
         if result := results.get(drill.name):
-            alerts = (after(result.alerts), after(result.resolved)) if drill.alerts else ("-", "-")
-            rows.append((drill.name, after(result.symptom), *alerts, after(result.recovery)))
+            symptom, fired, resolved, recovery = (
+                "interrupted" if seconds == inf and drill.name in unfinished else after(seconds)
+                for seconds in (result.symptom, result.alerts, result.resolved, result.recovery)
+            )
+            alerts = (fired, resolved) if drill.alerts else ("-", "-")
+            rows.append((drill.name, symptom, *alerts, recovery))
     yield from (f"{name:<22}" + "".join(f"{cell:>15}" for cell in cells) for name, *cells in rows)
     yield from (f"{check.name}: {check.found}" for result in results.values() for check in result.service_levels)
 

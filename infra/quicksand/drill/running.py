@@ -14,7 +14,7 @@ from quicksand.load.report import page
 from quicksand.load.run import Act, Wish, run
 from quicksand.load.runs import alone, new_directory
 from quicksand.load.target import Target
-from quicksand.load.verdict import Verdict
+from quicksand.load.verdict import EXIT, Verdict
 from quicksand.observe.boards.kit import Panel
 
 LONGEST_SECONDS = 7200.0
@@ -58,7 +58,7 @@ def loaded(
     """Act beside a load of this share of the capacity, print what failed, and write the report.
 
     `rate` gives the load in sagas/s instead. `options` are for the load script.
-    Raises `StackError` if the run cannot be made.
+    Raises `StackError` if the run cannot be made, and `SystemExit` after the report of an interrupted one.
     """
     confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
@@ -66,8 +66,11 @@ def loaded(
     with alone(target.stack.name):
         wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed)
         verdict = run_to_undo(run(target, wish, act, panels))
+    report = page.write(directory)  # first: Ctrl-C also ends a `tee` that reads the output
     failed = [check for check in verdict.checks if not check.ok]
     for line in (*failed, *verdict.broken, *verdict.doubts):
         print(line)
-    print(f"report: {page.write(directory)}\n{verdict.summary}")
+    print(f"report: {report}\n{verdict.summary}")
+    if verdict.interrupted:
+        raise SystemExit(EXIT[verdict.outcome])
     return verdict

@@ -1,6 +1,6 @@
 """`python -m quicksand.load`: run smoke | verdict RUN | report RUN | compare A B | capacity --SUBJECTS-per-day N.
 
-Exit status of a run: 0 passed, 1 failed, 2 could not be made, 3 invalid (it proves nothing).
+Exit status of a run: 0 passed, 1 failed, 2 could not be made or was interrupted, 3 invalid (it proves nothing).
 """
 
 import argparse
@@ -14,6 +14,7 @@ from quicksand.base.project import PROJECT
 from quicksand.clients.command import Parser, positive, sentences
 from quicksand.load import capacity, compare, results
 from quicksand.load.compare import Side
+from quicksand.load.interruption import run_cancelling_once
 from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES
 from quicksand.load.report import page
@@ -42,7 +43,7 @@ def _run(arguments: argparse.Namespace) -> int:
     )
     target = Target.of(starting.with_new_services(arguments.stack))
     with alone(target.stack.name):
-        return _told(asyncio.run(run(target, wish)), wish.directory.name)
+        return _told(run_cancelling_once(run(target, wish)), wish.directory.name)
 
 
 def _verdict(arguments: argparse.Namespace) -> int:
@@ -53,12 +54,12 @@ def _verdict(arguments: argparse.Namespace) -> int:
 
 
 def _told(verdict: Verdict, name: str) -> int:
+    report = page.write(RUNS / name)  # first: Ctrl-C also ends a `tee` that reads the output
     *details, summary = verdict.lines
     print("\n".join(details))
-    if Plan.read(RUNS / name / "plan.json").profile.stops:
+    if Plan.read(RUNS / name / "plan.json").profile.stops and not verdict.interrupted:
         print(results.knee_in_words(results.read(RUNS / name)["steps"]))
-    _report(argparse.Namespace(run=name))
-    print(summary)
+    print(f"report: {report}\n{summary}")
     return EXIT[verdict.outcome]
 
 
@@ -100,7 +101,8 @@ def _latest(*profiles: str) -> Path:
     """The newest run, of the first of these profiles that has one."""
     for profile in profiles:
         for directory in reversed(_finished()):
-            if Plan.read(directory / "plan.json").profile.name == profile:
+            plan = Plan.read(directory / "plan.json")
+            if plan.profile.name == profile and not plan.interrupted:
                 return directory
     raise StackError("there is no run to extrapolate from: quicksand load steady")
 

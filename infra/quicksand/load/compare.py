@@ -80,8 +80,8 @@ def compare(a: Side, b: Side) -> list[Row]:
             " the rate: measure both sides with the same RATE="
         )
     for directory in (*a.directories, *b.directories):
-        if results.read(directory)["verdict"]["outcome"] == "invalid":
-            raise StackError(f"run {directory.name} is invalid: its report says why; it cannot be compared")
+        if (outcome := results.read(directory)["verdict"]["outcome"]) in {"invalid", "interrupted"}:
+            raise StackError(f"run {directory.name} is {outcome}: its report says why; it cannot be compared")
     sides = [[dict(_figures(found)) for found in side.results] for side in (a, b)]
     names = [name for name in sides[0][0] if all(name in run for side in sides for run in side)]
     return [Row(*name, difference(*([run[name] for run in side] for side in sides))) for name in names]

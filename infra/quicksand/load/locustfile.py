@@ -5,6 +5,7 @@
 
 import logging
 import os
+import signal
 import sys
 import time
 from contextlib import ExitStack, suppress
@@ -25,6 +26,7 @@ from quicksand.load.session import TIMEOUT_SECONDS
 
 FIRST_ARRIVAL_SECONDS = 0.5  # after everything is ready
 PATIENCE_SECONDS = 90.0  # for the users who are still active after the last arrival
+STOP_POLL_SECONDS = 1.0
 FIRST = -10  # a priority; it uses a tenth of a core or so
 METRICS_HOST = os.environ.get("LOAD_METRICS_HOST", "127.0.0.1")
 LINE_SECONDS = 5 if not sys.stdout.isatty() else 1
@@ -48,6 +50,8 @@ class Arrivals(FastHttpUser):
         raise StopUser
 
     def _all_of_it(self) -> None:
+        for number in (signal.SIGINT, signal.SIGHUP):  # the command gets them, too, and lets the active users finish
+            signal.signal(number, signal.SIG_IGN)
         with suppress(PermissionError):  # whoever may: on a busy machine the clock of a test comes first
             os.setpriority(os.PRIO_PROCESS, 0, FIRST)
         tokens = Tokens.load(PLAN.stack or None)
@@ -64,15 +68,24 @@ class Arrivals(FastHttpUser):
     def _run(self, dispatcher: Dispatcher) -> None:
         clock, steps = gevent.spawn(_clock, dispatcher), GoodputFallen(PLAN, dispatcher.ledger)
         for number, due in enumerate(arrivals(PLAN.visits, PLAN.seed)):
-            dispatcher.wait(due)
+            _wait(dispatcher, due)
             if steps.reached(due) or PLAN.stop_file.exists():
                 break
             dispatcher.admit(number, due)
         else:
-            dispatcher.wait(sum(phase.seconds for phase in PLAN.visits))
+            _wait(dispatcher, sum(phase.seconds for phase in PLAN.visits))
         (PLAN.directory / "ended").touch()
         dispatcher.close(PATIENCE_SECONDS)
         clock.kill()
+
+
+def _wait(dispatcher: Dispatcher, due: float) -> None:
+    """Returns early if the run is stopped: a profile may pause for long."""
+    while due - dispatcher.now() > STOP_POLL_SECONDS:
+        if PLAN.stop_file.exists():
+            return
+        gevent.sleep(STOP_POLL_SECONDS)
+    dispatcher.wait(due)
 
 
 def _note(error: Exception) -> None:

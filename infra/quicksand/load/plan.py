@@ -60,6 +60,16 @@ class Plan(BaseModel):
         """Once it exists, no more virtual users arrive."""
         return self.directory / "stop"
 
+    @property
+    def interrupted(self) -> bool:
+        """Whether Ctrl-C has ended the run."""
+        return (self.directory / "interrupted").exists()
+
+    def interrupt(self) -> None:
+        """Mark the run as interrupted, and stop the arrivals."""
+        (self.directory / "interrupted").touch()
+        self.stop_file.touch()
+
     def aside(self, purpose: str) -> "Plan":
         """A copy with idempotency keys and a seed of its own, whose sagas do not count as this run's."""
         return self.model_copy(update={"run": f"{purpose}-{uuid4().hex[-12:]}", "seed": f"{self.seed}/{purpose}"})

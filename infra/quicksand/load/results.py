@@ -34,6 +34,10 @@ def figures(directory: Path) -> dict[str, Any]:
     with of_runs(directory) as run:
         if (plan.profile.stops or plan.stop_file.exists()) and seconds:
             length = min(length, run.most("due", "requests") or length)
+        steps = phases if len(phases) > 1 else ()
+        if plan.interrupted:  # the rates of an unfinished step would be too low
+            length = max(1.0, run.most("due", "requests") or 0.0)
+            steps = steps[: bisect_right([*accumulate(phase.seconds for phase in steps)], length)]
         return {
             "seconds": length,
             "generator": _generator(seconds),
@@ -57,7 +61,7 @@ def figures(directory: Path) -> dict[str, Any]:
             "complete": run.percentiles("seconds", "ended"),
             "outcomes": run.counts("outcome", "sagas"),
             "script_error": error.read_text() if error.exists() else "",
-            "steps": _steps(phases, run, seconds) if len(phases) > 1 else [],
+            "steps": _steps(steps, run, seconds),
         }
 
 

@@ -6,7 +6,8 @@ import os
 import sys
 import time
 from asyncio.subprocess import DEVNULL, Process
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -18,6 +19,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Recorder, stream
 from quicksand.load import calibrate, record, resources, results, sagas, series
 from quicksand.load.direct import set_up
+from quicksand.load.interruption import notify
 from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
 from quicksand.load.profiles import Gates, Profile, capacity_for, fitted
@@ -34,6 +36,8 @@ from quicksand.verify.bounds import Bounds
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
 DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this above its gate
+ELECTION_SECONDS = 60
+FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
 CLOSED = 512  # file descriptors beside one for each visitor
 
 
@@ -51,13 +55,15 @@ class Wish:
 
 
 # What somebody does to the stack while visitors come, who come for as long as that takes. Returns what is judged of it.
+# Ctrl-C cancels it. If `plan.interrupted`, it may still return the checks that it has completed.
 Act = Callable[[Plan], Coroutine[None, None, list[Check]]]
 
 
 async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequence[Panel] = ()) -> Verdict:
     """Load it, wait until it is at rest, verify, and judge. Raises `StackError` before anything is written.
 
-    `panels` of the dashboards are shown in the report.
+    `panels` of the dashboards are shown in the report. Once the load has begun, a cancellation ends only the load and
+    the act: the run is still evaluated, and its verdict is marked as interrupted.
     """
     directory = wish.directory
     await target.check()
@@ -67,19 +73,43 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
     async with System(target.stack) as looks:
         before = await looks.sample()
     directory.mkdir(parents=True)
-    plan_file = plan.write()
     with Recorder(directory / TOLD) as recorder:
         for exchange in exchanges:
             recorder.add(exchange.line)
     _write(directory, "manifest.json", manifest(plan, target.stack, None if wish.rate else capacity))
+    interrupted = asyncio.Event()
+    load = _generate(plan, target, act, interrupted)
+    measuring = asyncio.create_task(_measure(target, plan, load, before, panels, with_idle=act is None))
+    try:
+        return await asyncio.shield(measuring)
+    except asyncio.CancelledError:
+        interrupted.set()
+        plan.interrupt()
+        notify(FINISHING)
+        return await measuring
+
+
+async def _measure(
+    target: Target,
+    plan: Plan,
+    load: Awaitable[list[Check]],
+    before: Sample,
+    panels: Sequence[Panel],
+    *,
+    with_idle: bool,
+) -> Verdict:
+    """Sample the stack during the load, and evaluate the run."""
+    directory = plan.directory
     samples: list[Sample] = []
     watch, since = sagas.of_project(target.stack, plan), datetime.now(UTC)
     sampling = asyncio.create_task(_keep_looking(target.stack, samples))
     try:
-        checks = await _generate(plan, plan_file, target, act)
+        checks = await load
     finally:
         sampling.cancel()
         await asyncio.gather(sampling, return_exceptions=True)  # it has connections to close
+    if plan.interrupted:
+        await _wait_for_primary(target.stack)
     async with System(target.stack) as looks, watch:  # connected anew: another node may lead by now
         started = float((directory / "started").read_text())
         backlog = await _backlog(watch, plan)
@@ -89,7 +119,7 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
     found["system"] = resources.consumption([before, *samples, after])
-    if act is None and backlog is not None:
+    if with_idle and backlog is not None and not plan.interrupted:
         found["system"]["idle_cores"] = await resources.idle_cores(target.stack)
     found["beside"] = [vars(check) for check in checks]
     seconds = found["seconds"] + (backlog or 0)
@@ -101,9 +131,10 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
 
 async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Verdict:
     """Hold what the visitors were told against the system as it is now, judge the run by that, and write both down."""
-    gates = Plan.read(directory / "plan.json").profile.gates
-    verified = await _verify(target, directory, gates)
-    verdict = judge(gates, found, verified)
+    plan = Plan.read(directory / "plan.json")
+    verified = await _verify(target, directory, plan.profile.gates)
+    found = found | {"interrupted": plan.interrupted}
+    verdict = judge(plan.profile.gates, found, verified)
     results.write(directory, found | {"verify": verified, "verdict": verdict.document})
     return verdict
 
@@ -116,7 +147,7 @@ async def _capacity(target: Target, wish: Wish) -> float:
     return capacity
 
 
-async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> list[Check]:
+async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: asyncio.Event) -> list[Check]:
     """The generator, a process of its own, and what is done beside it, which has the terminal to itself.
 
     Returns what is to be judged of the latter. Raises `StackError` if the generator could not do its work.
@@ -129,13 +160,13 @@ async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> 
     with log.open("w") as words:
         process = await asyncio.create_subprocess_exec(
             *command,
-            env={**os.environ, VARIABLE: str(file)},
+            env={**os.environ, VARIABLE: str(plan.write())},
             stdin=DEVNULL,  # Locust changes a terminal's mode to read keys, which suspends a background job
             stdout=words if act else None,
             stderr=words,
         )
         try:
-            checks = await _beside(act, plan, process) if act else []
+            checks = await _beside(act, plan, process, interrupted) if act else []
             code = await process.wait()
         finally:
             if process.returncode is None:
@@ -143,31 +174,50 @@ async def _generate(plan: Plan, file: Path, target: Target, act: Act | None) -> 
                 await process.wait()
     if code == killed.STATUS:
         raise StackError(killed.explained("the generator"))
-    if code or not (plan.directory / "started").exists():
+    if plan.interrupted:  # the signal may have reached the generator, or the reader of its output
+        if not (plan.directory / "started").exists():
+            raise asyncio.CancelledError
+        if not (plan.directory / "ended").exists():
+            (plan.directory / "ended").touch()
+    elif code or not (plan.directory / "started").exists():
         last = "; ".join(log.read_text().splitlines()[-2:])
         raise StackError(f"the generator ended with status {code}: {last} (full log: {log})")
     return checks
 
 
-async def _beside(act: Act, plan: Plan, process: Process) -> list[Check]:
+async def _beside(act: Act, plan: Plan, process: Process, interrupted: asyncio.Event) -> list[Check]:
     """Act, then stop the arrivals. If the generator ends first, the act is cancelled, and that is a failed check.
 
     Raises `StackError` if a cancelled act fails to undo its fault.
     """
-    acting, ending = asyncio.create_task(act(plan)), asyncio.create_task(process.wait())
+    acting = asyncio.create_task(act(plan))
+    endings = asyncio.create_task(process.wait()), asyncio.create_task(interrupted.wait())
     try:
-        await asyncio.wait({acting, ending}, return_when=asyncio.FIRST_COMPLETED)
+        await asyncio.wait({acting, *endings}, return_when=asyncio.FIRST_COMPLETED)
         if acting.done():
             return acting.result()
-        limit = f"{sum(phase.seconds for phase in plan.profile.phases):.0f} s"
-        return [Check("the experiment's duration", f"at most {limit}", "the load ended first", ok=False)]
     finally:
         cancelled = acting.cancel()
-        ending.cancel()
-        outcome, _ = await asyncio.gather(acting, ending, return_exceptions=True)
+        for ending in endings:
+            ending.cancel()
+        outcome, *_ = await asyncio.gather(acting, *endings, return_exceptions=True)
         plan.stop_file.touch()
         if cancelled and isinstance(outcome, Exception):
             raise StackError(f"a fault may still be active ({outcome}): see quicksand status") from outcome
+    if interrupted.is_set():
+        return [] if acting.cancelled() else acting.result()
+    limit = f"{sum(phase.seconds for phase in plan.profile.phases):.0f} s"
+    return [Check("the experiment's duration", f"at most {limit}", "the load ended first", ok=False)]
+
+
+async def _wait_for_primary(stack: Stack) -> None:
+    """An interrupted act has not waited for the recovery from its fault."""
+    deadline = time.monotonic() + ELECTION_SECONDS
+    while time.monotonic() < deadline:
+        with suppress(*sagas.OUTAGES):
+            async with System(stack):
+                return
+        await asyncio.sleep(1)
 
 
 def _allow_files(number: int) -> None:
@@ -192,7 +242,8 @@ async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
 async def _backlog(watch: sagas.Sagas, plan: Plan) -> float | None:
     """Seconds from the last arrival until nothing was on its way; `None` if that took too long."""
     ended = (plan.directory / "ended").stat().st_mtime
-    print("waiting until the backlog is gone", flush=True)
+    if not plan.interrupted:
+        print("waiting until the backlog is gone", flush=True)
     latest = await watch.drained(DRAIN_SECONDS * (1 + plan.profile.gates.backlog // DRAIN_SECONDS))
     return None if latest is None else max(0.0, latest - ended)
 

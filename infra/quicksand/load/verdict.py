@@ -13,8 +13,8 @@ from quicksand.load.series import Alert
 from quicksand.load.words import ONE, SUBJECTS
 from quicksand.observe.slos import OBJECTIVES
 
-Outcome = Literal["passed", "failed", "invalid"]
-EXIT: Mapping[Outcome, int] = {"passed": 0, "failed": 1, "invalid": 3}
+Outcome = Literal["passed", "failed", "interrupted", "invalid"]
+EXIT: Mapping[Outcome, int] = {"passed": 0, "failed": 1, "interrupted": 2, "invalid": 3}
 MAX_NAMED = 5
 NOISY_SHARE = 0.25  # of the host's CPU time: with more for other processes, a failed gate may be their doing
 
@@ -37,6 +37,7 @@ class Verdict:
     """`doubts`: why the run proves nothing, however its checks came out. A broken invariant fails it all the same.
 
     `faults` were injected during the run. `noise` is the share of the host's CPU time that other processes used.
+    An `interrupted` run never passes: its first doubt says how long it lasted.
     """
 
     checks: list[Check]
@@ -44,11 +45,14 @@ class Verdict:
     broken: list[str]
     faults: list[str] = field(default_factory=list)
     noise: float = 0.0
+    interrupted: bool = False
 
     @property
     def outcome(self) -> Outcome:
         if self.broken:
             return "failed"
+        if self.interrupted:
+            return "interrupted"
         if self.doubts:
             return "invalid"
         return "passed" if all(check.ok for check in self.checks) else "failed"
@@ -60,6 +64,8 @@ class Verdict:
         parts = [_first(reasons, 1) or "every criterion is met"]
         if not (self.broken or self.doubts):
             parts.append("every invariant holds")
+        if self.broken and self.interrupted:
+            parts.append("the run was interrupted")
         if self.faults:
             parts.append(f"faults injected meanwhile: {_first(self.faults)}")
         if reasons and not self.broken and self.noise > NOISY_SHARE:
@@ -85,7 +91,8 @@ class Verdict:
 
 def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None) -> Verdict:
     """`verified` is what `verify --json` said; `None` where it could not check."""
-    doubts = []
+    interrupted = results.get("interrupted", False)
+    doubts = [f"the load ran for {results['seconds']:.0f} s before the interruption"] if interrupted else []
     generator = results["generator"]
     if generator["dropped"] and not gates.drops:
         doubts.append(f"{generator['dropped']} virtual users were dropped: the generator could not keep up")
@@ -107,7 +114,8 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
         doubts.append("verify could not check the invariants")
     used = results["system"]
     noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
-    return Verdict(list(_checks(gates, results)), doubts, list(_broken(verified)), results["faults"], noise)
+    checks, broken = list(_checks(gates, results)), list(_broken(verified))
+    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted)
 
 
 def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:

@@ -1,0 +1,44 @@
+"""Runs work that must finish its cleanup after Ctrl-C."""
+
+import asyncio
+import os
+import signal
+from collections.abc import Awaitable
+from contextlib import suppress
+from types import FrameType
+from typing import TypeVar
+
+T = TypeVar("T")
+
+STDERR = 2
+
+
+def notify(message: str) -> None:
+    """Write a line to standard error, which may be closed by now. Unlike `print`, it is safe in a signal handler."""
+    with suppress(OSError):
+        os.write(STDERR, f"{message}\n".encode())
+
+
+def run_cancelling_once(work: Awaitable[T], notice: str = "") -> T:
+    """As `asyncio.run`, but only the first Ctrl-C counts, and it prints the notice.
+
+    A second one would cancel the cleanup, and programs such as `timeout` send their signal twice.
+    """
+
+    async def guarded() -> T:
+        cancel = signal.getsignal(signal.SIGINT)  # asyncio's handler
+        if not callable(cancel):
+            return await work
+
+        def once(number: int, frame: FrameType | None) -> None:
+            signal.signal(signal.SIGINT, signal.SIG_IGN)  # the cleanup's subprocesses inherit that
+            notify(notice)
+            cancel(number, frame)
+
+        signal.signal(signal.SIGINT, once)
+        try:
+            return await work
+        finally:
+            signal.signal(signal.SIGINT, cancel)
+
+    return asyncio.run(guarded())
