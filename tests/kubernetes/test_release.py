@@ -2,6 +2,7 @@
 
 import pytest
 
+from oncall.typed import run
 from quicksand.runtimes.kubernetes.install import CHART
 from quicksand.stack import StackError
 
@@ -10,6 +11,12 @@ def test_helm_test_passes(stack):
     output = stack.cluster.helm("test", stack.name, "--logs", "--timeout=10m", timeout_seconds=660)
 
     assert "Succeeded" in output
+
+
+async def test_admin_passes_standard_input_unless_its_command_is_complete(stack):
+    script = "echo 'SELECT 6 * 7' | { quicksand admin primary -Atc 'SELECT 1'; quicksand admin primary -At; }"
+    done = await run(stack, script)
+    assert (done.status, done.said.split()) == (0, ["1", "42"])
 
 
 @pytest.mark.parametrize(

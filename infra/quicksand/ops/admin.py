@@ -1,32 +1,86 @@
-"""`quicksand admin SERVER ARGUMENT ..`: run a server's client as administrator, on any runtime.
+"""`quicksand admin SERVER [ARGUMENT ..]`: run a server's client as administrator, on any runtime.
 
 SERVER is `primary`, `standby` or a Postgres node's name for psql, `rabbitmq` for rabbitmqctl, or `redis` for redis-cli.
-The client gets the arguments: quicksand admin primary -d DATABASE -c 'SELECT count(*) FROM outbox'
+The client gets the arguments, standard input and the terminal. The exit status is 1 if it fails.
+
+  quicksand admin primary -d DATABASE
+  quicksand admin primary -d DATABASE < seed.sql
+  quicksand admin primary -d DATABASE -c 'SELECT count(*) FROM outbox'
 """
 
 import argparse
+import os
+import re
+import signal
+import subprocess
 import sys
+from collections.abc import Sequence
 
 from quicksand import runtimes
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
+from quicksand.stack import Stack
+
+PSQL_FLAGS = "-[aAbeEHnqStwxXz01]*"  # short options without a value, as before the `c` of `-Atc`
+PSQL_COMMAND = re.compile(rf"{PSQL_FLAGS}[cl]|--command|--list")
+PSQL_INPUT = re.compile(rf"^({PSQL_FLAGS}f|--file)|(?i:stdin)|\\(i|!|password|prompt)")
+# With exactly so many arguments, rabbitmqctl reads the missing one. It would count `--quiet` among them.
+RABBITMQ_INPUT = {
+    "eval": 0,
+    "hash_password": 0,
+    "import_definitions": 0,
+    "add_user": 1,
+    "authenticate_user": 1,
+    "change_password": 1,
+}
+
+
+def may_read(server: str, words: Sequence[str]) -> bool:
+    """False if the arguments are a complete command.
+
+    `docker exec` and `kubectl exec` drain their input even then, which would end a script's `while read` loop.
+    """
+    if not words:
+        return True
+    if server == "redis":
+        return words[0].startswith("-")
+    if server == "rabbitmq":
+        command, *arguments = words
+        given = len(arguments) - arguments.count("--pre-hashed-password")
+        return RABBITMQ_INPUT.get(command) == given or bool({"encode", "decode"} & {*words})
+    return not any(map(PSQL_COMMAND.match, words)) or any(map(PSQL_INPUT.search, words))
+
+
+def run(stack: Stack, server: str, words: Sequence[str]) -> bool:
+    """Run the client on this process' streams. Returns whether it succeeded. Raises `StackError`."""
+    reads, terminal = may_read(server, words), os.isatty(0) and os.isatty(1)
+    options = [] if reads else {"redis": [], "rabbitmq": ["--quiet"]}.get(server, ["--pset=pager=off"])
+    client = stack.client(server, *options, *words, terminal=terminal)
+    if client is None:
+        if reads:
+            raise StackError(f"{server}'s client cannot be started from here: use quicksand admin where the stack runs")
+        print(stack.control(server, *words).rstrip())
+        return True
+    signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches the client, too: psql only cancels its query
+    stdin = None if reads or terminal else subprocess.DEVNULL
+    with subprocess.Popen(client.command, env=client.environment, stdin=stdin) as process:  # noqa: S603  no shell
+        signal.signal(signal.SIGTERM, lambda *_: process.terminate())
+    return process.returncode == 0
 
 
 def main() -> None:
-    """Exit status 1 where the client fails, with its last words."""
     parser = Parser(prog="quicksand admin", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--stack", help="stack name (default: $STACK, or the last one started)")
     parser.add_argument("server")
     parser.add_argument("words", metavar="argument", nargs=argparse.REMAINDER)
     arguments = parser.parse_args()
-    if not arguments.words:
-        parser.error("the client is not interactive: say what it shall do, as in: primary -c 'SELECT 1'")
     try:
         stack = runtimes.running(arguments.stack)
         server = arguments.server
         if server in ("primary", "standby"):
             server = stack.primary if server == "primary" else stack.nodes[1]
-        print(stack.control(server, *arguments.words).rstrip())
+        if not run(stack, server, arguments.words):
+            sys.exit(1)
     except StackError as error:
         sys.exit(str(error))
 

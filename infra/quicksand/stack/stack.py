@@ -5,7 +5,7 @@ that is only described here.
 """
 
 import os
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass
@@ -58,6 +58,22 @@ class Extra(Protocol):
 
     def end(self) -> None:
         """It is gone afterwards."""
+
+
+@dataclass(frozen=True)
+class Client:
+    """How to start a server's client. Without an `environment`, it inherits the caller's."""
+
+    command: Sequence[str | Path]
+    environment: Mapping[str, str] | None = None
+
+
+@dataclass(frozen=True)
+class Disk:
+    """The file system of a Postgres node's data. `path` is as the node sees it."""
+
+    path: str
+    free_bytes: int
 
 
 class Stack(Protocol):
@@ -268,6 +284,14 @@ class Stack(Protocol):
     def footprint(self) -> tuple[dict[str, float], dict[str, float]]:
         """Bytes of memory, and bytes written to disk so far, by component, as far as they can be seen."""
         return {}, {}
+
+    def disks(self) -> dict[str, Disk]:
+        """By Postgres node, as far as the runtime can measure them."""
+        return {}
+
+    def client(self, server: str, *words: str, terminal: bool) -> Client | None:
+        """The client of `control`, for a caller that attaches its own streams. `None` if it cannot be started here."""
+        return None
 
     def control(self, server: str, *words: str, stdin: str = "") -> str:
         """What a server's own client answers, asked as administrator.

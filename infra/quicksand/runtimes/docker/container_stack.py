@@ -12,14 +12,16 @@ from quicksand import stack
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import preflight, production
 from quicksand.runtimes.docker.containers import Container
-from quicksand.stack import Component, StackError
+from quicksand.stack import Client, Component, Disk, StackError
 
 SWITCH_SECONDS = 120.0
+DISK_SECONDS = 5.0
 CLIENT_SECONDS = 180.0  # each of RabbitMQ's clients starts an Erlang machine, beside a broker that may be busy
 # Inside its container PostgreSQL's superuser has a socket and no password.
 SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
 ARCHIVE = ("/opt/patroni/bin/python", "-m", "quicksand.archive")
-PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1")
+PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1", "-v", "HISTFILE=/dev/null")  # the image is read-only
+FREE_BYTES = ("sh", "-c", 'df --block-size=1 --output=avail,file "${PGDATA%/*}"')
 REDIS_CLI = r"""REDISCLI_AUTH=$(head -n 1 /run/secrets/redis | tr -d '\r\n') exec redis-cli -e "$@" """
 # A service's internal port is not published, and its image has no HTTP client but Python's.
 POST = """
@@ -86,17 +88,34 @@ class ContainerStack(stack.Stack):
         with ThreadPoolExecutor(2) as pool:  # more calls of `docker exec` at once would stall the services
             return dict(zip(running, pool.map(Container.cpu_seconds, running.values()), strict=True))
 
+    def disks(self) -> dict[str, Disk]:
+        found = {}
+        for container in self.containers.values():
+            if container.service in self.postgres:
+                with suppress(StackError):
+                    *_, free, path = container.execute(*FREE_BYTES, timeout_seconds=DISK_SECONDS).split()
+                    found[container.service] = Disk(path, int(free))
+        return found
+
+    def client(self, server: str, *words: str, terminal: bool) -> Client:
+        tty = ["--tty"] if terminal else []
+        if server in self.postgres:
+            return Client(docker.words(*self.find(server).exec_arguments(*PSQL, *words, options=[*SUPERUSER, *tty])))
+        program = self._program(server)
+        return Client(docker.words(*self.server(server).exec_arguments(*program, *words, options=tty)))
+
     def control(self, server: str, *words: str, stdin: str = "") -> str:
         if server in self.postgres:
             return self.find(server).execute(*PSQL, *words, options=SUPERUSER, stdin=stdin)
-        if server not in CLIENTS:
-            raise StackError(
-                f"{server} has no client of its own: choose one of {', '.join([*CLIENTS, *self.postgres])}"
-            )
+        program = self._program(server)
         quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
-        return self.server(server).execute(
-            *CLIENTS[server], *quiet, *words, stdin=stdin, timeout_seconds=CLIENT_SECONDS
-        )
+        return self.server(server).execute(*program, *quiet, *words, stdin=stdin, timeout_seconds=CLIENT_SECONDS)
+
+    def _program(self, server: str) -> tuple[str, ...]:
+        if server not in CLIENTS:
+            known = ", ".join([*CLIENTS, *self.postgres])
+            raise StackError(f"{server} has no client of its own: choose one of {known}")
+        return CLIENTS[server]
 
     def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
         return self.find(instance).execute("python", "-c", POST, stdin=json.dumps([path, token, body]))

@@ -102,10 +102,14 @@ class Container:
         timeout_seconds: float = docker.TIMEOUT_SECONDS,
     ) -> str:
         """What a command prints in it. Raises `StackError` where it fails."""
+        words = self.exec_arguments(*command, options=options)
+        return docker.run(*words, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
+
+    def exec_arguments(self, *command: str, options: Iterable[str] = ()) -> list[str]:
+        """Docker's arguments to run a command in it, with standard input. Raises `StackError` unless it runs."""
         if self.state != "running":
             raise StackError(f"{self.name} does not run: start it with: quicksand start {self.name}")
-        words = (*self.engine, "exec", "--interactive", *options, self.id, *command)
-        return docker.run(*words, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
+        return [*self.engine, "exec", "--interactive", *options, self.id, *command]
 
     def variable(self, name: str) -> str:
         """The value that it was created with, or an empty string."""

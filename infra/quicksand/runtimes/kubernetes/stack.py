@@ -21,7 +21,7 @@ from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.lab.layout import CONTROL
 from quicksand.runtimes.kubernetes.nodes import Nodes
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
-from quicksand.stack import Component, Settings, StackError, remembered
+from quicksand.stack import Client, Component, Settings, StackError, remembered
 from quicksand.stack.probes import waiting_in
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
@@ -282,17 +282,28 @@ class KubernetesStack(stack.Stack):
                     found[name] = lab.container_cpu_seconds(pod.node, pod.container_id)
         return found
 
+    def client(self, server: str, *words: str, terminal: bool) -> Client:
+        program, pod = self._program(server), self._pod(server)
+        options = ["--stdin", *(["--tty"] if terminal else []), f"--container={pod.container['name']}"]
+        return Client(self.cluster.kubectl("exec", *options, pod.name, "--", *program, *words))
+
     def control(self, server: str, *words: str, stdin: str = "") -> str:
+        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
+        return self._execute(server, *self._program(server), *quiet, *words, stdin=stdin)
+
+    def _program(self, server: str) -> tuple[str, ...]:
         if server.startswith("postgres-"):
-            return self._execute(server, *SUPERUSER, *container_stack.PSQL, *words, stdin=stdin)
+            return (*SUPERUSER, *container_stack.PSQL)
         if server not in container_stack.CLIENTS:
             known = ", ".join([*container_stack.CLIENTS, *self.postgres_nodes])
             raise StackError(f"{server} has no client of its own: choose one of {known}")
-        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
-        return self._execute(server, *container_stack.CLIENTS[server], *quiet, *words, stdin=stdin)
+        return container_stack.CLIENTS[server]
+
+    def _pod(self, component: str) -> Pod:
+        return max(self._components.running(component), key=lambda pod: pod.ready)
 
     def _execute(self, component: str, *command: str, stdin: str = "") -> str:
-        pod = max(self._components.running(component), key=lambda pod: pod.ready)
+        pod = self._pod(component)
         return self._components.execute(pod, *command, stdin=stdin, timeout_seconds=container_stack.CLIENT_SECONDS)
 
     # -- secrets

@@ -11,7 +11,7 @@ from quicksand.runtimes.native import jobs, passwords
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
-from quicksand.stack import StackError, probes
+from quicksand.stack import Client, StackError, probes
 
 # Reading and writing values, calling the functions that are there, and what a connection begins with; no scripts, no
 # administration, no look at other keys.
@@ -67,12 +67,16 @@ def admit_users(layout: Layout, plan: Plan) -> None:
         raise StackError(f"redis rejects a user: {' '.join(refused)}")
 
 
-def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
-    """What redis-cli answers, as the default user, who may do everything. A secret is not for the command line."""
+def client(layout: Layout, plan: Plan, *words: str) -> Client:
+    """redis-cli as the default user, who may do everything. A secret is not for the command line."""
     command = [installed("redis-cli"), "-e", "-p", str(plan.ports["redis"]), *words]
-    return jobs.run(
-        layout, "redis-cli", command, env={"REDISCLI_AUTH": passwords.password(layout, "redis")}, stdin=stdin
-    )
+    return Client(command, {"REDISCLI_AUTH": passwords.password(layout, "redis")})
+
+
+def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
+    """What redis-cli prints."""
+    cli = client(layout, plan, *words)
+    return jobs.run(layout, "redis-cli", cli.command, env=cli.environment, stdin=stdin)
 
 
 def _answers(layout: Layout, port: int) -> bool:

@@ -8,9 +8,10 @@ stack.down(volumes=True)
 """
 
 import os
+import shutil
 import subprocess
 from collections.abc import Callable, Collection, Iterable, Mapping
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 from pathlib import Path
 from typing import IO
 
@@ -41,8 +42,10 @@ from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.supervisor import UNKNOWN, Supervisor
-from quicksand.stack import DEFAULT_STACK, Component, Report, Settings, StackError
+from quicksand.stack import DEFAULT_STACK, Client, Component, Disk, Report, Settings, StackError
 from quicksand.stack.settings import refuse_production, traced, with_login
+
+TERMINAL_VARIABLES = {"TERM", "TERMINFO", "PAGER", "PSQL_PAGER", "LESS", "EDITOR", "VISUAL"}
 
 
 class NativeStack(stack.Stack):
@@ -249,6 +252,28 @@ class NativeStack(stack.Stack):
 
     def footprint(self) -> tuple[dict[str, float], dict[str, float]]:
         return usage.footprint(self.supervisor.pids())
+
+    def disks(self) -> dict[str, Disk]:
+        found = {}
+        for node in postgres.nodes(self.plan):
+            volume = postgres.cluster(self.layout, node).parent
+            with suppress(OSError):
+                found[node] = Disk(str(volume), shutil.disk_usage(volume).free)
+        return found
+
+    def client(self, server: str, *words: str, terminal: bool) -> Client:
+        layout, plan = self.layout, self.plan
+        if server in postgres.nodes(plan):
+            own = Client(postgres.client(layout, plan, server))
+        elif server == "rabbitmq":
+            own = Client([rabbitmq.CONTROL], rabbitmq.environment(layout, plan))
+        elif server == "redis":
+            own = redis.client(layout, plan)
+        else:
+            known = ", ".join(["rabbitmq", "redis", *postgres.nodes(plan)])
+            raise StackError(f"{server} has no client of its own: choose one of {known}")
+        inherited = {name: value for name, value in os.environ.items() if terminal and name in TERMINAL_VARIABLES}
+        return Client([*own.command, *words], {**jobs.environment(layout), **inherited, **(own.environment or {})})
 
     def control(self, server: str, *words: str, stdin: str = "") -> str:
         if server in self.nodes:
