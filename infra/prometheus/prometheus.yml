@@ -38,7 +38,7 @@ scrape_configs:
   - job_name: patroni
     file_sd_configs: [{files: [targets/patroni.json]}]
 
-  # How old the backups are, from the node that leads.
+  # How old the backups are, from the primary; and each Postgres node's free disk space.
   - job_name: backups
     file_sd_configs: [{files: [targets/backups.json]}]
 

@@ -18,7 +18,7 @@ from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.drill.mistakes import Locked
 from quicksand.observe.runbooks import DIRECTORY
-from quicksand.ops.doctor import database, signals
+from quicksand.ops.doctor import database, disks, signals
 from quicksand.ops.doctor.__main__ import lines
 from quicksand.ops.doctor.examination import Patient, Report, arranged, examine
 from quicksand.ops.doctor.findings import broken, warning
@@ -101,6 +101,15 @@ async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) ->
     finally:
         broker.delete("operator-policies", "orders", "tight")
     await eventually(named, lambda found: not found, poll_seconds=0.5)
+
+
+async def test_doctor_names_a_full_disk_even_without_a_prometheus(stack, monkeypatch):
+    assert disks.full(stack, None) == []
+    monkeypatch.setattr(disks, "FULL_BYTES", 2**60)
+    report = await examine(replace(Patient.load(stack.name), prometheus=""))
+    printed = "\n".join(lines(report, everything=True))
+    for node in stack.nodes:
+        assert f"broken   {node}: its disk is full: {stack.layout.data(node)} has " in printed
 
 
 async def test_instances_export_their_settings_but_no_ports_and_have_their_indexes(meters: Meters) -> None:

@@ -1,10 +1,12 @@
-"""Takes base backups while its node leads, and tells Prometheus how old they are.
+"""Takes base backups while its node leads, and tells Prometheus how old they are and how full the node's disk is.
 
 One is due each day, and after each change of the leader: a leader that was lost may not have archived its last log, and
 on Swarm the new one has another store. One that has failed is retried, even if a person has started it.
 """
 
+import json
 import os
+import shutil
 import sys
 import threading
 import time
@@ -31,6 +33,14 @@ backup_failed {failed:d}
 # HELP backup_disk_full 1 while the repository is a directory on a disk with less than 16 MiB free.
 # TYPE backup_disk_full gauge
 backup_disk_full {full:d}
+"""
+DISK_METRICS = """\
+# HELP postgres_disk_free_bytes Space that Postgres can still use on the disk of its data.
+# TYPE postgres_disk_free_bytes gauge
+postgres_disk_free_bytes{{path={path}}} {usage.free}
+# HELP postgres_disk_size_bytes Size of the disk of Postgres' data.
+# TYPE postgres_disk_size_bytes gauge
+postgres_disk_size_bytes{{path={path}}} {usage.total}
 """
 
 
@@ -83,6 +93,12 @@ class Keeper:
         )
 
 
+def _disk_metrics() -> str:
+    """Also on a standby, and while Postgres is down."""
+    volume = node.live().parent  # Patroni deletes the cluster's directory to rebuild a standby
+    return DISK_METRICS.format(path=json.dumps(str(volume), ensure_ascii=False), usage=shutil.disk_usage(volume))
+
+
 def _waiting() -> list[float]:
     """Since when each file waits."""
     found = []
@@ -115,7 +131,7 @@ def _serve(keeper: Keeper, listen: str) -> None:
 
         def do_GET(self) -> None:
             self.do_HEAD()
-            self.wfile.write(keeper.metrics().encode())
+            self.wfile.write((_disk_metrics() + keeper.metrics()).encode(errors="replace"))
 
         def log_message(self, *_: object) -> None:
             """Nothing is logged of a scrape."""

@@ -51,6 +51,9 @@ the Postgres exporters (Compose, Swarm):
   pg_settings_max_connections: The server's limit of connections.
   pg_database_size_bytes: Size of a database on disk.
   pg_database_wraparound_age_datfrozenxid_seconds: Age of the oldest unfrozen row, in transactions despite its name.
+each Postgres node:
+  postgres_disk_free_bytes: Space that Postgres can still use on the disk of its data.
+  postgres_disk_size_bytes: Size of the disk of Postgres' data.
 the leading Postgres node:
   backup_age_seconds: Time since the last base backup ended, or since the cluster was created if it has none.
   backup_disk_full: 1 while the repository is a directory on a disk with less than 16 MiB free.

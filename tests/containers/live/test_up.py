@@ -9,10 +9,12 @@ import time
 import pytest
 
 from containers.live.conftest import inside, memory, say, starts
+from oncall.typed import run
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.waiting import until
 from quicksand.clients.prometheus import Prometheus, Series
+from quicksand.ops.doctor import disks
 from quicksand.runtimes.compose import Stack
 
 pytestmark = pytest.mark.phase("idle")
@@ -31,6 +33,19 @@ def test_rabbitmq_4_and_postgresql_17_run(project: Stack, request: pytest.Fixtur
     say(request, f"RabbitMQ {rabbitmq}, PostgreSQL {postgres}, Redis {redis}, HAProxy {haproxy}")
     assert rabbitmq.startswith("4.")
     assert postgres.startswith("17.")
+
+
+async def test_admin_passes_standard_input_unless_its_command_is_complete(project):
+    script = "echo 'SELECT 6 * 7' | { quicksand admin primary -Atc 'SELECT 1'; quicksand admin primary -At; }"
+    done = await run(project, script)
+    assert (done.status, done.said.split()) == (0, ["1", "42"])
+
+
+def test_docker_and_prometheus_both_measure_the_disk_of_each_postgres_node(project, monkeypatch):
+    monkeypatch.setattr(disks, "FULL_BYTES", 2**60)
+    nodes, prometheus = ["postgres-1", "postgres-2"], Prometheus(project.url("prometheus"))
+    assert [finding.where for finding in disks.full(project, None)] == nodes
+    assert until(lambda: [finding.where for finding in disks.full(None, prometheus)] == nodes, SCRAPED_SECONDS)
 
 
 def test_a_second_up_replaces_nothing(project: Stack) -> None:

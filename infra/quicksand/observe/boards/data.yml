@@ -192,14 +192,17 @@ rows:
         last backup failed: max(backup_failed)
         disk full: max(backup_disk_full)
       steps: {~: good, 1: bad}
-      size: [12, 8]
+      needs: Patroni
+    - title: Free disk space
+      normal: Several gigabytes on each node, falling slowly. Postgres stops when its disk is full.
+      unit: bytes
+      queries: min by (instance) (postgres_disk_free_bytes)
       needs: Patroni
     - title: Oldest snapshot
       normal: A few seconds at most. An open snapshot, also on a standby, slows down updates of popular rows.
       unit: s
       queries: max by (service) (database_snapshot_age_seconds{service=~"$service"})
       steps: {~: good, 300: bad}
-      size: [12, 8]
   Connections and indexes:
     - title: Connection limits
       normal: The limit, which is the least of the role's, the database's and the server's, is above what the pools need.

@@ -21,6 +21,7 @@ from quicksand.ops.doctor import (
     broker,
     components,
     database,
+    disks,
     drift,
     losses,
     overdue,
@@ -40,6 +41,7 @@ ANSWER_SECONDS = 5.0
 ONE_INSTANCE = 31  # connections, with pools of the default size: what a service needs of which no instance can tell
 # Where the first runbook applies, the advice of the second one is wrong.
 INSTEAD = (
+    (disks.RUNBOOK, "NoSynchronousStandby"),
     ("EtcdAway", "NoSynchronousStandby"),
     ("NoPrimary", "NoSynchronousStandby"),
     ("BrokerAlarm", "BrokerConnectionDown"),
@@ -109,21 +111,22 @@ async def examine(patient: Patient) -> Report:
             return components.absent(patient.stack)
         return ask(lambda each: signals.read(each, signals.UNSEEN_ON_OWN_SERVERS if own else signals.UNSEEN)), []
 
-    (gone, unready), (stored, subjects), at_broker, signs, alerts, measured = await asyncio.gather(
-        asyncio.to_thread(absent),
+    (full, (gone, unready)), (stored, subjects), at_broker, signs, alerts, measured = await asyncio.gather(
+        asyncio.gather(asyncio.to_thread(disks.full, patient.stack, prometheus), asyncio.to_thread(absent)),
         _databases(patient.addresses, prometheus),
         asyncio.to_thread(_broker, patient.addresses),
         asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, known)]),
         asyncio.to_thread(ask, lambda each: signals.alerts(each, signals.OUR_SERVERS_JOBS if own else ())),
         asyncio.to_thread(_measure, prometheus, with_backups=not own),
     )
-    explained = {(sign.where, sign.runbook) for sign in signs}
+    explained = {(sign.where, sign.runbook) for sign in signs} | {(one.where, "NoSynchronousStandby") for one in full}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
     unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
     unseen += [hint("configuration", sentence) for sentence in await asyncio.to_thread(_simulated, patient)]
     # They come before other warnings, so that the end of the screen does not hide them.
     seen: list[Symptom | Finding] = [
         *unseen,
+        *full,
         *gone,
         *measured.get("requests", ()),
         *stored,

@@ -9,6 +9,7 @@ from quicksand.ops.doctor.findings import Finding, broken
 # The runbooks of the findings that can explain a symptom. Others, such as a stopped cache, fail nothing.
 STOPS_A_SERVICE = frozenset(
     {
+        "DatabaseDiskLow",
         "NoPrimary",
         "TargetDown",
         "InstanceGone",

@@ -1,0 +1,30 @@
+"""Postgres nodes whose disk is full. Before that, the alert of the same runbook is a warning."""
+
+import time
+from contextlib import suppress
+
+from quicksand.base.errors import StackError
+from quicksand.clients.prometheus import Prometheus
+from quicksand.ops.doctor.findings import Finding, broken
+from quicksand.stack import Disk, Stack
+
+RUNBOOK = "DatabaseDiskLow"
+MIB = 2**20
+FULL_BYTES = 32 * MIB  # Postgres stops when a WAL segment of 16 MiB does not fit, and deletes the partial file
+# A node that keeps crashing misses most scrapes.
+FREE = "min by (instance, path) (last_over_time(postgres_disk_free_bytes[10m]))"
+
+
+def full(stack: Stack | None, prometheus: Prometheus | None) -> list[Finding]:
+    """The runtime's measurement takes precedence: a Prometheus on the same disk stores no more samples."""
+    disks = {}
+    with suppress(StackError):  # other findings say what does not respond
+        for series in prometheus.at(FREE, time.time()) if prometheus else ():
+            disks[series.labels["instance"]] = Disk(series.labels["path"], int(series.values[0]))
+    with suppress(StackError):
+        disks |= stack.disks() if stack else {}
+    return [
+        broken(node, f"its disk is full: {disk.path} has {disk.free_bytes // MIB} MiB free", RUNBOOK)
+        for node, disk in sorted(disks.items())
+        if disk.free_bytes < FULL_BYTES
+    ]
