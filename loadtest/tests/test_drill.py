@@ -44,6 +44,7 @@ PATIENCE_SECONDS = 60.0
 # No drill fires these, for the reason that is given.
 NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
+    "DatabaseDiskLow",  # the nodes may share the disk with the whole host
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
     "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
     "ErasurePending",  # takes a day

@@ -358,6 +358,19 @@ groups:
           summary: "Postgres has no synchronous standby: if the primary fails now, there is no automatic failover"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
+      # A share alone would page for a large disk that has room for months. The forecast needs an hour of samples. A node
+      # with a full disk may keep crashing, and miss most scrapes.
+      - alert: DatabaseDiskLow
+        expr: >-
+          last_over_time(postgres_disk_free_bytes[10m]) < 0.2 * last_over_time(postgres_disk_size_bytes[10m])
+          and (last_over_time(postgres_disk_free_bytes[10m]) < 2 * 1024 * 1024 * 1024
+          or (predict_linear(postgres_disk_free_bytes[1h], 4 * 3600) < 0 and postgres_disk_free_bytes offset 1h))
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: "the disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B free: Postgres stops when it is full"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#DatabaseDiskLow"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       # A base backup is due each day, and the WAL is archived within a second.
       - alert: BackupBehind
         expr: max(backup_age_seconds) > 26 * 3600 or max(backup_log_waiting_seconds) > 120

@@ -264,6 +264,15 @@ groups:
     annotations: {summary: 'Postgres has no synchronous standby: if the primary fails now, there is no automatic failover',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
+  - alert: DatabaseDiskLow
+    expr: last_over_time(postgres_disk_free_bytes{namespace="${NAMESPACE}"}[10m]) < 0.2 * last_over_time(postgres_disk_size_bytes{namespace="${NAMESPACE}"}[10m])
+      and (last_over_time(postgres_disk_free_bytes{namespace="${NAMESPACE}"}[10m]) < 2 * 1024 * 1024 * 1024 or (predict_linear(postgres_disk_free_bytes{namespace="${NAMESPACE}"}[1h],
+      4 * 3600) < 0 and postgres_disk_free_bytes{namespace="${NAMESPACE}"} offset 1h))
+    for: 30s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B free: Postgres stops
+        when it is full', runbook_url: '{{ $externalURL }}/user/runbooks.html#DatabaseDiskLow', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/data'}
   - alert: BackupBehind
     expr: max(backup_age_seconds{namespace="${NAMESPACE}"}) > 26 * 3600 or max(backup_log_waiting_seconds{namespace="${NAMESPACE}"})
       > 120
