@@ -75,7 +75,7 @@ POSTPONE = text(f"""
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
     RETURNING true
 """)  # noqa: S608  a constant of this module
-IS_SECURED = text("SELECT bool_or(row_security_active(oid)) FROM pg_class WHERE relname = ANY(:tables)")
+IS_SECURED = text("SELECT bool_or(row_security_active(oid)) FROM pg_class WHERE relname = ANY(CAST(:tables AS text[]))")
 ADVANCE = text("""
     WITH advanced AS (UPDATE timers SET next_attempt_at = next_attempt_at - make_interval(secs => :seconds))
     SELECT now()
