@@ -197,6 +197,14 @@ EffectsStalled:
 ErasurePending:
   fires: {'erasures_oldest_age_seconds{service="order"}': "90000+5"}
   silent: {'erasures_oldest_age_seconds{service="order"}': 3600}
+EffectsGivenUp:
+  fires: {'effects_given_up_total{service="payment",kind="charge"}': "0+1"}
+  fires before the first scrape:
+    'effects_given_up_total{service="payment",kind="charge",instance="payment"}': 7
+    'process_start_time_seconds{instance="payment"}': 200
+  silent:
+    'effects_given_up_total{service="payment",kind="charge",instance="payment"}': 7
+    'process_start_time_seconds{instance="payment"}': 0
 TimersOverdue:
   fires: {'timers_overdue_seconds{service="shipping"}': "60+5"}
   silent: {'timers_overdue_seconds{service="shipping"}': 1}

@@ -46,6 +46,7 @@ NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
     "DatabaseDiskLow",  # the nodes may share the disk with the whole host
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
+    "EffectsGivenUp",  # charge-hangs fires it, but does not wait the two minutes until it ends
     "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
     "ErasurePending",  # takes a day
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once

@@ -6,6 +6,8 @@ from types import SimpleNamespace
 import asyncpg
 import pytest
 
+from chassis.effects.leases import INTERRUPTED
+from chassis.effects.timeouts import TIMED_OUT
 from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
 from outside.waiting import eventually
 from quicksand.base.errors import DeclarationError
@@ -114,6 +116,25 @@ async def test_effects_that_are_overdue_and_were_never_tried_are_a_warning(conne
     await sql.execute("UPDATE effects SET due_at = now() - interval '1 minute'")
     [finding] = [each async for each in progress.effects("notification", sql)]
     assert "has a backlog, with 5 pending" in finding.what
+
+
+async def test_effects_that_always_time_out_or_were_given_up_are_named_and_a_running_job_is_not(connect):
+    sql = await connect()
+
+    async def said_after(change):
+        await sql.execute(f"UPDATE effects SET {change}")  # noqa: S608
+        return "\n".join([each.what async for each in progress.effects("notification", sql)])
+
+    await sql.execute(EFFECTS, 1, f"TimeoutError: {TIMED_OUT}: raise it")
+    assert await said_after("attempt = 2, due_at = 'infinity', leased_until = 'infinity'") == ""
+    said = await said_after("attempt = 3")
+    assert said.startswith("every call of the effect 'mail' times out")
+    assert said.endswith("raise it")
+    assert await said_after(f"attempt = 1, leased_until = NULL, outcome = '{INTERRUPTED}'") == ""
+    said = await said_after("attempt = 1, outcome = 'given up', done_at = now()")
+    assert "has given up 1 of its recent effects 'mail', 1 without a call" in said
+    assert str(await sql.fetchval("SELECT subject FROM effects")) in said
+    assert await said_after("done_at = now() - interval '2 days'") == ""
 
 
 @pytest.mark.parametrize("wrong", ["SELECT 1", {"x": ""}, {"notification": "SELEC"}, {"notification": "SELECT 1"}])

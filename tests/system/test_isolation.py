@@ -27,6 +27,9 @@ class Client:
     async def __call__(self):
         return "real"
 
+    def upload(self, _):
+        return "real"
+
 
 class Fake(Client):
     def __init__(self):
@@ -37,6 +40,9 @@ class Fake(Client):
 
     async def __call__(self):
         return "fake"
+
+    def upload(self, what):
+        self.sent.append(what)
 
 
 def faked(client):
@@ -54,6 +60,18 @@ def address():
         server.settimeout(0)
         with pytest.raises(BlockingIOError):
             server.accept()
+
+
+@pytest.mark.parametrize(("fault", "arrived"), [("request lost", 0), ("response lost", 1), ("request delayed", 1)])
+async def test_a_blocking_call_meets_the_faults_of_the_network(fault, arrived):
+    fakes = faked(client := Client())
+    fakes.fault = fault
+    client.upload("on the event loop")
+    with pytest.raises(RetryableError):
+        await asyncio.to_thread(client.upload, "in a thread")
+    if fakes.delayed:
+        await fakes.delayed()
+    assert client.sent.count("in a thread") == arrived
 
 
 async def test_attributes_and_calls_are_the_fakes():

@@ -3,7 +3,9 @@
 A fake is a subclass of its client's class. The client object stays, because performers and routes hold it.
 """
 
+import asyncio
 import inspect
+import threading
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from functools import partial
@@ -29,6 +31,7 @@ class Fakes:
         self._fakes: list[object] = []
         self.fault: NetworkFault | None = None
         self.nth = 1
+        self._loop_thread = threading.current_thread()
         self.delayed: Callable[[], Awaitable[Any]] | None = None
         self.missing = ""  # a sentence; it is kept here because the services catch what a client raises
 
@@ -101,7 +104,7 @@ class Fakes:
 
     def _method(self, service: str, kind: type, name: str) -> Callable[..., Any]:
         is_async = inspect.iscoroutinefunction(getattr(kind, name))
-        return partial(self._send if is_async else self._call, service, kind, name)
+        return partial(self._send if is_async else self._send_blocking, service, kind, name)
 
     def _call(self, service: str, kind: type, name: str, /, *arguments: Any, **options: Any) -> Any:
         if (fake := self.find(kind)) is None:
@@ -114,15 +117,32 @@ class Fakes:
 
     async def _send(self, /, *arguments: Any, **options: Any) -> Any:
         call = partial(self._call, *arguments, **options)
-        self.nth -= 1
-        if self.fault is None or self.nth:
+        if (fault := self._next_fault()) is None:
             return await call()
-        fault, self.fault = self.fault, None
         if fault == "response lost":
             await unheard(call)
         elif fault == "request delayed":
             self.delayed = call
         raise RetryableError("timeout")
+
+    def _send_blocking(self, /, *arguments: Any, **options: Any) -> Any:
+        """A plain method counts as a request if a thread calls it, as a blocking performer does."""
+        call = partial(self._call, *arguments, **options)
+        if threading.current_thread() is self._loop_thread or (fault := self._next_fault()) is None:
+            return call()
+        if fault == "response lost":
+            with suppress(Exception):  # a rejection is a response, too
+                call()
+        elif fault == "request delayed":
+            self.delayed = partial(asyncio.to_thread, call)
+        raise RetryableError("timeout")
+
+    def _next_fault(self) -> NetworkFault | None:
+        self.nth -= 1
+        if self.nth:
+            return None
+        fault, self.fault = self.fault, None
+        return fault
 
 
 async def unheard(call: Callable[[], Awaitable[Any]]) -> None:

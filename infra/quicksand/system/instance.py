@@ -1,5 +1,6 @@
 """One service in this process. None of its loops runs: each method does one unit of its work."""
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AsyncExitStack, suppress
 from copy import copy
@@ -12,6 +13,7 @@ from starlette.types import ASGIApp
 from chassis.data import Database
 from chassis.effects import Attempt, Effects, Unanswered
 from chassis.effects.calls import result_of
+from chassis.effects.invocation import Invocation, is_blocking
 from chassis.effects.leases import Selection, lease
 from chassis.effects.requests import HandOver
 from chassis.effects.results import Result, Results
@@ -25,6 +27,7 @@ from chassis.messaging.parked.retries import Retries
 from chassis.runtime import Loop, Looping, Part, Stage
 from chassis.schema.migrations import check_migrated
 from chassis.service import Clients, Service
+from quicksand.system.network import fresh_context
 from quicksand.system.state import OpenEffect
 from quicksand.system.storage import Storage
 
@@ -86,20 +89,25 @@ class Instance:
     async def lease(self, effect: OpenEffect) -> Attempt:
         """Begin an attempt at an effect that is due, and the first of its subject."""
         only_this = Selection(newest_first=True, before=effect.seq + 1)
+        retry_for = {kind: performer.retry_for_seconds for kind, performer in self.performers.items()}
         async with self.database.query("primary") as query:
-            [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this)
+            [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this, retry_for=retry_for)
         return attempt
 
     async def perform(self, attempt: Attempt) -> Result:
         """Make the call, unless its deadline has passed. There is no circuit breaker, which could only delay it."""
-        return Result(attempt) if attempt.expired else await result_of(attempt, self._outcome(attempt))
+        if attempt.expired:
+            return Result(attempt)
+        result = await result_of(attempt, asyncio.create_task(self._outcome(attempt), context=fresh_context()))
+        performer = self.performers.get(attempt.kind)
+        return replace(result, retry_for_seconds=performer.retry_for_seconds if performer else None)
 
     async def write(self, result: Result) -> None:
         await Results(self.database, self.performers, self.shared.get(Consumer).aggregate).write_all([result])
 
     async def _outcome(self, attempt: Attempt) -> Any:
         performer = self.performers[attempt.kind]
-        outcome = await performer.perform(performer.read(attempt), attempt)
+        outcome = await Invocation(performer, attempt, blocking=is_blocking(performer)).run(performer.read(attempt))
         return await outcome.answer if isinstance(outcome, Unanswered) else outcome
 
     def _all(self, kind: type[PartT]) -> Iterator[PartT]:

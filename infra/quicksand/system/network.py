@@ -4,7 +4,7 @@ import socket
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from contextvars import ContextVar
+from contextvars import Context, ContextVar
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -32,6 +32,13 @@ def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -
     finally:
         _inherited.set(outer)
         _guards.pop()
+
+
+def fresh_context() -> Context:
+    """A context without variables, whose tasks stay guarded like the caller's."""
+    context = Context()
+    context.run(_inherited.set, _inherited.get())
+    return context
 
 
 @cache

@@ -231,8 +231,9 @@ async def test_a_parked_effect_that_was_superseded_is_not_performed_by_a_replay(
 @pytest.mark.parametrize("analyzed", ["before", "after"])
 async def test_a_lease_reads_few_rows_of_a_backlog(lone, lone_sql, analyzed):
     fill = """
-        INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, attempt, background)
-        SELECT id, 'book', id, id, '{}', 0, id, n % 2, n % 3 = 0
+        INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, attempt, background,
+                             tenant)
+        SELECT id, 'book', id, id, '{}', 0, id, n % 2, n % 3 = 0, n % 5
         FROM (SELECT gen_random_uuid() AS id, n FROM generate_series(1, $1) AS n) AS row
     """
     await lone_sql.execute(fill, 2000)
@@ -241,9 +242,10 @@ async def test_a_lease_reads_few_rows_of_a_backlog(lone, lone_sql, analyzed):
     if analyzed == "after":
         await lone_sql.execute("ANALYZE effects")
     read = text("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'effects'")
-    for lane in set(Lane) - {Lane.EXPIRED}:
+    for lane in set(Lane) - {Lane.EXPIRED, Lane.INTERRUPTED}:
         for newest_first in (True, False):
             async with lone.transaction("lease") as transaction:
                 before = await transaction.scalar(read)
-                assert len(await lease(transaction, ["book"], 8, 10, Selection(lane, newest_first))) == 8
+                selection = Selection(lane, newest_first, tenant="0", without_tenants=["1"], without_ids=[uuid7()])
+                assert len(await lease(transaction, ["book"], 8, 10, selection)) == 8
                 assert 0 < await transaction.scalar(read) - before < 1000, lane

@@ -114,10 +114,10 @@ def test_a_malformed_variable_is_named(environment: pytest.MonkeyPatch, name: st
     assert name in refusal()
 
 
-def test_a_call_may_not_outlast_its_lease(environment: pytest.MonkeyPatch) -> None:
-    environment.setenv("QS_EFFECT_TIMEOUT_SECONDS", "10")
+def test_a_call_may_outlast_its_lease(environment: pytest.MonkeyPatch) -> None:
+    environment.setenv("QS_EFFECT_TIMEOUT_SECONDS", "150")
     environment.setenv("QS_EFFECT_LEASE_SECONDS", "10")
-    assert "QS_EFFECT timeout_seconds must be less than lease_seconds" in refusal(AllSettings)
+    assert AllSettings.load().effect.timeout_seconds == 150
 
 
 def test_a_secret_may_be_a_file(environment: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -42,7 +42,7 @@ async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Fi
             advice = EHLO_ADVICE
         return Finding(ok=False, sentence=f"the mail server takes no email from {sender} ({rejection}): {advice}")
     if seconds > timeout_seconds:
-        advice = "raise QS_EFFECT_TIMEOUT_SECONDS, and QS_EFFECT_LEASE_SECONDS with it"
+        advice = "raise QS_EFFECT_TIMEOUT_SECONDS"
         return Finding(ok=False, sentence=f"connecting to the mail server takes {seconds:.1f} s, too long: {advice}")
     how = "with implicit TLS" if smtp.implicit_tls else "with STARTTLS" if smtp.tls else "without TLS"
     login = f"mail server {smtp.host}:{smtp.port} lets {smtp.user or 'us'} in {how}"

@@ -26,6 +26,8 @@ provider = chosen_gateway(settings, settings.effect.concurrency)
 ledger = chosen_gateway(settings, connections=1)
 guard = effect_guard("provider", settings.effect)
 waiting = Waiting(settings.action_ttl_seconds, settings.provider_poll_seconds)
+retry_for_seconds = settings.charge_retry_for_seconds or None
+give_up_seconds = None if retry_for_seconds else settings.charge_give_up_seconds
 webhooks = webhook_router("/payments/webhooks", settings.webhook, provider.sender, check_charge)
 
 service = Service(
@@ -36,7 +38,7 @@ service = Service(
     Consumers(consumer),
     Effects(
         settings.effect,
-        Charger(provider, guard, settings.charge_give_up_seconds, waiting),
+        Charger(provider, guard, give_up_seconds, waiting, retry_for_seconds=retry_for_seconds),
         Checker(provider, guard, waiting),
         Voider(provider, guard, waiting),
         Refunder(provider, guard, waiting),

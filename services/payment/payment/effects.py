@@ -127,9 +127,18 @@ class Charger(ProviderCall[ChargeCard, Charged]):
 
     effect = ChargeCard
 
-    def __init__(self, provider: Gateway, guard: Guard, give_up_seconds: float, waiting: Waiting | None = None) -> None:
+    def __init__(
+        self,
+        provider: Gateway,
+        guard: Guard,
+        give_up_seconds: float | None,
+        waiting: Waiting | None = None,
+        *,
+        retry_for_seconds: float | None = None,
+    ) -> None:
         super().__init__(provider, guard, waiting)
         self.give_up_seconds = give_up_seconds
+        self.retry_for_seconds = retry_for_seconds
 
     async def perform(self, effect: ChargeCard, attempt: Attempt) -> Charged:
         """The call. What the provider rejects at once counts as declined; its answer is for the log only."""

@@ -61,6 +61,13 @@ class Settings(ServiceSettings):
         gt=0,
         description="time from an order's arrival until its open charge is voided; keep it above the effect lease",
     )
+    charge_retry_for_seconds: float = Field(
+        0,
+        ge=0,
+        le=30 * 24 * 3600,
+        description="time from a charge's first call until it is voided, for batches such as an invoice run; above 0,"
+        " it replaces `QS_CHARGE_GIVE_UP_SECONDS`",
+    )
     action_ttl_seconds: float = Field(
         Waiting.action_ttl_seconds,
         gt=0,
@@ -89,14 +96,14 @@ class Settings(ServiceSettings):
             raise ValueError("Stripe needs an API key: set the secret 'stripe_api_key', or QS_STRIPE_API_KEY")
         if self.provider == "stripe" and self.effect.timeout_seconds < STRIPE_TIMEOUT_SECONDS:
             raise ValueError(
-                f"Stripe needs a timeout of at least {STRIPE_TIMEOUT_SECONDS} s: set QS_EFFECT_TIMEOUT_SECONDS=10 and"
-                " QS_EFFECT_LEASE_SECONDS=15"
+                f"Stripe needs a timeout of at least {STRIPE_TIMEOUT_SECONDS} s: set QS_EFFECT_TIMEOUT_SECONDS=10"
             )
         return self
 
     @model_validator(mode="after")
     def give_up_after_a_lease(self) -> Self:
         """A charge whose runner died must be tried once more before it is given up."""
-        if self.effect.lease_seconds >= self.charge_give_up_seconds:
-            raise ValueError("effect_lease_seconds must be less than charge_give_up_seconds")
+        limit = "charge_retry_for_seconds" if self.charge_retry_for_seconds else "charge_give_up_seconds"
+        if self.effect.lease_seconds >= getattr(self, limit):
+            raise ValueError(f"effect_lease_seconds must be less than {limit}")
         return self

@@ -8,7 +8,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.clients.database import Connection
 from quicksand.clients.prometheus import Prometheus
-from quicksand.ops.doctor.findings import Finding, warning
+from quicksand.ops.doctor.findings import Finding, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.symptoms import STOPS_EVENTS, STOPS_SAGAS, Symptom
 
@@ -26,13 +26,18 @@ BLOCKED = """
     WHERE published_at IS NULL AND created_at < now() - interval '3 seconds' ORDER BY seq LIMIT 1
 """
 # An open effect's `outcome` is its last error. Behind an open circuit breaker most are due, and were never tried.
-# `done_at` has no index, so successes are looked for among the newest rows.
+# `done_at` has no index, so successes are looked for among the newest rows. A running long job is not late, as in
+# `chassis.effects.leases.BUSY_SUBJECTS`; importing that would double the time that this command takes to start.
 EFFECTS = """
     WITH late AS (
         SELECT kind, count(*) AS effects, extract(epoch FROM now() - min(created_at)) AS seconds,
-               max(created_at) AS newest, mode() WITHIN GROUP (ORDER BY outcome) AS error
+               max(created_at) AS newest, mode() WITHIN GROUP (ORDER BY outcome) AS error,
+               bool_and(outcome LIKE '%the call has exceeded its timeout%') AS time_out
         FROM effects
         WHERE open AND created_at < now() - make_interval(secs => $1) AND (outcome IS NOT NULL OR due_at < now())
+          AND subject NOT IN (
+              SELECT subject FROM effects WHERE open AND due_at > now() AND attempt - untried <= 2
+                AND (leased_until > now() OR outcome = 'interrupted by a shutdown'))
         GROUP BY kind HAVING count(outcome) > 0 OR min(due_at) < now() - make_interval(secs => $1)
     )
     SELECT *, EXISTS (
@@ -40,6 +45,15 @@ EFFECTS = """
         WHERE recent.kind = late.kind AND done_at > late.newest + interval '5 seconds' AND outcome = 'done'
     ) AS others_succeed
     FROM late ORDER BY effects DESC
+"""
+# Giving up takes an attempt, but makes no call.
+GIVEN_UP = """
+    SELECT kind, count(*) AS effects, count(*) FILTER (WHERE tries = 1) AS never_called,
+           (array_agg(subject ORDER BY done_at DESC))[1] AS latest, extract(epoch FROM now() - max(done_at)) AS seconds
+    FROM (
+        SELECT kind, subject, attempt - untried AS tries, done_at, outcome FROM effects ORDER BY id DESC LIMIT 50000
+    ) AS recent
+    WHERE outcome = 'given up' AND done_at > now() - interval '1 day' GROUP BY kind ORDER BY effects DESC
 """
 QUEUED = 'rabbitmq_detailed_queue_messages{queue=~".+[.]p[0-9]+"}'
 UNHANDLED = f"""
@@ -67,7 +81,7 @@ async def outbox(service: str, connection: Connection) -> AsyncIterator[Symptom 
 
 
 async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
-    """A symptom for each kind that keeps failing. A backlog, or failures among successes, are only a warning."""
+    """A symptom for each kind that keeps failing. Backlogs, single failures and given-up effects are warnings."""
     for row in await connection.fetch(EFFECTS, LATE_SECONDS):
         what = f"the effect '{row['kind']}' keeps failing"
         waiting = f"{row['effects']} pending for up to {row['seconds']:.0f} s"
@@ -77,7 +91,16 @@ async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom
         error = row["error"].partition("\n")[0]
         if row["effects"] >= MIN_EFFECTS and not row["others_succeed"]:
             yield Symptom(service, f"{what}, with {waiting}", "EffectsStalled", error)
-        yield warning(service, f"retries the effect '{row['kind']}', with {waiting}: {error}", "EffectsStalled")
+        what = f"retries the effect '{row['kind']}'"
+        if row["time_out"] and not row["others_succeed"]:
+            what = f"every call of the effect '{row['kind']}' times out"
+        yield warning(service, f"{what}, with {waiting}: {error}", "EffectsStalled")
+    for row in await connection.fetch(GIVEN_UP):
+        what = (
+            f"has given up {row['effects']} of its recent effects '{row['kind']}', {row['never_called']} without a call"
+        )
+        latest = f"the last {row['seconds'] / 60:.0f} min ago, for {PROJECT.subject} {row['latest']}"
+        yield hint(service, f"{what}; {latest}", "EffectsGivenUp")
 
 
 def unhandled(prometheus: Prometheus) -> list[Symptom]:

@@ -1,21 +1,28 @@
 """Runs attempts: each in its own task, with the guard of its dependency."""
 
 import asyncio
+import inspect
 import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import AbstractContextManager
+from contextvars import Context
+from dataclasses import replace
 from functools import partial
 from typing import Any
+from uuid import UUID
 
 from opentelemetry.trace import SpanKind
 
 from chassis.effects import metrics
 from chassis.effects.dependency import Dependency
 from chassis.effects.effect import Attempt
-from chassis.effects.leases import Lane
+from chassis.effects.invocation import Invocation, is_blocking
+from chassis.effects.leases import INTERRUPTED, Lane
 from chassis.effects.performer import Performer, Unanswered
+from chassis.effects.renewals import Renewals
 from chassis.effects.results import Result, Results
+from chassis.effects.timeouts import Timeout
 from chassis.resilience import RefusedError
 from chassis.runtime import crash_points
 from chassis.telemetry import bound, get_logger, tracing
@@ -23,6 +30,7 @@ from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
 from chassis.values import printable
 
 UNANSWERED_PER_CALL = 4  # calls that may wait for a late answer without taking a place, for each that may run
+TAKE_OVER_SECONDS = 60.0  # for this time, only an instance that starts repeats an interrupted long job
 
 
 class Calls:
@@ -32,13 +40,21 @@ class Calls:
         self,
         performers: Mapping[str, Performer[Any, Any]],
         dependencies: Mapping[str, Dependency],
+        timeouts: Mapping[str, Timeout],
         results: Results,
-        lease_seconds: float,
+        renewals: Renewals,
     ) -> None:
-        self._performers = performers
+        self.performers = performers
+        self.timeouts = timeouts
+        self.stopping = False
         self._dependencies = dependencies
         self._results = results
-        self._lease_seconds = lease_seconds
+        self._renewals = renewals
+        self._lease_seconds = renewals.lease_seconds
+        self._blocking = {kind for kind, performer in performers.items() if is_blocking(performer)}
+        self._renewed = self._blocking | {
+            kind for kind, timeout in timeouts.items() if timeout.is_long or timeout.seconds > self._lease_seconds / 2
+        }
         self._in_flight: Counter[tuple[Dependency, Lane]] = Counter()
         self._unanswered: Counter[tuple[Dependency, Lane]] = Counter()
         self.running: dict[asyncio.Task[None], Attempt] = {}
@@ -49,9 +65,15 @@ class Calls:
         most = UNANSWERED_PER_CALL * dependency.guard.policy.concurrency
         return self._in_flight[dependency, lane] - min(self._unanswered[dependency, lane], most)
 
+    @property
+    def unfinished(self) -> list[UUID]:
+        """The effects that this process must not lease again, even if a timeout or an outage has ended their lease."""
+        unwritten = self._results.unwritten if self._renewed else []
+        return [*self._renewals.running, *(attempt.id for attempt in unwritten if attempt.kind in self._renewed)]
+
     def start(self, attempt: Attempt, lane: Lane = Lane.NEW) -> None:
         """Start a task that performs the effect, or gives it up if its deadline has passed."""
-        task = asyncio.create_task(self._perform(attempt, lane), name=f"effect {attempt.kind}")
+        task = asyncio.create_task(self._perform(attempt, lane), name=f"effect {attempt.kind}", context=Context())
         self.running[task] = attempt
         self._in_flight[self._dependencies[attempt.kind], lane] += 1
         task.add_done_callback(partial(self._end, lane))
@@ -73,25 +95,71 @@ class Calls:
                 await self._perform_guarded(attempt, lane)
 
     async def _perform_guarded(self, attempt: Attempt, lane: Lane) -> None:
-        performer, dependency = self._performers[attempt.kind], self._dependencies[attempt.kind]
-        guard = dependency.guard
+        dependency, timeout = self._dependencies[attempt.kind], self.timeouts[attempt.kind]
+        # Enough of the lease must remain for the whole call, or for its first renewals.
+        begin_by = attempt.leased_at + self._lease_seconds - min(timeout.seconds, self._lease_seconds / 2)
+        started = None
         try:
-            async with guard.bulkhead.slot():
-                if time.monotonic() - attempt.leased_at > self._lease_seconds - guard.policy.timeout_seconds:
-                    return  # the lease could expire during the call; after that the effect is leased again
-                if lane is Lane.NEW and dependency.failing.includes(attempt):  # found out while it waited for the slot
+            async with dependency.guard.bulkhead.slot(asyncio.get_running_loop().time() + begin_by - time.monotonic()):
+                if time.monotonic() > begin_by or not self._may_begin(attempt, lane):
                     self._results.release(attempt)
                     return
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
-                with _span(attempt, guard.name):
-                    result = await result_of(attempt, _perform(attempt, performer, dependency, lane))
+                with self._renewals.keeping(attempt) if attempt.kind in self._renewed else NOTHING:
+                    unanswered = await self._call(attempt, lane, started)
         except RefusedError:
             self._results.release(attempt)
             return
+        except asyncio.CancelledError:
+            if started is None:
+                self._results.release(attempt)
+            elif timeout.is_long and self.stopping:
+                self._results.add(Result(attempt, later=INTERRUPTED, pause_seconds=TAKE_OVER_SECONDS))
+            raise
+        if unanswered:
+            self._add(await self._wait(attempt, (dependency, lane), unanswered), started)
+
+    def _may_begin(self, attempt: Attempt, lane: Lane) -> bool:
+        """Whether the call is still wanted, after it has waited for its slot."""
+        if attempt.id in self._renewals.running or (self.stopping and self.timeouts[attempt.kind].is_long):
+            return False
+        return lane is not Lane.NEW or not self._dependencies[attempt.kind].failing.includes(attempt)
+
+    async def _call(self, attempt: Attempt, lane: Lane, started: float) -> Unanswered[Any] | None:
+        """Make the call, and add its result unless that is still to come. It lasts as long as the call's thread."""
+        invocation = Invocation(self.performers[attempt.kind], attempt, blocking=attempt.kind in self._blocking)
+        with _span(attempt, self._dependencies[attempt.kind].guard.name):
+            result = await result_of(attempt, self._outcome(attempt, invocation, lane))
         if isinstance(result.outcome, Unanswered):
-            result = await self._wait(attempt, (dependency, lane), result.outcome)
-        metrics.EFFECT_DURATION.labels(attempt.kind).observe(time.perf_counter() - started)
+            return result.outcome
+        self._add(result, started)
+        if invocation.has_thread:  # it has timed out, but its outcome counts unless another attempt has begun
+            self._renewals.end(attempt)
+            late = await result_of(attempt, invocation.join())
+            if late.later is None and not (inspect.isawaitable(late.outcome) or isinstance(late.outcome, Unanswered)):
+                self._results.add(late)
+        return None
+
+    async def _outcome(self, attempt: Attempt, invocation: Invocation, lane: Lane) -> Any:
+        performer, timeout = self.performers[attempt.kind], self.timeouts[attempt.kind]
+        action = partial(invocation.run, performer.read(attempt))
+        try:
+            outcome = await self._dependencies[attempt.kind].call(
+                attempt, action, lane, performer.perform_timeout_seconds
+            )
+        except TimeoutError as error:
+            if invocation.cancelled:  # otherwise it is a timeout of the performer's client
+                raise timeout.exceeded() from error
+            raise
+        timeout.met()
+        return outcome
+
+    def _add(self, result: Result, started: float) -> None:
+        kind, seconds = result.attempt.kind, time.perf_counter() - started
+        metrics.EFFECT_DURATION.labels(kind).observe(seconds)
+        if result.later is not None and (retry_for := self.performers[kind].retry_for_seconds):
+            result = replace(result, retry_for_seconds=retry_for - seconds)
         self._results.add(result)
 
     async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
@@ -101,17 +169,13 @@ class Calls:
         answer = asyncio.ensure_future(unanswered.answer)
         try:
             try:
+                await self._renewals.written()
                 await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             except asyncio.CancelledError:
                 answer.cancel()  # the call must end, too, and says itself whether it may be retried soon
             return await result_of(attempt, answer)
         finally:
             self._unanswered[lane] -= 1
-
-
-async def _perform(attempt: Attempt, performer: Performer[Any, Any], dependency: Dependency, lane: Lane) -> Any:
-    effect = performer.read(attempt)
-    return await dependency.call(attempt, partial(performer.perform, effect, attempt), lane)
 
 
 async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:

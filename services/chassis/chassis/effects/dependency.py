@@ -12,7 +12,7 @@ from chassis.effects.effect import Attempt
 from chassis.effects.failing import Failing
 from chassis.effects.leases import Lane
 from chassis.effects.performer import Performers, RateLimitedError, RetryableError
-from chassis.effects.throttle import Throttle
+from chassis.effects.throttle import TenantThrottles, Throttle
 from chassis.resilience import Guard, RefusedError, State
 
 T = TypeVar("T")
@@ -49,6 +49,7 @@ class Dependency:
         self.kinds = kinds
         self.failing = Failing()
         self.throttle = Throttle(guard.policy.rate_per_second)
+        self.tenants = TenantThrottles()
         self.lane_slots = max(1, int(LANE_SHARE * guard.policy.concurrency))
         self.budgets = {lane: FailureBudget(self.throttle) for lane in (Lane.RETRY, Lane.SWEEP)}
         self._rate_limited = metrics.EFFECT_RATE_LIMITED_TOTAL.labels(guard.name)
@@ -63,16 +64,25 @@ class Dependency:
         """How many of `wanted` calls the circuit breaker and the rate limit would admit now."""
         return self.throttle.room(self.guard.breaker.room(wanted))
 
-    async def call(self, attempt: Attempt, action: Callable[[], Awaitable[T]], lane: Lane = Lane.NEW) -> T:
+    async def call(
+        self,
+        attempt: Attempt,
+        action: Callable[[], Awaitable[T]],
+        lane: Lane = Lane.NEW,
+        timeout_seconds: float | None = None,
+    ) -> T:
         """Make the attempt's call. The caller must have a slot of the bulkhead. Raises as `Guard.once` does."""
-        if not self.throttle.room(1):
+        if not self.tenants.room(attempt.tenant, self.throttle.room(1)):
             raise RefusedError(f"{self.guard.name} is at its rate limit")
         began, budget = self.throttle.take(), self.budgets.get(lane)
+        self.tenants.take(attempt.tenant, began)
         # A performer that returns without waiting has made no call, and shows nothing about the dependency.
         waited = asyncio.Event()
         asyncio.get_running_loop().call_soon(waited.set)
         try:
-            outcome = await self.guard.once(action, isolated=partial(self.failing.is_isolated, attempt))
+            outcome = await self.guard.once(
+                action, isolated=partial(self.failing.is_isolated, attempt), timeout_seconds=timeout_seconds
+            )
         except RefusedError:
             self.throttle.discount(began)
             raise
@@ -82,6 +92,7 @@ class Dependency:
             raise
         if waited.is_set():
             self.throttle.succeeded(began)
+            self.tenants.succeeded(attempt.tenant, began)
             self.failing.responded(began)
         self.failing.succeeded(attempt)
         if budget:
@@ -93,6 +104,10 @@ class Dependency:
         if isinstance(error, RateLimitedError):
             self._rate_limited.inc()
             self.throttle.discount(began)
+            if error.per_tenant:
+                if attempt.tenant is not None:
+                    self.tenants.rejected(attempt.tenant, began, error.pause_seconds)
+                return True
             if self.failing.is_representative(attempt):  # there are also limits for one object or account
                 self.throttle.slow_down(began, error.pause_seconds)
             self.failing.failed(attempt, began, blames_kind=False)

@@ -12,14 +12,16 @@ superseded.
 """
 
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache
+from uuid import UUID
 
 from sqlalchemy import TextClause, text
 
 from chassis.data import Database, Query, Transaction
+from chassis.data.driver.access import DriverAccess
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.failing import Group
 
@@ -32,6 +34,8 @@ class Lane(Enum):
     BACKGROUND = auto()  # first attempts that yield to all others
     RETRY = auto()  # early retries, which are likely to succeed
     SWEEP = auto()  # all retries, and all effects of a tenant that keeps failing
+    LIMITED = auto()  # all effects of one tenant that has met its own rate limit
+    INTERRUPTED = auto()  # long jobs that a stopping instance has left to the next one that starts
     EXPIRED = auto()  # past their deadline: they are given up without a call
 
 
@@ -48,18 +52,31 @@ class Waiting:
 
 @dataclass(frozen=True)
 class Selection:
-    """Which due effects to lease: those of a lane or of all, with a `seq` below `before`, by age."""
+    """Which due effects to lease: those of a lane or of all, with a `seq` below `before`, by age.
+
+    `tenant` is that of `Lane.LIMITED`. The effects of `without_tenants`, and those in `without_ids`, are left out.
+    """
 
     lane: Lane | None = None
     newest_first: bool = False
     before: int = 2**63 - 1
     with_background: bool = True
     failing_tenants: Sequence[Group] = ()
+    tenant: str | None = None
+    without_tenants: Sequence[str] = ()
+    without_ids: Sequence[UUID] = ()
 
 
 OLDEST_FIRST = Selection()
 EARLY_RETRIES = 3
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
+INTERRUPTED = "interrupted by a shutdown"  # an open effect's `outcome`
+# The subjects of long jobs that run, or move to another instance, and were repeated at most once. Only a renewal makes
+# a leased effect due in the future.
+BUSY_SUBJECTS = f"""
+    SELECT subject FROM effects
+    WHERE open AND due_at > now() AND (leased_until > now() OR outcome = '{INTERRUPTED}') AND attempt - untried <= 2
+"""  # noqa: S608  a constant of this module
 OF_FAILING_TENANT = """(tenant IS NOT NULL AND (kind, tenant) IN (
     SELECT * FROM unnest(CAST(:tenant_kinds AS text[]), CAST(:tenants AS text[]))))"""
 FIRST_ATTEMPT = f"attempt = untried AND NOT {OF_FAILING_TENANT}"
@@ -69,18 +86,23 @@ IN_LANE = {
     Lane.BACKGROUND: f"{FIRST_ATTEMPT} AND background",
     Lane.RETRY: f"attempt - untried BETWEEN 1 AND {EARLY_RETRIES} AND NOT {OF_FAILING_TENANT}",
     Lane.SWEEP: f"NOT ({FIRST_ATTEMPT})",
+    Lane.LIMITED: "tenant = :tenant",
+    Lane.INTERRUPTED: f"outcome = '{INTERRUPTED}'",
     Lane.EXPIRED: "give_up_at <= now()",
     None: "true",
 }
 # Statements about given effects also say `id = ANY(..)`. The planner expects few open effects, and would else read all
 # of them to join them.
 LEASE = """
-    UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease)
+    UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease),
+        give_up_at = least(give_up_at, CASE WHEN attempt > untried THEN now() + make_interval(
+            secs => (CAST(:retry_for AS float8[]))[array_position(CAST(:kinds AS text[]), kind)]) END)
     WHERE id = ANY(ARRAY(
         SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (name), LATERAL (
             SELECT id, seq FROM effects AS due
             WHERE open AND kind = wanted.name AND seq < :before_seq AND (:with_background OR NOT background)
-              AND {condition}
+              AND {condition} AND id <> ALL(CAST(:without_ids AS uuid[]))
+              AND (tenant IS NULL OR tenant NOT IN (SELECT unnest(CAST(:without_tenants AS text[]))))
               AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
                   done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
             ORDER BY seq {direction} LIMIT :room FOR UPDATE SKIP LOCKED) AS first
@@ -103,20 +125,30 @@ FINISH = text("""
       AND done_at IS NULL
     RETURNING effects.id, effects.attempt, now() AS now
 """)
-POSTPONE = text("""
+# An interrupted job waits for at most half of the time until its deadline, so that it is still repeated.
+POSTPONE = text(f"""
     UPDATE effects SET leased_until = NULL, outcome = row.outcome,
-        due_at = least(now() + make_interval(secs => row.seconds), coalesce(give_up_at, 'infinity'))
-    FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[]),
-                CAST(:seconds AS float8[])) AS row (id, attempt, outcome, seconds)
+        give_up_at = least(give_up_at, now() + make_interval(secs => row.retry_for)),
+        due_at = least(now() + make_interval(secs => least(row.seconds, row.retry_for)), give_up_at,
+                       CASE WHEN row.outcome = '{INTERRUPTED}' THEN now() + (give_up_at - now()) / 2 END)
+    FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[]), CAST(:seconds AS float8[]),
+                CAST(:retry_for AS float8[])) AS row (id, attempt, outcome, seconds, retry_for)
     WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
       AND done_at IS NULL
     RETURNING effects.id, effects.attempt, now() AS now
-""")
+""")  # noqa: S608  a constant of this module
 EXTEND = text("""
     UPDATE effects SET leased_until = clock_timestamp() + make_interval(secs => :lease)
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
     WHERE effects.id = ANY(ARRAY(SELECT id FROM effects WHERE id = ANY(CAST(:id AS uuid[])) FOR UPDATE SKIP LOCKED))
       AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL
+""")
+RENEW = text("""
+    UPDATE effects SET leased_until = greatest(leased_until, clock_timestamp() + make_interval(secs => :lease)),
+        due_at = clock_timestamp() + make_interval(secs => :lease)
+    FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
+    WHERE effects.id = ANY(ARRAY(SELECT id FROM effects WHERE id = ANY(CAST(:id AS uuid[])) FOR UPDATE SKIP LOCKED))
+      AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL AND leased_until IS NOT NULL
 """)
 RELEASE = text("""
     UPDATE effects SET leased_until = NULL, due_at = now(), untried = untried + :untried
@@ -147,11 +179,19 @@ async def waiting(database: Database) -> Waiting:
 
 
 async def lease(
-    query: Query | Transaction, kinds: Sequence[str], room: int, seconds: float, selection: Selection = OLDEST_FIRST
+    query: DriverAccess | Query | Transaction,
+    kinds: Sequence[str],
+    room: int,
+    seconds: float,
+    selection: Selection = OLDEST_FIRST,
+    *,
+    retry_for: Mapping[str, float | None] | None = None,
 ) -> Sequence[Attempt]:
     """Lease up to `room` due effects of these kinds for so many seconds.
 
     Every selection follows the index on `seq`. Another order would read a whole backlog for each batch.
+
+    `retry_for` has each kind's `retry_for_seconds`. If a first call has left no result, they count from its retry.
     """
     parameters = {
         "kinds": kinds,
@@ -161,15 +201,21 @@ async def lease(
         "with_background": selection.with_background,
         "tenant_kinds": [kind for kind, _ in selection.failing_tenants],
         "tenants": [tenant for _, tenant in selection.failing_tenants],
+        "tenant": selection.tenant,
+        "without_tenants": selection.without_tenants,
+        "without_ids": selection.without_ids,
+        "retry_for": [retry_for.get(kind) for kind in kinds] if retry_for else [],
     }
+    fetch = query.fetch if isinstance(query, DriverAccess) else query.execute
     leased_at = time.monotonic()
-    rows = await query.execute(_lease_statement(selection.lane, newest_first=selection.newest_first), parameters)
+    rows = await fetch(_lease_statement(selection.lane, newest_first=selection.newest_first), parameters)
     return [Attempt(**row._asdict(), leased_at=leased_at) for row in rows]
 
 
 @cache
 def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
-    return text(LEASE.format(condition=f"{DUE} AND {IN_LANE[lane]}", direction="DESC" if newest_first else "ASC"))
+    due = "leased_until IS NULL" if lane is Lane.INTERRUPTED else DUE
+    return text(LEASE.format(condition=f"{due} AND {IN_LANE[lane]}", direction="DESC" if newest_first else "ASC"))
 
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:
@@ -178,10 +224,16 @@ async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str
 
 
 async def postpone(
-    transaction: Transaction, reasons: Sequence[tuple[Attempt, str]], seconds: Sequence[float]
+    transaction: Transaction,
+    reasons: Sequence[tuple[Attempt, str]],
+    seconds: Sequence[float],
+    retry_for: Sequence[float | None],
 ) -> set[Token]:
-    """Schedule the next attempt of each after so many seconds, at the latest at its deadline. Returns as `finish`."""
-    return await _fenced(transaction, POSTPONE, reasons, seconds=seconds)
+    """Schedule the next attempt of each after so many seconds, at the latest at its deadline. Returns as `finish`.
+
+    Each deadline becomes at most `retry_for` seconds from now.
+    """
+    return await _fenced(transaction, POSTPONE, reasons, seconds=seconds, retry_for=retry_for)
 
 
 async def _fenced(
@@ -204,6 +256,11 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
 async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
     """Let these leases last for so many seconds from now. A locked row is skipped: it cannot be leased either."""
     await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
+
+
+async def renew(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
+    """Like `extend`, for running calls. It shortens no lease, and revives none that a result has ended."""
+    await transaction.execute(RENEW, {**_tokens(attempts), "lease": seconds})
 
 
 async def make_due(transaction: Transaction, kinds: Sequence[str], seconds: float) -> None:

@@ -1,5 +1,6 @@
 """The part that performs effects."""
 
+import math
 from collections.abc import Sequence
 from functools import partial
 from typing import Any
@@ -8,6 +9,7 @@ from sqlalchemy import text
 
 from chassis.data import Database
 from chassis.effects import metrics
+from chassis.effects.leases import BUSY_SUBJECTS
 from chassis.effects.performer import EffectSettings, Performer
 from chassis.effects.runner import Runner
 from chassis.messaging import Consumer
@@ -18,14 +20,13 @@ from chassis.telemetry.metrics import preset
 SAMPLE_SECONDS = 2.0
 
 # An effect behind a parked one waits for a person, who has another alert.
-WAITING = text("""
-    SELECT kind, count(*) AS pending, extract(epoch FROM now() - min(created_at)) AS age
+WAITING = text(f"""
+    SELECT kind, count(*) AS pending,
+           extract(epoch FROM now() - min(created_at) FILTER (WHERE subject NOT IN ({BUSY_SUBJECTS}))) AS age
     FROM effects
     WHERE open AND (SELECT 1 FROM parked WHERE subject = effects.subject AND source = 'effect' LIMIT 1) IS NULL
     GROUP BY kind
-""")
-
-CALL_SECONDS = 5.0  # for running calls, when the service stops
+""")  # noqa: S608  a constant
 
 
 async def sample(database: Database, kinds: Sequence[str]) -> None:
@@ -33,15 +34,24 @@ async def sample(database: Database, kinds: Sequence[str]) -> None:
     found = {row.kind: row for row in await database.poll(WAITING, ages=bool)}
     for kind in kinds:
         metrics.EFFECTS_PENDING.labels(kind).set(found[kind].pending if kind in found else 0)
-        metrics.EFFECTS_AGE.labels(kind).set(found[kind].age if kind in found else 0)
+        metrics.EFFECTS_AGE.labels(kind).set((found[kind].age or 0) if kind in found else 0)
 
 
 class Effects(Looping):
-    """The part that performs the service's effects, with one `Performer` for each kind. It needs `Consumers`."""
+    """The part that performs the service's effects, with one `Performer` for each kind. It needs `Consumers`.
+
+    Raises `ValueError` if a performer's `perform_timeout_seconds` or `retry_for_seconds` is not a positive number.
+    """
 
     stage = Stage.EFFECTS
 
     def __init__(self, settings: EffectSettings, *performers: Performer[Any, Any]) -> None:
+        for performer in performers:
+            for name in ("perform_timeout_seconds", "retry_for_seconds"):
+                seconds = getattr(performer, name)
+                if seconds is not None and not (isinstance(seconds, int | float) and 0 < seconds < math.inf):
+                    where = f"{type(performer).__name__}.{name}"
+                    raise ValueError(f"{where} is {seconds!r}: use a finite number of seconds above 0, or None")
         self._settings = settings
         self.performers = performers
 
@@ -54,10 +64,11 @@ class Effects(Looping):
         self.loops = [*self._runner.loops, self._sampling]
         preset(metrics.EFFECT_DURATION, kinds)
         preset(metrics.EFFECT_CALLS_TOTAL, kinds, ("done", "retry", "stale"))
+        preset(metrics.EFFECTS_GIVEN_UP_TOTAL, kinds)
         for kind in kinds:
             know_parked("effect", kind)
 
     async def stop(self) -> None:
         """Wait for running calls, write their results, and release the other leases."""
         self._sampling.stop()
-        await self._runner.stop(CALL_SECONDS)
+        await self._runner.stop(self._settings.grace_seconds)

@@ -2,14 +2,14 @@
 
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC
 from email.utils import parsedate_to_datetime
 from typing import Any, Generic, Self, TypeAlias, TypeVar
 
-from pydantic import Field, model_validator
+from pydantic import Field
 
 from chassis.compat.names import alias_method
 from chassis.data import ParkError, Transaction
@@ -27,23 +27,22 @@ MethodT = TypeVar("MethodT", bound=Callable[..., Any])
 
 
 class EffectSettings(SettingsGroup):
-    """The limits of calls to external systems: the variables `QS_EFFECT_*`.
-
-    `timeout_seconds` must be less than `lease_seconds`.
-    """
+    """The limits of calls to external systems: the variables `QS_EFFECT_*`."""
 
     concurrency: int = Field(default=32, ge=1, description="maximum of concurrent calls to a dependency (its bulkhead)")
-    lease_seconds: float = Field(default=10, gt=0, description="duration of an instance's lease on an effect")
-    timeout_seconds: float = Field(default=2, gt=0, description="timeout of one call")
+    lease_seconds: float = Field(
+        default=10, gt=0, description="duration of an instance's lease on an effect; a running call renews it"
+    )
+    timeout_seconds: float = Field(default=2, gt=0, description="timeout of one call, unless its performer has its own")
     rate_per_second: float = Field(
         default=0, ge=0, description="calls per second that one instance makes to a dependency; 0: no limit"
     )
+    grace_seconds: float = Field(
+        default=5, ge=0, description="time for running calls to finish when an instance stops; the others are repeated"
+    )
 
-    @model_validator(mode="after")
     def check_times(self) -> Self:
-        """Check that a call ends before its lease, because otherwise two instances would often make the same call."""
-        if self.timeout_seconds >= self.lease_seconds:
-            raise ValueError("timeout_seconds must be less than lease_seconds")
+        """Deprecated: it checks nothing, because a call may outlast its lease."""
         return self
 
 
@@ -63,25 +62,33 @@ class RetryableError(Exception):
 class RateLimitedError(RetryableError):
     """Raise it in `Performer.perform` if the call exceeds the dependency's rate limit, as with HTTP status 429.
 
-    The effect is retried, not before `retry_after_seconds`, which is capped at a day. All calls to the dependency slow
-    down to the rate that it accepts. The circuit breaker counts no failure.
+    The effect is retried, not before `retry_after_seconds`, which is capped at a day. The circuit breaker counts no
+    failure. All calls to the dependency slow down to the rate that it accepts. With `per_tenant`, only the calls of the
+    effect's `tenant` do, as given to `request()`; an effect without a tenant then slows no other.
     """
 
-    def __init__(self, reason: str, retry_after_seconds: float | None = None) -> None:
+    def __init__(self, reason: str, retry_after_seconds: float | None = None, *, per_tenant: bool = False) -> None:
+        self.per_tenant = per_tenant
         seconds = retry_after_seconds or 0
         super().__init__(
             reason, alive=True, pause_seconds=min(seconds, MAX_RETRY_AFTER_SECONDS) if seconds > 0 else None
         )
 
     @classmethod
-    def from_header(cls, reason: str, retry_after: str | None) -> Self:
+    def from_header(cls, reason: str, retry_after: str | None, *, per_tenant: bool = False) -> Self:
         """Create the error from a `Retry-After` header, in seconds or as a date. An invalid value is ignored."""
-        with suppress(ValueError):
-            return cls(reason, float(retry_after or 0))
-        with suppress(ValueError, OverflowError):
-            date = parsedate_to_datetime(retry_after or "")
-            return cls(reason, date.replace(tzinfo=date.tzinfo or UTC).timestamp() - time.time())
-        return cls(reason)
+        error = cls(reason, _seconds_of(retry_after))
+        error.per_tenant |= per_tenant  # a subclass's constructor may lack the argument
+        return error
+
+
+def _seconds_of(retry_after: str | None) -> float | None:
+    with suppress(ValueError):
+        return float(retry_after or 0)
+    with suppress(ValueError, OverflowError):
+        date = parsedate_to_datetime(retry_after or "")
+        return date.replace(tzinfo=date.tzinfo or UTC).timestamp() - time.time()
+    return None
 
 
 @dataclass(frozen=True)
@@ -124,7 +131,14 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     effect: type[EffectT]
     """The class of the effects that this performer handles."""
     give_up_seconds: float | None = None
-    """The deadline, counted from the effect's request. Then `give_up` runs. With `None`, retries never end."""
+    """The deadline, counted from the effect's request. Then `give_up` runs. `None` means no deadline."""
+    retry_for_seconds: float | None = None
+    """How long an effect is retried, counted from its first call. Then `give_up` runs. `None` means no limit.
+
+    Unlike `give_up_seconds`, it is not used up while the effect waits in a backlog. With both, the earlier end applies.
+    """
+    perform_timeout_seconds: float | None = None
+    """The timeout of one call, or `None` for the guard's. A call renews its lease, so it may take minutes or hours."""
     outcome_window_seconds = 0.0
     """How long the service collects further outcomes after writing some, so that they share a transaction.
 
@@ -148,11 +162,17 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         return parse(self.effect, attempt.payload)
 
     @abstractmethod
-    async def perform(self, effect: EffectT, attempt: Attempt) -> OutcomeT | Unanswered[OutcomeT]:
+    def perform(
+        self, effect: EffectT, attempt: Attempt
+    ) -> Coroutine[Any, Any, OutcomeT | Unanswered[OutcomeT]] | OutcomeT:
         """Make the call, outside any transaction, and return its outcome. A final rejection is an outcome, too.
 
         After an exception or a timeout, the call is retried with backoff. It may run more than once for the same
         effect, even concurrently. So it must send an idempotency key, made from the attempt's `id` or `subject`.
+
+        Write it as `async def`, or as a plain `def` if it blocks. That runs in a thread, which a timeout cannot stop:
+        until it ends, it keeps its bulkhead slot, and this process does not retry the effect. Each call starts with
+        fresh context variables.
         """
 
     @_required
@@ -166,11 +186,12 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         """Deprecated: use `apply_outcome`."""
 
     async def give_up(self, attempt: Attempt, session: Transaction) -> None:
-        """Handle an effect that has no outcome after `give_up_seconds`. The default raises `ParkError`.
+        """Handle an effect that has no outcome after `give_up_seconds` or `retry_for_seconds`.
 
-        It runs in a transaction, like `apply_outcome`. An earlier call may have taken effect without a response.
+        It runs in a transaction, like `apply_outcome`. An earlier call may have taken effect without a response. The
+        default raises `ParkError`.
         """
-        raise ParkError(f"{attempt.kind} has no deadline")
+        raise ParkError(f"{attempt.kind} was given up: implement {type(self).__name__}.give_up, then replay it")
 
 
 Performers: TypeAlias = Sequence[Performer[Any, Any]]

@@ -11,8 +11,10 @@ from dataclasses import dataclass
 from functools import partial
 
 from chassis.data import Database
+from chassis.data.driver.access import DriverAccess
 from chassis.effects.calls import Calls
 from chassis.effects.dependency import Dependency
+from chassis.effects.effect import Attempt
 from chassis.effects.leases import Lane, Selection, Waiting, lease, make_due, waiting
 from chassis.effects.results import RETRY_CAP_SECONDS, Results
 from chassis.resilience import State
@@ -21,6 +23,7 @@ from chassis.runtime import Loop
 POLL_SECONDS = 0.5
 PACED_POLL_SECONDS = 0.1  # while effects wait for a rate limit
 GIVEN_UP_PER_POLL = 50
+LIMITED_TENANTS_PER_POLL = 8  # each takes a statement
 ROWS_READ_PER_SECOND = 50_000  # to find out what waits; with more pending effects, that is done less often
 
 
@@ -52,13 +55,15 @@ class Polling:
         self._calls = calls
         self._results = results
         self._lease_seconds = lease_seconds
+        self._retry_for = {kind: performer.retry_for_seconds for kind, performer in calls.performers.items()}
+        self._starting = True
         self._recovered: set[Dependency] = set()
         self._more = False
         # The lanes that had more effects than room, and how few calls must be in flight before the next are leased.
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
         self._waiting = Waiting()
         self._read_at = 0.0
-        self._exhausted: set[tuple[Dependency, Lane]] = set()  # since `_read_at`
+        self._exhausted: set[tuple[Dependency, Lane | str]] = set()  # lanes and limited tenants, since `_read_at`
         self._swept_to: dict[Dependency, int] = {}
         self._stopping = False
         self.loop = Loop("effect poll", self.step, POLL_SECONDS)
@@ -81,6 +86,9 @@ class Polling:
         await self.loop.end()
 
     async def step(self) -> None:
+        if self._starting:
+            await self._take_over()
+            self._starting = False
         await self._make_due()
         await self._read_waiting()
         for dependency in self._dependencies:
@@ -91,8 +99,16 @@ class Polling:
             room = dependency.room(sum(turn.slots for turn in turns))
             for turn in turns:
                 room -= await self._lease(dependency, turn, room)
-        if any(dependency.throttle.active for dependency, _ in self._backlogs):
+            await self._lease_limited(dependency, kinds, room)
+        if any(dependency.throttle.active or lane is Lane.LIMITED for dependency, lane in self._backlogs):
             self.loop.wake_within(PACED_POLL_SECONDS)
+
+    async def _take_over(self) -> None:
+        """Lease the long jobs that a shutdown has interrupted. A deployment may still stop the older instances."""
+        for dependency in self._dependencies:
+            if kinds := [kind for kind in dependency.kinds if self._calls.timeouts[kind].is_long]:
+                room = dependency.room(dependency.guard.policy.concurrency)
+                await self._start(Lane.INTERRUPTED, kinds, room, Selection(Lane.INTERRUPTED))
 
     async def _read_waiting(self) -> None:
         """This reads all pending effects, so it is not repeated for each batch of a backlog."""
@@ -135,12 +151,7 @@ class Polling:
         if wanted <= 0:
             self._backlogs[key] = min(turn.slots // 2, self._calls.in_flight(*key) - 1)
             return 0
-        selection = self._selection(dependency, turn)
-        async with self._database.query("primary") as query:
-            await query.driver()  # it may have to wait for a connection, which is no part of the lease
-            found = await lease(query, turn.kinds, wanted, self._lease_seconds, selection)
-        for attempt in found:
-            self._calls.start(attempt, turn.lane)
+        found = await self._start(turn.lane, turn.kinds, wanted, self._selection(dependency, turn))
         if len(found) == wanted:
             self._backlogs[key] = self._calls.in_flight(*key) - (wanted + 1) // 2
             if turn.lane is Lane.SWEEP:
@@ -152,11 +163,52 @@ class Polling:
                 self.expect_more()  # of the same subjects
         return len(found)
 
+    async def _lease_limited(self, dependency: Dependency, kinds: Sequence[str], room: int) -> None:
+        """Start up to `room` calls of rate-limited tenants. They take turns, each with its oldest effects."""
+        key, tenants = (dependency, Lane.LIMITED), dependency.tenants
+        self._backlogs.pop(key, None)
+        limited = [tenant for tenant in tenants.limited if (dependency, tenant) not in self._exhausted]
+        if not limited or (self._waiting.new | self._waiting.background | self._waiting.retries).isdisjoint(kinds):
+            return
+        free = dependency.lane_slots - self._calls.in_flight(*key)
+        for tenant in [tenant for tenant in limited if tenants.room(tenant, 1)][:LIMITED_TENANTS_PER_POLL]:
+            if self._stopping or min(room, free) <= 0:
+                break
+            wanted = tenants.room(tenant, min(room, free))
+            selection = Selection(Lane.LIMITED, tenant=tenant, without_ids=self._calls.unfinished)
+            found = len(await self._start(Lane.LIMITED, kinds, wanted, selection))
+            room, free = room - found, free - found
+            tenants.end_turn(tenant)
+            if found < wanted:
+                self._exhausted.add((dependency, tenant))
+        self._backlogs[key] = dependency.lane_slots // 2 if free <= 0 else -1  # with free slots, only time makes room
+
+    async def _start(self, lane: Lane, kinds: Sequence[str], room: int, selection: Selection) -> Sequence[Attempt]:
+        access = DriverAccess(self._database.engines["primary"], autocommit=True)
+        try:
+            await access.connect()  # it may have to wait for a connection, which is no part of the lease
+            found = await lease(access, kinds, room, self._lease_seconds, selection, retry_for=self._retry_for)
+        finally:
+            await access.close()
+        for attempt in found:
+            self._calls.start(attempt, lane)
+        return found
+
     def _selection(self, dependency: Dependency, turn: Turn) -> Selection:
         """A sweep continues where it has stopped. It moves from new to old, so that arrivals cannot prolong it."""
+        if turn.lane is Lane.EXPIRED:
+            return Selection(turn.lane)
         before = self._swept_to.pop(dependency, Selection.before) if turn.lane is Lane.SWEEP else Selection.before
-        rate_is_needed = dependency.throttle.active and self.has_backlog(dependency) and turn.lane is not Lane.EXPIRED
-        return Selection(turn.lane, turn.newest_first, before, not rate_is_needed, dependency.failing.tenants)
+        rate_is_needed = dependency.throttle.active and self.has_backlog(dependency)
+        return Selection(
+            turn.lane,
+            turn.newest_first,
+            before,
+            not rate_is_needed,
+            dependency.failing.tenants,
+            without_tenants=dependency.tenants.limited,
+            without_ids=self._calls.unfinished,
+        )
 
     def _look_again(self) -> None:
         """Results were written, so that waiting effects may be due now."""

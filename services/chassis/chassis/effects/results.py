@@ -43,7 +43,8 @@ IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
 class Result:
     """The result of one attempt: an outcome, a reason to try again later, or neither if the deadline has passed.
 
-    `pause_seconds` is the time until the next attempt, or `None` for the usual back-off.
+    `pause_seconds` is the time until the next attempt, or `None` for the usual back-off. `retry_for_seconds` is what
+    remains of the performer's, if this call was the first.
     """
 
     attempt: Attempt
@@ -51,6 +52,7 @@ class Result:
     later: str | None = None
     pause_seconds: float | None = None
     traceparent: str | None = None  # of the call
+    retry_for_seconds: float | None = None
 
 
 class Results:
@@ -84,6 +86,11 @@ class Results:
     def behind(self) -> bool:
         """Whether more results wait than fit into a transaction."""
         return len(self._waiting) > self.results_per_transaction
+
+    @property
+    def unwritten(self) -> list[Attempt]:
+        """The attempts whose results are still in memory."""
+        return [result.attempt for result in (*self._waiting, *self._held.values())]
 
     def blocks(self, kind: str) -> bool:
         """Whether no call of this kind should begin, because its result could probably not be written."""
@@ -126,7 +133,7 @@ class Results:
                 raise
             self._unwritable = True
             self.fault.report(error)
-            await self.extend([result.attempt for result in (*self._waiting, *self._held.values())], HOLD_SECONDS)
+            await self.extend(self.unwritten, HOLD_SECONDS)
             return 0
         self._unwritable = False
         self._failures &= Counter(result.attempt.kind for result in self._held.values())  # without those parked since
@@ -241,7 +248,8 @@ async def _fence(transaction: Transaction, batch: Sequence[Result], retry_base_s
         for each in batch
         if each.later is not None
     ]
-    return await finish(transaction, final) | await postpone(transaction, later, pauses)
+    retry_for = [each.retry_for_seconds for each in batch if each.later is not None]
+    return await finish(transaction, final) | await postpone(transaction, later, pauses, retry_for)
 
 
 def _count(result: Result, *, stale: bool) -> None:
@@ -249,3 +257,6 @@ def _count(result: Result, *, stale: bool) -> None:
     metrics.EFFECT_CALLS_TOTAL.labels(result.attempt.kind, kind).inc()
     if stale:
         get_logger().info("ignored the result of an outdated attempt", subject=result.attempt.subject)
+    elif result.attempt.expired:
+        metrics.EFFECTS_GIVEN_UP_TOTAL.labels(result.attempt.kind).inc()
+        get_logger().warning("an effect was given up", calls=result.attempt.tries - 1, **result.attempt.log_fields)

@@ -14,8 +14,10 @@ from chassis.effects.dependency import dependencies
 from chassis.effects.effect import Attempt
 from chassis.effects.performer import EffectSettings, Performers
 from chassis.effects.polling import Polling
+from chassis.effects.renewals import Renewals
 from chassis.effects.requests import HandOver, Requests
 from chassis.effects.results import Results
+from chassis.effects.timeouts import Timeout
 from chassis.telemetry import get_logger
 
 WAITING_PER_CALL = 4  # effects that may wait in memory, for each that may run
@@ -34,11 +36,13 @@ class Runner:
         self._dependencies = dependencies(performers)
         self._stopping = False
         self.results = Results(database, by_kind, aggregate)
-        self.handed_over = Calls(by_kind, self._dependencies, self.results, lease_seconds)
-        self.polled = Calls(by_kind, self._dependencies, self.results, lease_seconds)
+        self.renewals = Renewals(database, lease_seconds)
+        timeouts = {performer.kind: Timeout(performer) for performer in performers}
+        self.handed_over = Calls(by_kind, self._dependencies, timeouts, self.results, self.renewals)
+        self.polled = Calls(by_kind, self._dependencies, timeouts, self.results, self.renewals)
         each_once = dict.fromkeys(self._dependencies.values())
         self.polling = Polling(database, each_once, self.polled, self.results, lease_seconds)
-        self.loops = (self.polling.loop, self.results.loop)
+        self.loops = (self.polling.loop, self.results.loop, self.renewals.loop)
         deadlines = {performer.kind: performer.give_up_seconds for performer in performers}
         database.shared[HandOver] = HandOver(self._room, lease_seconds, deadlines)
         database.listeners.append(self._take)
@@ -48,7 +52,11 @@ class Runner:
         dependency = self._dependencies[attempt.kind]
         if self._stopping or self.results.blocks(attempt.kind):
             return 0
-        if not dependency.is_closed or dependency.failing.includes(attempt):
+        if (
+            not dependency.is_closed
+            or dependency.failing.includes(attempt)
+            or dependency.tenants.limits(attempt.tenant)
+        ):
             return 0
         # Under a rate limit nothing overtakes: load shedding goes by the latency of the fastest work.
         if dependency.throttle.active and (attempt.background or self.polling.has_backlog(dependency)):
@@ -69,11 +77,12 @@ class Runner:
 
         If the database is unavailable, the leases expire, and other processes perform these effects.
         """
-        self._stopping = True
+        self._stopping = self.handed_over.stopping = self.polled.stopping = True
         await self.polling.stop()
         running = self.handed_over.running | self.polled.running
         if running:
             await asyncio.wait(running, timeout=seconds)
+        self.renewals.loop.stop()
         unfinished = [attempt for task, attempt in running.items() if not task.done()]
         for task in running:
             task.cancel()

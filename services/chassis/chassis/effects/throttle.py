@@ -8,6 +8,7 @@ that has gone is soon forgotten.
 import math
 import time
 from collections import deque
+from collections.abc import Iterable
 from contextlib import suppress
 
 from chassis.resilience.breaker import Clock
@@ -23,15 +24,19 @@ MAX_PAUSE_SECONDS = 10.0  # for all calls; a longer `Retry-After` may concern on
 # Without `Retry-After`, fewer rejections than this number and share of the recent calls do not lower the rate.
 MIN_REJECTIONS, MIN_REJECTED_SHARE, RECENT_SECONDS = 3, 0.05, 2.0
 BLOCKED_PAUSE_SECONDS = 1.0  # while the dependency rejects all calls
+MAX_TENANTS, REMEMBERED_CALLS = 1000, 2000
 
 
 class Throttle:
-    """A token bucket for one dependency, in one process. `limit` is in calls/s; 0 means none."""
+    """A token bucket for one dependency, in one process. `limit` is in calls/s; 0 means none.
 
-    def __init__(self, limit: float, clock: Clock = time.monotonic) -> None:
+    `accepted` has the start times of earlier calls.
+    """
+
+    def __init__(self, limit: float, clock: Clock = time.monotonic, accepted: Iterable[float] = ()) -> None:
         self._limit = limit or math.inf
         self._clock = clock
-        self._accepted: deque[float] = deque()  # when the recent calls began that were not rejected
+        self._accepted = deque(accepted)  # when the recent calls began that were not rejected
         self._accepted_rate = math.inf
         self._rejected: deque[float] = deque()
         self._floor = 0.0  # of the accepted rate, for the rejections of the calls that are in flight
@@ -60,9 +65,9 @@ class Throttle:
             self._refilled_at = now
         return int(min(wanted, self._tokens))
 
-    def take(self) -> float:
-        """Take the token of a call for which there is `room`. Returns the time of its start."""
-        now = self._clock()
+    def take(self, began: float | None = None) -> float:
+        """Take the token of a call for which there is `room`. Returns the time of its start, by default now."""
+        now = self._clock() if began is None else began
         self._tokens -= 1
         self._accepted.append(now)
         while self._accepted[0] < now - 2 * max(WINDOWS_SECONDS):
@@ -101,3 +106,45 @@ class Throttle:
 
     def _count(self, until: float, seconds: float) -> int:
         return sum(until - seconds < began <= until for began in self._accepted)
+
+
+class TenantThrottles:
+    """A throttle for each tenant of a dependency that has recently met a rate limit of its own."""
+
+    def __init__(self, clock: Clock = time.monotonic) -> None:
+        self._clock = clock
+        self._throttles: dict[str, Throttle] = {}
+        self._calls: deque[tuple[str, float]] = deque(maxlen=REMEMBERED_CALLS)  # they give a new throttle its rate
+
+    @property
+    def limited(self) -> list[str]:
+        """The tenants that are paced now. The first has waited longest for its turn."""
+        return [tenant for tenant, throttle in self._throttles.items() if throttle.active]
+
+    def limits(self, tenant: str | None) -> bool:
+        return tenant in self._throttles and self._throttles[tenant].active
+
+    def room(self, tenant: str | None, wanted: int) -> int:
+        return self._throttles[tenant].room(wanted) if tenant in self._throttles else wanted
+
+    def end_turn(self, tenant: str) -> None:
+        if tenant in self._throttles:
+            self._throttles[tenant] = self._throttles.pop(tenant)
+
+    def take(self, tenant: str | None, began: float) -> None:
+        if tenant in self._throttles:
+            self._throttles[tenant].take(began)
+        elif tenant is not None:
+            self._calls.append((tenant, began))
+
+    def succeeded(self, tenant: str | None, began: float) -> None:
+        if tenant in self._throttles:
+            self._throttles[tenant].succeeded(began)
+
+    def rejected(self, tenant: str, began: float, retry_after_seconds: float | None) -> None:
+        if tenant not in self._throttles:
+            if len(self._throttles) >= MAX_TENANTS:
+                del self._throttles[min(self._throttles, key=self.limits)]  # if possible, one that is no longer paced
+            self._throttles[tenant] = Throttle(0, self._clock, (at for whose, at in self._calls if whose == tenant))
+        self._throttles[tenant].discount(began)
+        self._throttles[tenant].slow_down(began, retry_after_seconds)

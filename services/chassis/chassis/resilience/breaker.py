@@ -120,16 +120,25 @@ class Breaker:
             self._probing += 1
         return Permit(self._epoch, self._clock())
 
-    def report(self, permit: Permit, *, failed: bool, lag_seconds: float = 0, isolated: bool = False) -> None:
+    def report(
+        self,
+        permit: Permit,
+        *,
+        failed: bool,
+        lag_seconds: float = 0,
+        isolated: bool = False,
+        slow_seconds: float | None = None,
+    ) -> None:
         """Record the result of an admitted call. It is ignored if the state has changed since the admission.
 
         `lag_seconds` is the event loop's lag during the call, which is deducted from its duration. An `isolated` call
-        is known to fail while the dependency works, so it counts only if it succeeds.
+        is known to fail while the dependency works, so it counts only if it succeeds. `slow_seconds` replaces the
+        policy's for this call.
         """
         if permit.epoch != self._epoch:
             return
         now = self._clock()
-        slow = now - permit.began - lag_seconds > self.policy.slow_seconds
+        slow = now - permit.began - lag_seconds > (slow_seconds or self.policy.slow_seconds)
         if isolated and (failed or slow):
             self.withdraw(permit)
         elif self._state is State.HALF_OPEN:

@@ -93,14 +93,18 @@ class Guard:
         until: float = math.inf,
         *,
         isolated: Callable[[], bool] = lambda: False,
+        timeout_seconds: float | None = None,
     ) -> T:
         """Make one attempt. The caller must have a slot of the bulkhead. Raises as `call` does.
 
         It ends at `until` (event loop time), or after the policy's timeout. Both count as a failure of the dependency,
         unless most of the time was lost before the attempt, in this process. Callers must not use a timeout of their
         own, because that would count as a cancellation. `isolated()` is passed to `Breaker.report` after the call.
+        `timeout_seconds` replaces the policy's timeout, and scales the breaker's `slow_seconds` with it.
         """
-        seconds = min(until - asyncio.get_running_loop().time(), self.policy.timeout_seconds)
+        timeout = timeout_seconds or self.policy.timeout_seconds
+        slow = timeout_seconds and self.breaker.policy.slow_seconds * timeout / self.policy.timeout_seconds
+        seconds = min(until - asyncio.get_running_loop().time(), timeout)
         try:
             permit = self.breaker.admit()
         except OpenError:
@@ -113,10 +117,12 @@ class Guard:
                 outcome = await action()
         except Exception as error:
             failed = self._blames(error)
-            if late.expired() and seconds < JUDGED_SHARE * self.policy.timeout_seconds:
+            if late.expired() and seconds < JUDGED_SHARE * timeout:
                 self.breaker.withdraw(permit)
             else:
-                self.breaker.report(permit, failed=failed, lag_seconds=timer.lag_seconds, isolated=isolated())
+                self.breaker.report(
+                    permit, failed=failed, lag_seconds=timer.lag_seconds, isolated=isolated(), slow_seconds=slow
+                )
             result = "ok" if not failed else "timeout" if isinstance(error, TimeoutError) else "failed"
             metrics.GUARDED_CALLS_TOTAL.labels(self.name, result).inc()
             raise
@@ -125,7 +131,7 @@ class Guard:
             raise
         finally:
             timer.cancel()
-        self.breaker.report(permit, failed=False, lag_seconds=timer.lag_seconds, isolated=isolated())
+        self.breaker.report(permit, failed=False, lag_seconds=timer.lag_seconds, isolated=isolated(), slow_seconds=slow)
         metrics.GUARDED_CALLS_TOTAL.labels(self.name, "ok").inc()
         return outcome
 

@@ -103,6 +103,13 @@ groups:
     annotations: {summary: 'an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value
         | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsStalled', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/resilience'}
+  - alert: EffectsGivenUp
+    expr: sum by (service, kind) ( (effects_given_up_total{namespace="${NAMESPACE}"} and on (instance) time() - process_start_time_seconds{namespace="${NAMESPACE}"}
+      < 120) or increase(effects_given_up_total{namespace="${NAMESPACE}"}[2m])) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} has given up external calls ({{ $labels.kind }}) that had no outcome in
+        time', runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsGivenUp', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/resilience'}
   - alert: TimersOverdue
     expr: max by (service) (timers_overdue_seconds{namespace="${NAMESPACE}"}) > 30
     for: 15s

@@ -151,6 +151,17 @@ groups:
           summary: an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsStalled"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      # After downtime, an instance gives effects up before its first scrape, which `increase` does not see.
+      - alert: EffectsGivenUp
+        expr: >-
+          sum by (service, kind) (
+          (effects_given_up_total and on (instance) time() - process_start_time_seconds < 120)
+          or increase(effects_given_up_total[2m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} has given up external calls ({{ $labels.kind }}) that had no outcome in time"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsGivenUp"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
       - alert: TimersOverdue
         expr: max by (service) (timers_overdue_seconds) > 30
         for: 15s
