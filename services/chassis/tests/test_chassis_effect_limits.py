@@ -1,15 +1,17 @@
-"""Time limits that begin at the first call, and rate limits of single tenants."""
+"""Bursts of effects: time limits that begin at the first call, and rate limits of single tenants."""
 
 import asyncio
 from collections import Counter
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 from chassis_calls import Ask, Call, ask, leased, start
-from chassis_kit import eventually, make
+from chassis_kit import Thing, eventually, make
 from prometheus_client import REGISTRY
 
 from chassis.effects import Effects, EffectSettings, RateLimitedError, RetryableError, request
+from chassis.effects.results import Result, Results
 from chassis.effects.throttle import FORGET_SECONDS, MAX_TENANTS, TenantThrottles
 
 DEFAULTS = SimpleNamespace(effect=EffectSettings())
@@ -128,3 +130,15 @@ def test_a_tenant_goes_on_near_its_accepted_rate_until_its_limit_is_forgotten():
     for number in range(MAX_TENANTS + 5):
         throttles.rejected(str(number), now, 1)
     assert len(throttles.limited) == MAX_TENANTS
+
+
+async def test_outcomes_that_pile_up_keep_their_leases_and_hold_up_new_calls(lone, lone_sql):
+    results = Results(lone, {"call": Call()}, Thing)
+    results.results_per_transaction, results.max_waiting = 1, 3
+    await ask(lone, count=3)
+    for attempt in await leased(lone, 3, lease_seconds=0):
+        results.add(Result(replace(attempt, leased_at=attempt.leased_at - HOUR), "ok"))
+    assert results.blocks("call")
+    await results.step()
+    assert not results.blocks("call")
+    assert await lone_sql.fetchval("SELECT count(*) FROM effects WHERE leased_until > created_at + interval '9 s'") == 2

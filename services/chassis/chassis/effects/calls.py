@@ -51,6 +51,7 @@ class Calls:
         self._results = results
         self._renewals = renewals
         self._lease_seconds = renewals.lease_seconds
+        self._durations = {kind: metrics.EFFECT_DURATION.labels(kind) for kind in performers}
         self._blocking = {kind for kind, performer in performers.items() if is_blocking(performer)}
         self._renewed = self._blocking | {
             kind for kind, timeout in timeouts.items() if timeout.is_long or timeout.seconds > self._lease_seconds / 2
@@ -157,7 +158,7 @@ class Calls:
 
     def _add(self, result: Result, started: float) -> None:
         kind, seconds = result.attempt.kind, time.perf_counter() - started
-        metrics.EFFECT_DURATION.labels(kind).observe(seconds)
+        self._durations[kind].observe(seconds)
         if result.later is not None and (retry_for := self.performers[kind].retry_for_seconds):
             result = replace(result, retry_for_seconds=retry_for - seconds)
         self._results.add(result)

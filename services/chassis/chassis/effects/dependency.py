@@ -77,8 +77,8 @@ class Dependency:
         began, budget = self.throttle.take(), self.budgets.get(lane)
         self.tenants.take(attempt.tenant, began)
         # A performer that returns without waiting has made no call, and shows nothing about the dependency.
-        waited = asyncio.Event()
-        asyncio.get_running_loop().call_soon(waited.set)
+        waited: list[bool] = []
+        asyncio.get_running_loop().call_soon(waited.append, True)  # noqa: FBT003  an item
         try:
             outcome = await self.guard.once(
                 action, isolated=partial(self.failing.is_isolated, attempt), timeout_seconds=timeout_seconds
@@ -90,7 +90,7 @@ class Dependency:
             if self._note_error(attempt, began, error) and budget:
                 budget.record(failed=True)
             raise
-        if waited.is_set():
+        if waited:
             self.throttle.succeeded(began)
             self.tenants.succeeded(attempt.tenant, began)
             self.failing.responded(began)

@@ -33,6 +33,7 @@ from chassis.telemetry import bound, get_logger, tracing
 
 RETRY_CAP_SECONDS = 10.0
 HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
+RENEW_SECONDS = 2.0  # for the leases of a backlog of results
 HELD_LOCK_SECONDS = 0.01  # short, because new results wait during a retry
 FEWEST_RETRIES = 4
 
@@ -60,6 +61,7 @@ class Results:
 
     results_per_transaction = 100
     max_held = 100
+    max_waiting = 1000
     held_retry_seconds = 1.0
     retry_base_seconds = 0.2  # until the second attempt; the pauses grow up to `RETRY_CAP_SECONDS`
 
@@ -76,7 +78,7 @@ class Results:
         self._held: dict[Token, Result] = {}
         self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
         self._unwritable = False  # the table `effects`
-        self._retry_at = 0.0
+        self._retry_at = self._renewed_at = 0.0
         self._refused: list[Attempt] = []
         window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
         pacing = Linger(self.results_per_transaction)
@@ -93,8 +95,8 @@ class Results:
         return [result.attempt for result in (*self._waiting, *self._held.values())]
 
     def blocks(self, kind: str) -> bool:
-        """Whether no call of this kind should begin, because its result could probably not be written."""
-        return self._unwritable or self._failures[kind] >= self.max_held
+        """Whether no call of this kind should begin, because its result could probably not be written soon."""
+        return self._unwritable or self._failures[kind] >= self.max_held or len(self._waiting) >= self.max_waiting
 
     def add(self, result: Result) -> None:
         self._waiting.append(result)
@@ -125,6 +127,7 @@ class Results:
         batch = self._waiting[: self.results_per_transaction]
         try:
             await self._release(refused, untried=True)
+            await self._renew_backlog()
             await self.write_all(batch)
             del self._waiting[: len(batch)]
             await self._retry_held()
@@ -143,6 +146,13 @@ class Results:
             for listener in self.listeners:
                 listener()
         return len(batch) / self.results_per_transaction
+
+    async def _renew_backlog(self) -> None:
+        """Calls can be faster than the writing of their results. Expired leases would repeat these calls."""
+        now = time.monotonic()
+        if self.behind and now - max(self._renewed_at, self._waiting[0].attempt.leased_at) > RENEW_SECONDS:
+            self._renewed_at = now
+            await self.extend(self.unwritten, HOLD_SECONDS)
 
     async def _retry_held(self) -> None:
         """Retry the results that have waited longest: a few while they fail, and twice as many as have succeeded."""

@@ -9,6 +9,7 @@ from chassis.telemetry import get_logger
 
 LONG_JOB_SECONDS = 10.0
 FIRST_WARNING, WARNING_EVERY = 3, 100  # timeouts in a row
+QUIET_SECONDS = 30.0  # a more recent outcome shows that only some calls time out
 TIMED_OUT = "the call has exceeded its timeout"  # `quicksand doctor` looks for it in the table
 
 
@@ -31,7 +32,7 @@ class Timeout:
 
     def exceeded(self) -> TimeoutError:
         """Record that a call has timed out. Returns an error that names the setting."""
-        if self._met_at < time.monotonic() - self.seconds:
+        if self._met_at < time.monotonic() - self.seconds - QUIET_SECONDS:
             self._in_a_row += 1
             if self._in_a_row % WARNING_EVERY == FIRST_WARNING:
                 get_logger().warning("every call of an effect times out", calls=self._in_a_row, reason=self._message)

@@ -36,31 +36,24 @@ class Window:
     def __init__(self, seconds: float) -> None:
         self._seconds = seconds
         self._slices: deque[Slice] = deque()
+        self.calls = self.failed = self.slow = 0
 
     def add(self, now: float, *, failed: bool, slow: bool) -> None:
         if not self._slices or now - self._slices[-1].since >= self._seconds / SLICES:
             self._slices.append(Slice(now))
         while self._slices[0].since <= now - self._seconds:
-            self._slices.popleft()
-        current = self._slices[-1]
-        current.calls += 1
-        current.failed += failed
-        current.slow += slow
+            old = self._slices.popleft()
+            self.calls -= old.calls
+            self.failed -= old.failed
+            self.slow -= old.slow
+        for counts in (self._slices[-1], self):
+            counts.calls += 1
+            counts.failed += failed
+            counts.slow += slow
 
     def clear(self) -> None:
         self._slices.clear()
-
-    @property
-    def calls(self) -> int:
-        return sum(part.calls for part in self._slices)
-
-    @property
-    def failed(self) -> int:
-        return sum(part.failed for part in self._slices)
-
-    @property
-    def slow(self) -> int:
-        return sum(part.slow for part in self._slices)
+        self.calls = self.failed = self.slow = 0
 
 
 class State(StrEnum):

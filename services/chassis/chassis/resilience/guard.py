@@ -74,6 +74,7 @@ class Guard:
         preset(metrics.GUARDED_CALLS_TOTAL, [name], ("ok", "failed", "timeout", "open", "full"))
         preset(metrics.RETRIES_TOTAL, [name], ("made", "no_budget"))
         self._blames = blames
+        self._succeeded = metrics.GUARDED_CALLS_TOTAL.labels(name, "ok")
 
     async def call(self, action: Callable[[], Awaitable[T]]) -> T:
         """Await `action()`, and return its result. Failures are retried as far as the policy and retry budget permit.
@@ -132,7 +133,7 @@ class Guard:
         finally:
             timer.cancel()
         self.breaker.report(permit, failed=False, lag_seconds=timer.lag_seconds, isolated=isolated(), slow_seconds=slow)
-        metrics.GUARDED_CALLS_TOTAL.labels(self.name, "ok").inc()
+        self._succeeded.inc()
         return outcome
 
     async def _bounded(self, action: Callable[[], Awaitable[T]], until: float) -> T:
