@@ -10,7 +10,7 @@ from chassis_calls import Ask, Call, ask, leased, start
 from chassis_kit import Thing, eventually, make
 from prometheus_client import REGISTRY
 
-from chassis.effects import Effects, EffectSettings, RateLimitedError, RetryableError, request
+from chassis.effects import Effects, EffectSettings, RateLimitedError, RetryableError, effect_guard, request
 from chassis.effects.results import Result, Results
 from chassis.effects.throttle import FORGET_SECONDS, MAX_TENANTS, TenantThrottles
 
@@ -106,6 +106,15 @@ async def test_limited_tenants_take_turns_and_each_goes_on_with_its_oldest_effec
         await ask_for(lone, *tenants)
         await eventually(lambda: lone_sql.fetchval(ENDED, 40, "done"))
     assert [attempt.tries for attempt in call.performed if attempt.tenant == "19"] == [1, 2, 1]
+
+
+async def test_a_limited_tenant_gets_a_share_of_a_rate_that_a_backlog_uses_up(lone, lone_sql):
+    call = Webhook("0.01", ["bob"])
+    call.guard = effect_guard("test", EffectSettings(rate_per_second=10))
+    await ask_for(lone, "bob", *["ann"] * 100)
+    async with start(lone, call, DEFAULTS):
+        await eventually(lambda: lone_sql.fetchval("SELECT done_at FROM effects WHERE tenant = 'bob'"))
+    assert len(call.performed) < 100
 
 
 async def test_a_limited_tenants_effects_keep_their_deadline(lone, lone_sql):

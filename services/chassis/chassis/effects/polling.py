@@ -58,6 +58,7 @@ class Polling:
         self._retry_for = {kind: performer.retry_for_seconds for kind, performer in calls.performers.items()}
         self._starting = True
         self._recovered: set[Dependency] = set()
+        self._limited_first = dict.fromkeys(dependencies, False)
         self._more = False
         # The lanes that had more effects than room, and how few calls must be in flight before the next are leased.
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
@@ -97,9 +98,14 @@ class Polling:
             await self._lease(dependency, Turn(Lane.EXPIRED, expired, GIVEN_UP_PER_POLL), GIVEN_UP_PER_POLL)
             turns = self._turns(dependency, kinds)
             room = dependency.room(sum(turn.slots for turn in turns))
+            if room:  # under the dependency's own rate limit, limited tenants alternate with all other work
+                self._limited_first[dependency] = dependency.is_closed and not self._limited_first[dependency]
+            if limited_first := self._limited_first[dependency]:
+                room -= await self._lease_limited(dependency, kinds, room)
             for turn in turns:
                 room -= await self._lease(dependency, turn, room)
-            await self._lease_limited(dependency, kinds, room)
+            if not limited_first:
+                await self._lease_limited(dependency, kinds, room)
         if any(dependency.throttle.active or lane is Lane.LIMITED for dependency, lane in self._backlogs):
             self.loop.wake_within(PACED_POLL_SECONDS)
 
@@ -163,25 +169,26 @@ class Polling:
                 self.expect_more()  # of the same subjects
         return len(found)
 
-    async def _lease_limited(self, dependency: Dependency, kinds: Sequence[str], room: int) -> None:
-        """Start up to `room` calls of rate-limited tenants. They take turns, each with its oldest effects."""
+    async def _lease_limited(self, dependency: Dependency, kinds: Sequence[str], room: int) -> int:
+        """Start up to `room` calls of rate-limited tenants, in turns and oldest first. Returns their number."""
         key, tenants = (dependency, Lane.LIMITED), dependency.tenants
         self._backlogs.pop(key, None)
         limited = [tenant for tenant in tenants.limited if (dependency, tenant) not in self._exhausted]
         if not limited or (self._waiting.new | self._waiting.background | self._waiting.retries).isdisjoint(kinds):
-            return
-        free = dependency.lane_slots - self._calls.in_flight(*key)
+            return 0
+        started, free = 0, dependency.lane_slots - self._calls.in_flight(*key)
         for tenant in [tenant for tenant in limited if tenants.room(tenant, 1)][:LIMITED_TENANTS_PER_POLL]:
-            if self._stopping or min(room, free) <= 0:
+            if self._stopping or started >= min(room, free):
                 break
-            wanted = tenants.room(tenant, min(room, free))
+            wanted = tenants.room(tenant, min(room, free) - started)
             selection = Selection(Lane.LIMITED, tenant=tenant, without_ids=self._calls.unfinished)
             found = len(await self._start(Lane.LIMITED, kinds, wanted, selection))
-            room, free = room - found, free - found
+            started += found
             tenants.end_turn(tenant)
             if found < wanted:
                 self._exhausted.add((dependency, tenant))
-        self._backlogs[key] = dependency.lane_slots // 2 if free <= 0 else -1  # with free slots, only time makes room
+        self._backlogs[key] = dependency.lane_slots // 2 if started >= free else -1  # else only time makes room
+        return started
 
     async def _start(self, lane: Lane, kinds: Sequence[str], room: int, selection: Selection) -> Sequence[Attempt]:
         access = DriverAccess(self._database.engines["primary"], autocommit=True)
