@@ -13,7 +13,7 @@ PATTERNS: list[str] = []
 FILE = ".env"
 OWN = "\n# -- the project's own"  # from this heading on, the kit's file is about its own services
 HEAD = """\
-# What `docker compose` reads by itself. This file is yours, but for the images: to use another one, set its variable
+# Settings for `docker compose`. Edit anything but the generated image pins: to use another image, set its variable
 # again below them. The shell overrides every line, as in EDGE_PORT=9080 docker compose up.
 
 # generated: images

@@ -13,9 +13,9 @@ from quicksand.base.simulators import SIMULATORS
 from quicksand.topology.files import Definitions, Row
 
 OPERATORS = ("monitor", "topology")  # the broker's users beside the services
-HEAD = "# The service with its servers: docker compose up --wait. Images, ports and passwords' place come from .env.\n"
+HEAD = "# The service with its servers: docker compose up --wait. Images, ports and the secrets' path are in .env.\n"
 PORTS = '    ports: ["127.0.0.1:${HTTP_PORT}:8080"]\n'
-ENVIRONMENT = "# What `docker compose` reads by itself; a variable in the shell overrules a line.\n"
+ENVIRONMENT = "# Settings for `docker compose`. A variable in the shell overrides a line.\n"
 
 REMARK = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
