@@ -395,4 +395,4 @@ Tools:
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "5a75536"
       results: |
-        The upgrades from four releases take 53 minutes, with other tests running during the first 29.
+        The upgrades from three releases take 53 minutes, with other tests running during the first 29.

@@ -51,7 +51,7 @@ jobs:
           - test-docs
           # end of generated
     runs-on: ubuntu-24.04
-    timeout-minutes: 180  # test-dashboards injects the fault of every drill
+    timeout-minutes: 180  # for each part of the matrix
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the releases

@@ -1,4 +1,4 @@
-"""The only module that uses private attributes of SQLAlchemy and asyncpg.
+"""Isolates the data layer's use of private attributes of SQLAlchemy and asyncpg. `schema/drift.py` reads one more.
 
 `pyproject.toml` holds both to one minor version, and `test_chassis_private_parts.py` names what an upgrade has changed.
 """
