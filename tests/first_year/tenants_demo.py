@@ -33,14 +33,29 @@ async def check(demo: Demo, tenant: str) -> None:
             assert await user.request(method, "/bookings/all/tenants") == [tenant] * 4
 
 
+async def served(demo: Demo, path: str) -> None:
+    """Wait until the edge sends requests to a service that was frozen."""
+    async with asyncio.timeout(60):
+        while (await demo.user().client.ask("GET", path)).status >= 500:  # noqa: ASYNC110  it polls another process
+            await asyncio.sleep(0.1)
+
+
+async def each_tenant(demo: Demo, act) -> list:
+    """Five at a time, which a slow host serves without shedding."""
+    groups = [await asyncio.gather(*(act(demo, tenant) for tenant in TENANTS[start::4])) for start in range(4)]
+    return [result for group in groups for result in group]
+
+
 async def play(demo: Demo) -> None:
     with demo.frozen("slot"):
-        bookings = [one for some in await asyncio.gather(*(book_all(demo, each) for each in TENANTS)) for one in some]
+        bookings = [one for some in await each_tenant(demo, book_all) for one in some]
         for user, path, outcome in bookings:
             await user.until(path, status="expired" if outcome == "expired" else "pending")
     with demo.frozen("booking"):  # it then finds the replies for all tenants in its queues
+        await served(demo, "/slots/any")
         for tenant in TENANTS:
             await demo.user().until(f"/slots/{tenant}-program-confirmed", free_hours="0.00")
-    await asyncio.gather(*(check(demo, tenant) for tenant in TENANTS))
+    await served(demo, "/bookings/any")
+    await each_tenant(demo, check)
     for user, path, outcome in bookings:
         await user.until(path, status=outcome)

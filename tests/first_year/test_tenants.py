@@ -17,6 +17,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 
 PAGE = CHECKOUT / "docs" / "how-to" / "tenants.md"
+CONSUMERS = "(SELECT DISTINCT holder FROM partitions WHERE holder IS NOT NULL) AS holders"
 KEYS = """
     INSERT INTO api_keys (digest, name, scope, tenant)
     SELECT sha256(CAST('secret-org-' || n AS bytea)), 'cron', 'book', 'org-' || n FROM generate_series(0, 19) AS n
@@ -102,7 +103,7 @@ def test_a_projects_tests_can_act_for_tenants(hotel):
 def test_twenty_tenants_stay_apart_and_erasure_and_verify_see_them_all(hotel):
     shutil.copy(Path(__file__).with_name("tenants_demo.py"), hotel.root / "loadtest/scenarios/demo.py")
     with running(hotel.root):
-        assert len(hotel.stack.instances("booking")) == 2
+        assert until(lambda: hotel.count("bookings", CONSUMERS) == 2, 120)
         token = hotel.run(*re.findall(r"`quicksand (token .*?)`", PAGE.read_text())[0].split())
         assert jwt.decode(token.strip(), options={"verify_signature": False})["org"] == "acme"
         hotel.stack.sql(KEYS, "bookings")

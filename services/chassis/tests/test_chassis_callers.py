@@ -10,6 +10,7 @@ import pytest
 from chassis_kit import Thing, make
 from chassis_site import site
 from fastapi import APIRouter, Body, Cookie, Depends, Form, Header, HTTPException, Request, Response, Security
+from pydantic import AfterValidator
 from sqlalchemy import func, select, text
 from structlog.testing import capture_logs
 
@@ -207,6 +208,16 @@ async def test_only_a_denial_replaces_the_stored_response(lone, endpoint, errors
         first = await post(client)
         assert await post(client) == (f"status {status}" if status else first)
         assert await post(client) == first == next(numbers) - 1
+
+
+async def test_a_replay_whose_body_has_become_invalid_is_not_reported_as_rejected(send):
+    unused = ["coupon"]
+
+    async def check(code: Annotated[str, AfterValidator(lambda code: unused.pop(unused.index(code))), Body()]): ...
+
+    router = routed(shared, Depends(check))
+    responses = [await send(router, caller="ann", headers=KEY, json=code) for code in ("coupon", "coupon", "other")]
+    assert [each.status for each in responses] == [200, 503, 422]
 
 
 async def test_a_replay_rolls_back_what_its_checks_write(lone, lone_sql):

@@ -51,7 +51,7 @@ def authenticated_by(authenticate: Callable[..., Any]) -> Any:
 
     `authenticate` is an async FastAPI dependency that returns a `Caller`, or `None` for 401. It can take headers,
     cookies, path parameters, security schemes, the `Request`, `provided()` objects and a `FreshQuery`. To accept bearer
-    tokens too, it calls `bearer_caller()`.
+    tokens too, it calls `bearer_caller()`. Different users must have different principals, even in different tenants.
 
     It runs first for each request, also for a replay, and outside a command's transaction. It is retried like a query.
     Context variables that it sets last until the request ends. If a route has several entries, the innermost applies.

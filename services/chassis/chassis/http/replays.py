@@ -24,7 +24,11 @@ from chassis.http.problems import LATER, ProblemError, shortened
 from chassis.telemetry import get_logger
 
 DENIED = (401, 403)
-UNDECIDED = "the request was processed before, but this retry could not be authorized; try again with the same key"
+UNDECIDED = "the request was processed before, but this retry could not be authorized"
+
+
+class _UndecidedError(ProblemError):
+    """A check has neither passed nor denied."""
 
 
 class _RollbackError(Exception):
@@ -46,7 +50,8 @@ class Replays:
         try:
             response = await attempts(request)
         except KeyReusedError:
-            await self._authorize(request)
+            with suppress(_UndecidedError):
+                await self._authorize(request)
             raise
         if REPLAYED in response.headers:
             await self._authorize(request)
@@ -61,11 +66,11 @@ class Replays:
                 await database.retrying(database.systemic_seconds)(self._attempt, request, checks, started)
             except Exception as error:
                 status = 503 if transient(error) or not started else await _status(request, error)
-                if status in DENIED:
+                if status in DENIED or isinstance(error, _UndecidedError):
                     raise
                 if status >= 500:
                     get_logger().error("a replay could not be authorized", exc_info=error)
-                    raise ProblemError(503, UNDECIDED, headers=LATER) from error
+                    raise _UndecidedError(503, f"{UNDECIDED}; try again with the same key", headers=LATER) from error
                 # A later check may still deny. All start again, because the error has ended their transaction.
                 checks.remove(started[-1])
             else:
@@ -102,7 +107,10 @@ class Replays:
                 **body,
             )
             if solved.errors:  # FastAPI has skipped the check, so a client could evade it by omitting a header
-                name = shortened(".".join(map(str, solved.errors[0]["loc"])))
+                place = solved.errors[0]["loc"]
+                name = shortened(".".join(map(str, place)))
+                if place[0] not in ("header", "cookie"):  # the client has sent the same as before
+                    raise _UndecidedError(503, f"{UNDECIDED}: {name} is no longer valid")
                 raise ProblemError(403, f"{name} is missing or invalid: a retry needs it to be authorized")
 
     async def _body(self, request: JsonRequest) -> dict[str, Any]:
