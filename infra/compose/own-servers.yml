@@ -14,7 +14,7 @@ x-certificates: &certificates
     bind: {create_host_path: false}
 
 services:
-  # Our servers, and what works only with them.
+  # Disables the bundled servers, and the containers that need them.
   postgres-1: {profiles: !override [our-servers]}
   postgres-2: {profiles: !override [our-servers]}
   etcd: {profiles: !override [our-servers]}

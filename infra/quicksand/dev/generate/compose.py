@@ -18,17 +18,17 @@ from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
 NETWORKS = ("edge", "broker", "data", "tracing")  # of every service
-ROUTES = "with other services it is replaced, and so gets their routes"
+ROUTES = "a change recreates the edge, which loads the new routes"
 GENERATED = """\
-# Generated from services/*/service.toml by `quicksand generate`: the services' migrations, and who gets which password.
+# Generated from services/*/service.toml by `quicksand generate`: the migrations, and each container's secrets.
 
-# Both nodes are healthy when one leads and the other follows synchronously: no commit waits in vain.
+# Wait for both the primary and the synchronous standby, so that no commit blocks on a missing standby.
 x-database: &database {{postgres-1: {{condition: service_healthy}}, postgres-2: {{condition: service_healthy}}}}
 
 services:
 
 {migrations}
-  # -- added to what servers.yml, jobs.yml and tools.yml say of these: the files in /run/secrets
+  # -- the files in /run/secrets, merged into the containers of servers.yml, jobs.yml and tools.yml
 {holders}"""
 
 WATCH = """\
@@ -66,7 +66,7 @@ x-certificates: &certificates
     bind: {create_host_path: false}
 
 services:
-  # Our servers, and what works only with them.
+  # Disables the bundled servers, and the containers that need them.
 """
 
 
@@ -120,7 +120,7 @@ def _edge() -> str:
     linked = (one.http.host_variable for one in SIMULATORS.values())
     lines = [
         f"EDGE_SERVICES: ${{EDGE_SERVICES:-{','.join(SERVICES)}}}  # {ROUTES}",
-        f'EDGE_PROBE: "{probe}"  # what its health check requests once',
+        f'EDGE_PROBE: "{probe}"  # the path that the health check requests once',
         f"EDGE_ROOM: {ROOM}:8080 resolvers docker init-addr none  # the control room's address, in development",
         *(f"{variable}: ${{{variable}}}" for variable in linked),
     ]
