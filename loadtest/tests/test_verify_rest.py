@@ -189,3 +189,13 @@ async def test_a_failover_that_is_under_way_is_waited_for(world: World) -> None:
         async with database.connect(replace(world.addresses, postgres_primary=between)) as databases:
             assert await databases.primary["order"].fetchval(database.TODAY)
     assert ended == 1
+
+
+@pytest.mark.long
+async def test_under_steady_traffic_verify_cannot_decide(world: World, stage: Stage) -> None:
+    checking = asyncio.create_task(world.check(wait_seconds=3))
+    while not checking.done():
+        await stage.chains.complete(await stage.shop.place({"qs-test-concert-floor": 1}, "tok_declined"))
+    with pytest.raises(StackError, match="cannot decide yet"):
+        await checking
+    assert (await world.check()).ok
