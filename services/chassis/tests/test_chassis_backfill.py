@@ -333,7 +333,7 @@ async def test_it_resumes_after_a_crash_that_follows_any_commit(reader, monkeypa
 
     monkeypatch.setattr(Transaction, "commit", crashing)
     monkeypatch.setattr("chassis.backfill.history.BATCH", 2)
-    for commits in count(2):
+    for commits in count(3 if "rebuild" in options else 2):  # the earlier ones only read
         await reader.sql.execute(EMPTY)
         await reader.live((await reader.published("a!b!c"))[1])
         await reader.sql.execute("UPDATE effects SET done_at = now()")
@@ -505,3 +505,11 @@ async def test_a_rebuild_needs_force_if_a_route_writes(reader):
     assert routes.writing("notification") == []  # it has only queries
     with pytest.raises(BackfillError, match=f"routes such as {writing[0]} have written. Add --force"):
         await reader.backfill(writing=writing, rebuild=True, yes=True)
+
+
+def test_routes_of_the_app_and_of_a_factory_are_found_without_running_them(tmp_path, monkeypatch):
+    (package := tmp_path / "late_routes").mkdir()
+    (package / "app.py").write_text("@router.put('/a')\ndef put(): ...\n@router.get('/a')\ndef get(): ...")
+    (package / "api.py").write_text("def add_to(router):\n    @router.post('/b')\n    def post(): ...")
+    monkeypatch.syspath_prepend(tmp_path)
+    assert routes.writing("late_routes") == ["api.py:2", "app.py:1"]

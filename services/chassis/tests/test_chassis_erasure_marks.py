@@ -5,6 +5,7 @@ import re
 from ast import literal_eval
 from dataclasses import dataclass, replace
 
+import chassis_erasures
 import pytest
 from chassis_erasures import deliver, erase, module_of, resume, site_at
 from hypothesis import Phase, example, given, settings
@@ -259,3 +260,27 @@ async def test_erasing_the_driver_keeps_the_phone_of_the_rider(sites, project):
     await deploy(sites, project.code())
     assert "list only the user whose data a row has" in (await erase("cem", *sites)).waiting_for[0]
     assert await places(sites, ANN) == {"rides", "fares", "outbox"}
+
+
+def test_generate_warns_of_a_row_with_two_subjects():
+    ride, _ = Project(Side(marked=True, arguments="subjects=[Ride.rider, Ride.driver]"), users="").code()
+    _, [warning] = erasures.check([ride.consumer.contract], {"ride": vars(ride).values()}, [])
+    assert "rides has several columns in `subjects`" in warning
+
+
+async def test_a_kept_path_stays_under_its_alias(sites):
+    ride = Side(marked=True, arguments="also=['Phone'], keep=['contact.phone']")
+    await deploy(sites, Project(ride, Side(column=None), "Phone", "nested").code())
+    assert (await erase("ann", *sites)).status == "complete"
+    assert await places(sites, ANN) == {"outbox"}
+
+
+async def test_a_mark_that_is_deployed_during_an_erasure_covers_its_earlier_batches(sites, monkeypatch):
+    await deploy(sites, Project(Side()).code())
+    with monkeypatch.context() as patch:
+        patch.setattr(chassis_erasures, "ROUNDS", 2)
+        erasure = await erase("ann", *sites)
+    assert await sites[0].sql.fetchval("SELECT batch ->> 'last' FROM chassis_erasures") == "true"
+    sites[0].code, sites[1].code = Project().code()
+    assert (await resume(erasure.id, *sites)).status == "complete"
+    assert not await places(sites, ANN)

@@ -1,5 +1,6 @@
 """Checks that an erasure would reach all personal data that the services declare, or have declared before."""
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
@@ -8,7 +9,7 @@ from chassis.data import Base
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator, ErasureParticipant
 from chassis.personal.aliases import fields_of
-from chassis.personal.inventory import Inventory, published_fields, read_fields
+from chassis.personal.inventory import Inventory, column_of, published_fields, read_fields
 from chassis.personal.marks import MARK
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
@@ -75,6 +76,15 @@ def _warnings(
     covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
     if coordinators and not fields:
         yield f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
+    for service, member in taking_part.items():
+        links = Counter(each.table for each in map(column_of, member.inventory.subjects) if each.name != "id")
+        for table in sorted(
+            {each.table.name for each in member.inventory.replacements(fields) if links[each.table] > 1}
+        ):
+            yield (
+                f"warning: {service}: {table} has several columns in `subjects`, and each erases all personal data of"
+                " a row: list only one, of the user whose data the row has"
+            )
     for contract in (each for each in contracts if each.service not in covered):
         uses = {
             "reads": {*read_fields(contract, fields), *read_fields(contract, fields, nested=True)},

@@ -2,7 +2,9 @@
 
 import importlib
 import pkgutil
+import re
 from collections.abc import Iterator
+from pathlib import Path
 
 from fastapi import APIRouter
 from fastapi.routing import APIRoute, iter_route_contexts
@@ -10,12 +12,13 @@ from fastapi.routing import APIRoute, iter_route_contexts
 from chassis.http.dependencies import is_query
 
 NOT_IMPORTED = {"app", "__main__", "migrations"}
+DECORATOR = re.compile(r"(\s*)@[\w.]+\.(?:post|put|patch|delete|api_route)\(")
 
 
 def writing(service: str) -> list[str]:
-    """The method and the path of each. Imports the service's modules."""
+    """The method and the path of each, or else its place in the source. Imports the service's modules."""
     routes = (each.original_route for router in _routers(service) for each in iter_route_contexts(router.routes))
-    return sorted(
+    named = sorted(
         {
             f"{method} {route.path}"
             for route in routes
@@ -23,6 +26,15 @@ def writing(service: str) -> list[str]:
             for method in {*(route.methods or ())} - {"HEAD", "OPTIONS"}
         }
     )
+    return [*named, *_in_source(service)]
+
+
+def _in_source(service: str) -> Iterator[str]:
+    """Those that only the service's start would create: in `app.py`, or inside a function."""
+    for file in sorted(Path(importlib.import_module(service).__path__[0]).rglob("*.py")):
+        for number, line in enumerate(file.read_text(encoding="utf-8", errors="replace").splitlines(), 1):
+            if (found := DECORATOR.match(line)) and (found[1] or file.stem in NOT_IMPORTED):
+                yield f"{file.name}:{number}"
 
 
 def _routers(service: str) -> Iterator[APIRouter]:

@@ -152,8 +152,9 @@ class ErasureCoordinator(Looping):
         reports = {name: Report.model_validate(each) for name, each in erasure.reports.items()}
         batch = Batch.model_validate(erasure.batch)
         fields = {name: value for each in reports.values() for name, value in each.fields.items()} | batch.fields
-        if fields != batch.fields:  # the other services must learn of these first
-            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, {**erasure.batch, "fields": fields}
+        if fields != batch.fields:  # the other services must learn of these, and the earlier batches have missed them
+            first = Batch(before=transaction.now, fields=fields, found=batch.found)
+            erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, first.model_dump(mode="json")
         elif reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
             _wait(erasure, transaction.now, reasons)
         elif following := _next(batch, reports.values(), transaction.now):

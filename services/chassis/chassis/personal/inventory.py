@@ -47,7 +47,9 @@ class Inventory:
 
     @property
     def kept_paths(self) -> set[str]:
-        return {each for each in self.keep if isinstance(each, str)}
+        """The strings in `keep`, and these paths under the aliases of the published events."""
+        kept = {each for each in self.keep if isinstance(each, str)}
+        return kept.union(*(each.paths for each in fields_of(*self.consumer.contract.publishes) if each.paths & kept))
 
     def fields(self, of_others: Fields) -> dict[str, Any]:
         """The service's own personal fields, and those of other services that it reads from events."""

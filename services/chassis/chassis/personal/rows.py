@@ -36,7 +36,8 @@ class Rows:
             name = " ".join(map(str, (self.table.name, *self._key(row))))
             if row[UNFINISHED]:
                 reasons.append(f"{name} has not ended")
-            if row[FOREIGN] and any(row[column] not in (None, value) for column, value in self.replacements.items()):
+            has_data = any(row[column] not in (None, value) for column, value in self.replacements.items())
+            if row[FOREIGN] and (has_data or any(row[column] is not None for column in self.unmapped)):
                 reasons.append(f"{name} is in this user's saga, but `users` gives it to another user: {ONE_USER}")
         return reasons
 
@@ -94,7 +95,7 @@ async def read(
         own = {column: value for column, value in replacements.items() if column.table is table}
         unfinished = or_(false(), *(each for each in inventory.unfinished if table in select(each).get_final_froms()))
         owners, extra = _of_table(inventory.users, table), unmapped.get(table, [])
-        foreign = or_(false(), *(is_another(each, request.user) for each in owners))
+        foreign = or_(false(), *(_is_another(each, request.user) for each in owners))
         query = select(table, *map(sql.column, extra), unfinished.label(UNFINISHED), foreign.label(FOREIGN))
         query = query.order_by(*table.primary_key)
         if request.last and not is_aggregate:
@@ -119,7 +120,7 @@ def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:
     return column.in_([_stored(column, each) for each in ids])
 
 
-def is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
+def _is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
     return owner.is_not(None) & owner.is_distinct_from(_stored(owner, user))
 
 

@@ -1,30 +1,26 @@
 """Finds a user's sagas: the aggregates that a column in `users` gives them."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Column, Select, Uuid, exists, select, text
+from sqlalchemy import Select, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Transaction
 from chassis.personal.events import ErasureRequested
 from chassis.personal.inventory import Inventory, aggregate_of, column_of
-from chassis.personal.rows import has_id, is_another
+from chassis.personal.rows import has_id
 from chassis.schema.row_security import HiddenRowsError, all_rows
 
 ANY_ID = UUID(int=2**128 - 1)
 BATCH = 25  # subjects; a participant erases them within the timeout of one handler
 
 # For rows that were deleted since: a command's id is usually that of the aggregate that it has created.
-CREATED = (
-    text("""
+CREATED = text("""
     SELECT command_id FROM idempotency WHERE caller = :user AND command_id > :after AND command_id < :erasure
        AND EXISTS (SELECT FROM outbox, unnest(CAST(:owners AS text[])) AS owner
                    WHERE subject = command_id AND data ->> owner = caller OFFSET 0)
+    ORDER BY command_id LIMIT :batch
 """)
-    .columns(command_id=Uuid)
-    .subquery()
-)
 
 
 async def highest(transaction: Transaction, inventory: Inventory, user: str) -> UUID | None:
@@ -45,14 +41,12 @@ async def upcoming(
     for owner, query in _queries(inventory, request.user):
         id_ = query.selected_columns.id
         ids.update(await connection.scalars(query.where(id_ > request.after, id_ <= until).order_by(id_).limit(BATCH)))
-        names = [*inventory.under_all_names({owner.name: None})]
+        names = [*inventory.under_all_names({owner: None})]
         known = {"user": request.user, "after": request.after, "erasure": request.subject, "owners": names}
-        given_away = exists().where(id_ == CREATED.c.command_id, is_another(owner, request.user))
-        created = select(CREATED).where(~given_away).order_by(CREATED.c.command_id).limit(BATCH)
-        ids.update(await connection.scalars(created, known))
+        ids.update(await connection.scalars(CREATED, {**known, "batch": BATCH}))
     return sorted(ids)[:BATCH]
 
 
-def _queries(inventory: Inventory, user: str) -> list[tuple[Column[Any], Select[UUID]]]:
+def _queries(inventory: Inventory, user: str) -> list[tuple[str, Select[UUID]]]:
     owners = (column_of(each) for each in inventory.users if aggregate_of(each))
-    return [(owner, select(owner.table.c.id).where(has_id(owner, user))) for owner in owners]
+    return [(owner.name, select(owner.table.c.id).where(has_id(owner, user))) for owner in owners]
