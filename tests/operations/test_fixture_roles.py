@@ -9,6 +9,7 @@ import pytest
 from fastapi import APIRouter
 from sqlalchemy import text
 
+from chassis.fixtures import _rolled_back
 from chassis.http import CurrentQuery, ServiceRoute
 from chassis.testing import call
 from chassis.testing.databases import as_owner, create, settings_at
@@ -102,6 +103,17 @@ async def test_row_level_security_applies_to_the_service_and_not_to_the_owner(di
     await owner.close()
 
 
+@pytest.mark.parametrize(("manifest", "left"), [(ROLES, 0), ("", 1)])
+async def test_the_switch_also_rolls_back_what_a_factory_commits(diary, manifest, left):
+    database = await diary(manifest)
+    before = await notes(database)
+    async with _rolled_back(database) as transaction:
+        await transaction.execute(text("INSERT INTO notes (tenant) VALUES ('a')"))
+        await transaction.session.commit()
+        assert await transaction.scalar(COUNT) == before + 1
+    assert await notes(database) == before + left
+
+
 async def test_resetting_a_session_gains_no_privilege(diary):
     async with connected((await diary(ROLES)).shared[Logins].app) as connection:
         for reset in ("RESET ROLE", "RESET SESSION AUTHORIZATION; RESET ALL", "SET ROLE NONE"):
@@ -154,7 +166,9 @@ async def test_production_has_the_same_privileges_and_extensions_and_keeps_its_p
 @pytest.mark.parametrize("user", ["super", "admin"])
 async def test_the_system_runs_a_service_as_its_role_and_leaves_no_login(diary, server, monkeypatch, user):
     await diary("")
-    monkeypatch.setattr(storage, "SERVICES", {"diary": replace(SERVICES["order"], extensions=["pg_trgm"])})
+    monkeypatch.setattr(
+        storage, "SERVICES", {"diary": replace(SERVICES["order"], extensions=["pg_trgm"], test_with_roles=True)}
+    )
     async with storage.created(address(server, user), "diary") as database, connected(database.settings) as app:
         await database.migrate("diary")
         await database.keep_baseline()

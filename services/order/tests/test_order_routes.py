@@ -13,7 +13,6 @@ from chassis.testing import call, deliver, uuid7
 from order import api, products, staff
 from order.events import PaymentActionRequired, PaymentCaptured
 from order.handlers import consumer
-from order.products import Product
 from order.settings import Settings
 
 PRODUCT = {"name": "Ticket", "price_cents": 4500, "stocked": 10}
@@ -118,11 +117,3 @@ async def test_the_first_member_of_staff_to_cancel_is_recorded(admin, place):
     assert [each.event.reason for each in first.emitted + second.emitted] == ["staff_request"]
     assert second.json["cancelled_by"] == "sam"
     assert (await admin("POST", f"/orders/staff/{uuid7()}/cancel")).status == 404
-
-
-async def test_a_factory_that_commits_leaves_nothing_to_other_tests(transaction, database):
-    transaction.session.add(Product(sku="of-a-factory", name="Ticket", price_cents=1, currency="EUR"))
-    await transaction.session.commit()
-    async with database.query("primary") as query:
-        assert await transaction.find(Product, ["of-a-factory"])
-        assert not await query.find(Product, ["of-a-factory"])
