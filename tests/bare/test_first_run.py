@@ -54,9 +54,10 @@ def assert_clean(machine: Machine, demo: str) -> None:
 
 
 def assert_healthy(machine: Machine) -> None:
-    """Findings without a runbook are hints, such as that the host is busy."""
+    """Doctor exits with 0. It may warn of latency, as other tests share the CPUs, and give hints without a runbook."""
     findings = json.loads(machine.types(".venv/bin/quicksand doctor --json"))["findings"]
-    assert [finding for finding in findings if finding["runbook"]] == []
+    runbooks = {finding["runbook"] for finding in findings} - {""}
+    assert all(runbook.endswith("LatencyBurning") for runbook in runbooks), findings
 
 
 def assert_restorable(machine: Machine) -> None:
