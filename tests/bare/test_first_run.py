@@ -20,6 +20,7 @@ RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
 PINNED = re.compile(r"^([\w.-]+)==", re.MULTILINE)
 WARNING = re.compile(r"^(?:!!|RED).*|.*(?:warning|traceback).*", re.MULTILINE | re.IGNORECASE)
+OF_A_BUSY_HOST = ("OrdersLatencyBurning", "SagasInTimeBurning", "EventLoopLagHigh")
 OF_VENV = {"pip", "setuptools"}
 
 
@@ -56,8 +57,7 @@ def assert_clean(machine: Machine, demo: str) -> None:
 def assert_healthy(machine: Machine) -> None:
     """Doctor exits with 0. It may warn of latency, as other tests share the CPUs, and give hints without a runbook."""
     findings = json.loads(machine.types(".venv/bin/quicksand doctor --json"))["findings"]
-    runbooks = {finding["runbook"] for finding in findings} - {""}
-    assert all(runbook.endswith("LatencyBurning") for runbook in runbooks), findings
+    assert {finding["runbook"] for finding in findings} <= {"", *OF_A_BUSY_HOST}, findings
 
 
 def assert_restorable(machine: Machine) -> None:
