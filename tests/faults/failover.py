@@ -35,7 +35,7 @@ async def rebuild(stack: Stack) -> None:
     """A new standby in the old primary's place. Returns when it streams."""
     layout, port = stack.layout, stack.ports[postgres.REPLICA]
     passwords = layout.config / postgres.REPLICA / "pgpass"
-    connection = f"host={HOST} port={port} user=replicator passfile={passwords}"
+    connection = f"host={HOST} port={port} user=replicator passfile='{passwords}'"
     target = postgres.cluster(layout, postgres.PRIMARY)
     options = ["-R", "--checkpoint=fast"]
     command: list[str | Path] = [postgres.binaries() / "pg_basebackup", "-d", connection, "-D", target, *options]
