@@ -5,6 +5,7 @@ from contextvars import ContextVar
 from datetime import timedelta
 
 import pytest
+from chassis_calls import Ask, Call, leased
 from chassis_kit import EMPTY, Noted, Thing, connected, contract_of, envelope, make
 from chassis_requests import post
 from fastapi import APIRouter, Request
@@ -15,11 +16,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, with_loader_criteria
 
 from chassis.data import Base, Database
 from chassis.data.ids import uuid7
+from chassis.effects import request
+from chassis.effects.results import Result, Results
 from chassis.http import CurrentChanges, CurrentQuery, ServiceRoute, idempotent
 from chassis.messaging import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.runtime.contexts import in_own_context
-from chassis.testing import call, deliver
+from chassis.testing import call, deliver, fire
 from chassis.testing.transactions import without_commits
 from chassis.timers import Timer, Timers, schedule
 from chassis.timers.table import StoredTimer
@@ -223,6 +226,38 @@ async def test_the_timer_of_a_hidden_row_fires_with_its_tenant_or_stays(app, own
     await timers.firing.step(app)
     failed = await owner.fetchval("SELECT count(*) FROM timers WHERE error LIKE '%choose its tenant%'")
     assert (sorted(fired), failed) == (([("a", "a"), ("b", "b")], 0) if has_setup else ([], 2))
+
+
+async def test_a_unit_test_does_not_count_the_timer_of_a_deleted_row(app):
+    timers = Timers(Thing)
+    timers.on(Nudge)(lambda *_: asyncio.sleep(0))
+    async with app.transaction("test") as transaction:
+        for _ in "ab":
+            schedule(transaction, thing := make(transaction), Nudge(tenant="a"), after=timedelta(0))
+        await transaction.prepare()
+        await transaction.session.delete(thing)
+        assert await fire(transaction, timers, after=timedelta(0)) == ["nudge"]
+
+
+async def test_each_outcome_locks_the_row_of_its_own_tenant(app, owner, listen):
+    await owner.execute("ALTER TABLE things ENABLE ROW LEVEL SECURITY")
+    listen(Session, "after_begin", enter)
+    performer, tenants, seen = Call(), {uuid7(): tenant for tenant in "ab"}, []
+
+    async def ask(id_):
+        TENANT.set(tenants[id_])
+        async with app.transaction("test") as transaction:
+            request(transaction, transaction.create(Thing(id=id_, partition=0, label=TENANT.get())), Ask())
+
+    async def apply_outcome(_, tenant, changes):
+        TENANT.set(tenant)
+        seen.extend([(tenant, row.label) for id_ in tenants if (row := await changes.locked(Thing, id_))])
+
+    await asyncio.gather(*map(ask, tenants))
+    performer.apply_outcome = apply_outcome
+    results = [Result(attempt, tenants[attempt.aggregate_id]) for attempt in await leased(app, 2)]
+    await Results(app, {Ask.kind: performer}, Thing).write_all(results)
+    assert sorted(seen) == [("a", "a"), ("b", "b")]
 
 
 async def test_a_cancellation_arrives_inside_the_context():

@@ -108,7 +108,7 @@ def _checked(caller: object) -> Caller:
         raise TypeError(f"the authentication has returned a {type(caller).__name__}: return a `Caller`, or `None`")
     for name in ("principal",) if caller.tenant is None else ("principal", "tenant"):
         if not isinstance(value := getattr(caller, name), str):
-            raise TypeError(f"the caller's {name} is a {type(value).__name__}: convert it with `str`")
+            raise TypeError(f"the caller's {name} has the type {type(value).__name__}: convert it with `str`")
         if not PRINCIPAL.fullmatch(value):
             detail = f"the caller's {name} has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             raise ProblemError(401, detail, headers=CHALLENGE)

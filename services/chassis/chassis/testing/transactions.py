@@ -116,6 +116,7 @@ async def refresh(transaction: Transaction) -> None:
     for row in list(session):
         with suppress(InvalidRequestError):  # it was deleted
             await session.refresh(row)
+    _begin_again(transaction)
 
 
 async def _read_columns(transaction: Transaction) -> None:

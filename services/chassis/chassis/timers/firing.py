@@ -167,8 +167,8 @@ class Firing:
 
         async def fire(position: int) -> None:
             # An earlier handler of this batch may have cancelled or replaced it.
-            if (key := keys[position]) in taken and key not in transaction.state(Schedule).all:
-                await self._call(transaction, taken[key])
+            is_due = (key := keys[position]) in taken and key not in transaction.state(Schedule).all
+            if is_due and await self._call(transaction, taken[key]):
                 fired.append(key)
 
         await run_batch(transaction, range(len(keys)), fire, progress)
@@ -181,7 +181,8 @@ class Firing:
         due = await transaction.access.fetch(DUE, {"kinds": [*self._handlers], "batch": BATCH})
         return [(timer.aggregate_id, timer.kind) for timer in due]
 
-    async def _call(self, transaction: Transaction, stored: Row[Any]) -> None:
+    async def _call(self, transaction: Transaction, stored: Row[Any]) -> bool:
+        """Call the handler. Returns `False` if the row was deleted, and raises `LookupError` if it may be hidden."""
         model = self._aggregate
         row = await transaction.locked(model, stored.aggregate_id)
         if row is None:
@@ -193,13 +194,14 @@ class Firing:
                 raise LookupError(HIDDEN.format(model=model.__name__))
             log = get_logger().warning if is_secured else get_logger().info
             log("dropped a timer whose row was not found", row=stored.aggregate_id, timer=stored.kind)
-            return
+            return False
         kind, handler = self._handlers[stored.kind]
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
         fields = {"subject": row.subject, "timer": stored.kind, "correlation_id": stored.correlation_id}
         with bound(**fields), tracing.resumed(stored.traceparent):
             async with self._limited():
                 await handler(parse(kind, stored.payload), row, transaction)
+        return True
 
     @asynccontextmanager
     async def _limited(self) -> AsyncIterator[None]:
