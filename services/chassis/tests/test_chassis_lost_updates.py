@@ -141,6 +141,18 @@ async def test_an_atomic_increment_is_no_conflict_whatever_else_has_changed(lone
     assert await lone_sql.fetchrow("SELECT label, partition FROM things") == ("theirs", 2)
 
 
+async def test_an_atomic_increment_does_not_hide_a_change_of_another_column(lone, lone_sql):
+    async with lone.transaction("test") as transaction:
+        id_ = make(transaction).id
+    with pytest.raises(StaleDataError):
+        async with lone.transaction("test") as transaction:
+            thing = await transaction.session.get(Thing, id_)
+            await lone_sql.execute("UPDATE things SET label = 'theirs'")
+            thing.partition = Thing.partition + 1
+            await transaction.session.flush()
+            thing.label += " and ours"
+
+
 async def test_a_conflict_does_not_repeat_what_a_route_has_committed(lone, lone_sql):
     async def endpoint(transaction: CurrentTransaction) -> None:
         make(transaction)

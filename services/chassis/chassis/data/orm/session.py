@@ -8,9 +8,9 @@
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
-from itertools import filterfalse, islice
+from itertools import islice
 from typing import Any, Protocol
-from weakref import WeakKeyDictionary
+from weakref import WeakKeyDictionary, WeakSet
 
 from sqlalchemy import Connection, Engine, event, literal_column, select, text, tuple_
 from sqlalchemy.exc import ProgrammingError
@@ -109,6 +109,7 @@ class TrackingSession(Session):
         self._watched: dict[State, Snapshot] = {}
         self._mutable: dict[State, Snapshot] = {}  # those of them that have a dict or a list
         self._unlocked: WeakKeyDictionary[State, dict[str, str]] = WeakKeyDictionary()
+        self._outdated: WeakSet[State] = WeakSet()  # of those: changed by another transaction, and then by this one
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
         if owner.contended:
             event.listen(self, "do_orm_execute", self._lock_contended)
@@ -224,7 +225,7 @@ class TrackingSession(Session):
 
     def before_flush(self, flush: UOWTransaction, _: object) -> None:
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
-        states = map(instance_state, (*filterfalse(_has_only_expressions, changed), *self.deleted))
+        states = map(instance_state, (*changed, *self.deleted))
         self._lock_unchanged([state for state in states if state in self._unlocked])
         if self._created:  # a set-wise write would check foreign keys at its end
             updated = (instance_state(row).mapper for row in self.dirty if isinstance(row, Aggregate))
@@ -242,11 +243,14 @@ class TrackingSession(Session):
                 for name, read in self._unlocked[state].items()
                 if not isinstance(state.dict.get(name), ClauseElement)
             )
-            if differs and not self._is_own_write(state.mapper, state.identity):
+            if not differs or (state not in self._outdated and self._is_own_write(state.mapper, state.identity)):
+                self.hold(state)
+            elif _has_only_expressions(state.obj()) and state.obj() not in self.deleted:
+                self._outdated.add(state)
+            else:
                 for each in states:
                     self.owner.contended.setdefault(each.mapper.base_mapper, set()).add(each.identity)
                 raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
-            self.hold(state)
 
     def _stored(self, states: Iterable[Any], *, lock: bool = True) -> Iterator[tuple[Any, dict[str, str]]]:
         """Yields each object with the stored values of its loaded columns."""
@@ -255,21 +259,21 @@ class TrackingSession(Session):
             by_mapper.setdefault(state.mapper, {})[*map(str, state.identity)] = state
         for mapper, by_key in by_mapper.items():
             names = sorted(_columns(mapper) & {name for state in by_key.values() for name in state.dict})
-            keys, columns = (
-                (state.identity for state in by_key.values()),
-                (mapper.class_manager[name] for name in names),
-            )
+            keys = [state.identity for state in by_key.values()]
+            columns = [mapper.class_manager[name] for name in names]
             for key, values in self._read(mapper, keys, *columns, lock=lock):
                 if state := by_key.get(tuple(map(str, key))):
                     yield state, dict(zip(names, map(repr, values), strict=True))
 
     def _is_own_write(self, mapper: Mapper[Any], key: tuple[Any, ...]) -> bool:
         tables = (DIALECT.identifier_preparer.quote(table.name) for table in mapper.tables)
+        connection, ages = self.connection(), [literal_column(f"age({table}.xmin)") for table in tables]
         try:
-            [(_, ages)] = self._read(mapper, [key], *(literal_column(f"age({table}.xmin)") for table in tables))
-        except ProgrammingError:  # a view has no `xmin`; the retry will hold the lock
+            with connection.begin_nested():
+                [(_, ages)] = self._read(mapper, [key], *ages, lock=False)
+        except ProgrammingError:  # a view has no `xmin`
             return False
-        return bool(self.connection().scalar(IS_OWN_WRITE, {"ages": ages}))
+        return bool(connection.scalar(IS_OWN_WRITE, {"ages": ages}))
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
         """Lock as late as possible: the code may have to choose its tenant first."""
