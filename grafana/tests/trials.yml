@@ -322,7 +322,7 @@ DatabaseDiskLow:
   fires at 3700s of filling a large disk: {postgres_disk_free_bytes: "2e11-1e8x750", postgres_disk_size_bytes: "1e12x750"}
   silent at 3700s of a large disk that stays almost full: {postgres_disk_free_bytes: "5e10x750", postgres_disk_size_bytes: "1e12x750"}
   silent in a new stack's first minutes: {postgres_disk_free_bytes: "1e11-1e8x750", postgres_disk_size_bytes: "1e12+0"}
-  silent on a small disk that is half empty: {postgres_disk_free_bytes: "1e9+0", postgres_disk_size_bytes: "2e9+0"}
+  silent: {postgres_disk_free_bytes: "1e9+0", postgres_disk_size_bytes: "2e9+0"}
 BackupBehind:
   fires: {backup_age_seconds: "100000+5", backup_log_waiting_seconds: 0}
   silent: {backup_age_seconds: "86000+5", backup_log_waiting_seconds: 1}
