@@ -1,4 +1,4 @@
-"""Lets erasures, rebuilds and `verify` see the rows of all tenants under row-level security.
+"""Lets erasures and rebuilds see the rows of all tenants under row-level security.
 
 A table opts in with a policy on the setting `chassis.all_rows`. Unlike `BYPASSRLS`, that needs no superuser, and
 concerns one table. Postgres hides rows without an error, so the policies are checked before a result is trusted.
@@ -16,7 +16,7 @@ SETTING = "chassis.all_rows"
 CONDITION = f"current_setting('{SETTING}', true) = 'on'"
 STORED_CONDITION = f"(current_setting('{SETTING}'::text, true) = 'on'::text)"  # as Postgres prints it
 
-# The tables in $1, or all readable ones if that is null, whose policies may hide a row from a command in $2.
+# The tables in $1 whose policies may hide a row from a command in $2.
 # A row is visible if any permissive policy admits it, and every restrictive one.
 HIDDEN = f"""
     WITH policies AS (
@@ -32,7 +32,7 @@ HIDDEN = f"""
         FROM policies WHERE name = format('%s.%I', relnamespace::regnamespace, relname) AND cmd IN ('ALL', command)
     ) AS found
     WHERE relrowsecurity AND row_security_active(oid) AND (admitted IS NOT TRUE OR restricted)
-      AND coalesce(oid = ANY($1::text[]::regclass[]), has_any_column_privilege(oid, 'SELECT'))
+      AND oid = ANY($1::text[]::regclass[])
     GROUP BY 1 ORDER BY 1
 """  # noqa: S608  constants
 SET = text(f"SELECT set_config('{SETTING}', :value, true)")
