@@ -355,3 +355,5 @@ class Handler:
                     raise RejectedError
                 if self.random.random() < 0.4 and (row := await self.row()):
                     row.n = -1
+        if not self.api.session.is_active:  # the flush before the savepoint has failed
+            raise RejectedError
