@@ -85,6 +85,11 @@ class DriverAccess:
         return self._connection or self.engine.sync_engine
 
     @property
+    def opaque_tables(self) -> frozenset[str]:
+        """A released test of a service reads it."""
+        return self.catalog.opaque
+
+    @property
     def driver(self) -> Any:
         """The driver's connection, which is kept after the commit; `None` if there is none."""
         connection = self._connection
