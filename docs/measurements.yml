@@ -77,17 +77,17 @@ Performance:
   One handler:
     - command: quicksand bench handlers
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "b90112d"
+      commit: "319b316"
       results: |
-        One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, and writes a
+        One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, sets its `updated_at`, and writes a
         child row, an inbox row and an outbox row. All three consumers keep each partition in order, and acknowledge after a
         replicated commit. Only the chassis also publishes its outbox and records metrics. The median of three rounds:
 
         | consumer | its transactions | events/s | relative to plain, with the range |
         |---|---|---:|---:|
-        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 799 | 4.71 (4.04 to 4.77) |
-        | chassis, SQLAlchemy session | about 50 ms each; every event has its own `get` and flush | 179 | 1.05 (1.01 to 1.12) |
-        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 171 | 1 |
+        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 1,393 | 4.84 (4.67 to 5.25) |
+        | chassis, SQLAlchemy session | one for each event | 150 | 0.51 (0.51 to 0.54) |
+        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 289 | 1 |
   Reporting queries:
     - command: EXPLAIN (ANALYZE, BUFFERS)
       hardware: one core, model not recorded

@@ -57,7 +57,7 @@ class Database:
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
-        self._polls = Polls(partial(self._fetch, pool="primary", needs_reset=False))
+        self._polls = Polls(partial(self.fetch, reset=False))
         self._serializable = settings.serializable
         self._contended = WeakKeyDictionary[Any, Contended]()  # by task, from a conflict until its retry
         self.listeners: list[Listener] = [self._polls.forget]
@@ -136,27 +136,30 @@ class Database:
             await transaction.end()
 
     async def fetch(
-        self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, pool: Pool = "primary"
+        self,
+        statement: Statement,
+        parameters: Mapping[str, Any] | None = None,
+        *,
+        pool: Pool = "primary",
+        reset: bool = True,
     ) -> Sequence[Row[*tuple[Any, ...]]]:
         """Run one statement in autocommit mode, in one round trip, and return its rows.
 
         The statement selects columns, not models. If it is a module's constant, this needs less CPU than
         `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a failover.
+        `reset=False` promises that it changes no setting, and saves the connection's next user a round trip.
 
         ```python
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
-        return await self._fetch(statement, parameters or {}, pool, needs_reset=True)
-
-    async def _fetch(self, statement: Statement, values: Mapping[str, Any], pool: Pool, *, needs_reset: bool) -> Rows:
         if compiled(statement) is None:
             async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
-                return await SessionAccess(session).fetch(statement, values)
+                return await SessionAccess(session).fetch(statement, parameters or {})
         access = DriverAccess(self.engines[pool], autocommit=True)
-        access.needs_reset |= needs_reset
+        access.needs_reset |= reset
         try:
-            return await access.fetch(statement, values)
+            return await access.fetch(statement, parameters or {})
         finally:
             await access.close()
 

@@ -42,6 +42,6 @@ class StandingQueue:
 
     async def sample(self, database: Database) -> None:
         """Update `stands`. To be called several times within the target."""
-        rows = await database.fetch(self._unfinished, self._parameters)
+        rows = await database.fetch(self._unfinished, self._parameters, reset=False)
         self.stands = bool(rows) and rows[0][0] == LAST
         self._callers = set(rows[0][1]) if self.stands and len(rows[0]) > 1 else set()

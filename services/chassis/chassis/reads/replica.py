@@ -105,11 +105,11 @@ class ReplicaReads(Looping):
     async def _beat(self, shown: Row[Any] | None) -> Row[Any] | None:
         """Update the heartbeat unless the replica has all WAL. Returns the previous one with the primary's position."""
         values = {"seconds": 0.9 * BEAT_SECONDS, "replayed": None if shown is None else shown.position}
-        return next(iter(await self._database.fetch(BEAT, values)), None)
+        return next(iter(await self._database.fetch(BEAT, values, reset=False)), None)
 
     async def _look(self) -> Row[Any] | None:
         """The heartbeat on the replica, or `None` if the pool found no replica."""
-        return next(iter(await self._database.fetch(REPLAYED, pool="replica")), None)
+        return next(iter(await self._database.fetch(REPLAYED, pool="replica", reset=False)), None)
 
 
 async def _answer(question: Coroutine[Any, Any, T]) -> T | None:

@@ -118,7 +118,7 @@ class Firing:
         return more
 
     async def _select(self, database: Database, statement: TextClause) -> Sequence[Row[Any]]:
-        return await database.fetch(statement, {"kinds": [*self._handlers], "batch": BATCH})
+        return await database.fetch(statement, {"kinds": [*self._handlers], "batch": BATCH}, reset=False)
 
     async def _batch(self, database: Database, timers: Sequence[Row[Any]]) -> tuple[bool, bool]:
         """Fire these timers. Returns whether there may be more, and whether failures have cut the batch short."""

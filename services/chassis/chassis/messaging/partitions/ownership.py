@@ -88,7 +88,7 @@ class View:
 
 async def beat(database: Database, name: str, *, available: bool) -> None:
     """Be a member for another `LEASE_SECONDS`."""
-    await database.fetch(HEARTBEAT, {"name": name, "available": available, "seconds": LEASE_SECONDS})
+    await database.fetch(HEARTBEAT, {"name": name, "available": available, "seconds": LEASE_SECONDS}, reset=False)
 
 
 async def read(database: Database) -> View:

@@ -239,7 +239,7 @@ class Relay:
         late_seconds = time.monotonic() - self._flag_at
         events, self._unflagged, self._flag_at = self._unflagged, [], math.inf
         if events and late_seconds < FROZEN_SECONDS:
-            await self._database.fetch(FLAG_HANDED_OVER, _keys(events))
+            await self._database.fetch(FLAG_HANDED_OVER, _keys(events), reset=False)
             crash_points.reach("relay.after_flag")
 
     async def publish(
