@@ -267,10 +267,11 @@ class TrackingSession(Session):
 
     def _is_own_write(self, mapper: Mapper[Any], key: tuple[Any, ...]) -> bool:
         tables = (DIALECT.identifier_preparer.quote(table.name) for table in mapper.tables)
-        connection, ages = self.connection(), [literal_column(f"age({table}.xmin)") for table in tables]
+        connection = self.connection()
+        columns: list[Any] = [literal_column(f"age({table}.xmin)") for table in tables]
         try:
             with connection.begin_nested():
-                [(_, ages)] = self._read(mapper, [key], *ages, lock=False)
+                [(_, ages)] = self._read(mapper, [key], *columns, lock=False)
         except ProgrammingError:  # a view has no `xmin`
             return False
         return bool(connection.scalar(IS_OWN_WRITE, {"ages": ages}))
