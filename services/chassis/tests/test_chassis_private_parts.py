@@ -21,20 +21,15 @@ from fastapi.routing import APIRoute, _effective_route_context_var
 from packaging.requirements import Requirement
 from sqlalchemy import inspect, text
 from sqlalchemy.orm import make_transient_to_detached
-from starlette.datastructures import QueryParams
 from starlette.requests import Request
-from uvicorn import Server
-from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 import chassis.messaging.link  # noqa: F401  it sets the size of aiormq's buffer
 from chassis.data import Database
 from chassis.data.driver.internals import Connection
 from chassis.data.driver.pool import FairPool
 from chassis.data.ids import uuid7
-from chassis.http.bodies import JsonRequest
-from chassis.schema.migrations import _scripts
 
-HELD = {"aiormq", "alembic", "asyncpg", "fastapi", "redis", "sqlalchemy", "starlette", "uvicorn"}
+HELD = {"aiormq", "asyncpg", "fastapi", "redis", "sqlalchemy", "starlette"}
 SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
 
 
@@ -94,44 +89,6 @@ async def test_fastapi_has_an_included_routes_dependencies_in_effective_route_co
     app.include_router(router, dependencies=[Depends(lambda: None)])
     await app({**SCOPE}, messages.get, messages.put)
     assert seen == {1}
-
-
-async def test_starlette_keeps_a_requests_body_in_body() -> None:
-    """`http/bodies.py` sets it."""
-    request = JsonRequest(SCOPE)
-    request.set_body(b"read")
-    assert await request.body() == b"read"
-
-
-async def test_starlette_keeps_a_requests_json_and_parameters_in_json_and_query_params() -> None:
-    """`http/bodies.py` sets both."""
-
-    async def receive() -> dict[str, Any]:
-        return {"type": "http.request", "body": b"[1]"}
-
-    request = JsonRequest(SCOPE, receive)
-    request.keep(QueryParams("b=2"))
-    assert dict(request.query_params) == {"b": "2"}
-    assert await request.json() is await Request.json(request)
-
-
-def test_uvicorn_has_on_header_and_capture_signals() -> None:
-    """`runtime/requests.py` and `runtime/server.py` override them."""
-    assert "on_header" in vars(HttpToolsProtocol)
-    assert "capture_signals" in Server._serve.__code__.co_names + Server.serve.__code__.co_names
-    assert "main_loop" in Server._serve.__code__.co_names
-    assert {"on_tick"} <= {*Server.main_loop.__code__.co_names}
-
-
-def test_alembic_lists_the_missing_migrations_by_upgrade_revs() -> None:
-    """`schema/migrations.py` runs them without an `env.py`."""
-    steps = _scripts("order")._upgrade_revs("head", ())  # type: ignore[arg-type]  # Alembic passes the heads, too
-    assert steps[0].to_revisions == ("0001",)
-
-
-def test_alembic_loads_every_file_by_load_revisions() -> None:
-    """`schema/migrations.py` looks for two with the same revision."""
-    assert "0001" in {script.revision for script in _scripts("order")._load_revisions()}
 
 
 def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:

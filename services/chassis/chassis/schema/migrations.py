@@ -14,13 +14,15 @@ import sys
 from collections.abc import Callable, Collection, Iterable
 from contextlib import redirect_stdout
 from functools import partial
+from importlib import import_module
+from pathlib import Path
 from typing import Any
 
-from alembic.config import Config
-from alembic.migration import MigrationContext
+from alembic.migration import MigrationContext, MigrationStep
 from alembic.operations import Operations
 from alembic.script import Script, ScriptDirectory
 from alembic.script.revision import RevisionMap
+from alembic.util import load_python_file
 from sqlalchemy import TextClause, text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
@@ -104,16 +106,26 @@ class UnreadableError(NotYetError):
 
 
 def _scripts(service: str) -> ScriptDirectory:
-    config = Config()
-    for option in ("script_location", "version_locations"):
-        config.set_main_option(option, f"{service}:migrations")  # not a path, because Alembic interpolates %
-    config.set_main_option("path_separator", "newline")
-    scripts = ScriptDirectory.from_config(config)
-    files = list(scripts._load_revisions())  # noqa: SLF001  the public methods keep one file of each revision
+    folder = Path(import_module(f"{service}.migrations").__path__[0])
+    # Loaded here, because Alembic keeps only one file of each revision.
+    files = [_load(file) for file in sorted(folder.glob("[!.]*.py")) if file.stem != "__init__"]
     if problem := branches.duplicate(files):
         raise NotMigratedError(problem)
+    scripts = ScriptDirectory(folder)
     scripts.revision_map = RevisionMap(lambda: files)
     return scripts
+
+
+def _load(file: Path) -> Script:
+    module = load_python_file(file.parent, file.name)
+    if not hasattr(module, "revision"):
+        raise NotMigratedError(f"{file} has no `revision`: add one, or move the file out of the migrations")
+    return Script(module, module.revision, file)
+
+
+def _missing(scripts: ScriptDirectory, heads: tuple[str, ...]) -> list[MigrationStep]:
+    newest_first = [*scripts.iterate_revisions("head", heads, implicit_base=True)]
+    return [MigrationStep.upgrade_from_script(scripts.revision_map, script) for script in reversed(newest_first)]
 
 
 def as_sql(scripts: Iterable[Script]) -> str:
@@ -242,8 +254,7 @@ def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | 
         _refuse_unless_compatible(service, list(code)[-1], applied)
         chassis_migrations.apply(connection)
         return None
-    missing = scripts._upgrade_revs  # noqa: SLF001  Alembic itself uses it, but only with an `env.py`
-    migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: missing("head", heads)})
+    migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: _missing(scripts, heads)})
     found = migrations.get_current_heads()
     if while_serving and found and (left := _incompatible(code, {*dict(applied)})):
         return left
