@@ -58,3 +58,12 @@ async def test_a_check_that_cannot_be_run_is_not_green(
     write(tmp_path, text)
     with pytest.raises(StackError, match=sentence):
         await check_own(databases, tmp_path)
+
+
+@pytest.mark.parametrize("offered", ["addresses", "fake"])
+async def test_a_check_of_the_outside_world_runs_only_where_it_gets_that(databases, tmp_path, offered):
+    checks = (f"async def check_{name}(databases, {name}): return [{name}]\n" for name in ("addresses", "fake"))
+    write(tmp_path, "".join(checks))
+    [result] = await check_own(databases, tmp_path, **{offered: "given"})
+    assert {name: [*found] for name, found in result.findings.items()} == {f"check_{offered}": ["given"]}
+    assert result.counts == {"checks": 1}
