@@ -114,3 +114,12 @@ def test_a_mistake_in_the_table_is_named(tmp_path: Path, text: str, sentence: st
     (tmp_path / "commands.toml").write_text(text)
     with pytest.raises(StackError, match=f"commands.toml: .*{sentence}"):
         table.of_project(tmp_path / "commands.toml", {"up"})
+
+
+def test_a_service_brings_its_own_commands(installed: Path) -> None:
+    (file := installed / "services" / "booking" / "commands.toml").write_text(GOOD)
+    try:
+        assert quicksand(installed, "say", "it", commands="").stdout == "first it\n"
+        assert "booking/commands.toml: the command 'say' exists already" in quicksand(installed, "say", "it").stderr
+    finally:
+        file.unlink()

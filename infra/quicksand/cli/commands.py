@@ -18,12 +18,15 @@ MORE = "*"  # marks a command that needs more than `up` installs
 
 
 def _read() -> tuple[Mapping[str, Command], str]:
-    """A mistake in the project's table hides only the project's commands."""
+    """A mistake in the table of the project or of a service hides only the project's commands."""
     built_in = table.of_kit(TABLE)
+    found = dict(built_in)
     try:
-        return built_in | table.of_project(PROJECT_TABLE, built_in), ""
+        for file in (PROJECT_TABLE, *sorted(CHECKOUT.glob("services/*/commands.toml"))):
+            found |= table.of_project(file, found)
     except StackError as error:
         return built_in, str(error)
+    return found, ""
 
 
 COMMANDS, MISTAKE = _read()
