@@ -133,9 +133,17 @@ def make(libraries: str) -> bool:
 
 def source_directories() -> list[str]:
     """Where the repository's own packages are, relative to the checkout."""
-    services = {CHASSIS, *(file.parent for file in CHECKOUT.glob("services/*/pyproject.toml"))}
+    services = {CHASSIS, *(file.parent for file in CHECKOUT.glob("services/*/pyproject.toml")), *_pinned_simulators()}
     ours = [path.relative_to(CHECKOUT).as_posix() for path in (*sorted(services), PACKAGE.parent)]
     return [*ours, "loadtest", *(TEST_HELPERS if KIT == CHECKOUT else ["tests"])]
+
+
+def _pinned_simulators() -> Iterator[Path]:
+    """The code of the simulators that a project only declares."""
+    for file in CHECKOUT.glob("services/*/simulator.toml"):
+        name = file.parent.name
+        if not (file.parent / name).exists() and (KIT / "services" / name / file.name).exists():
+            yield from (KIT / "services" / name, KIT / "services" / "simulator")
 
 
 def find_packages() -> None:

@@ -3,7 +3,7 @@
 The exception is a project's image pins. They are a generated part, so that `quicksand upgrade` moves them on.
 """
 
-from quicksand.base import env_file, text
+from quicksand.base import compose_files, env_file, text
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.ports import DEFAULT_BASE
 from quicksand.base.simulators import PORTS
@@ -34,8 +34,11 @@ def files() -> dict[str, str]:
 
 
 def _with_defaults(content: str, known: set[str]) -> str:
-    _, pins, *paragraphs = text.read(KIT / FILE).partition(OWN)[0].strip().split("\n\n")
-    images = IMAGES.format("".join(f"{line}\n" for line in pins.splitlines() if line.startswith("IMAGE_")))
+    common, _, own = text.read(KIT / FILE).partition(OWN)
+    _, pins, *paragraphs = common.strip().split("\n\n")
+    containers = "".join(map(text.read, CHECKOUT.glob(compose_files.OWN)))
+    used = (line for line in own.splitlines() if f"${{{line.partition('=')[0]}}}" in containers)  # by its simulators
+    images = IMAGES.format("".join(f"{line}\n" for line in (*pins.splitlines(), *used) if line.startswith("IMAGE_")))
     content, found = REGION.subn(lambda _: images, content)
     if not found:  # first, so that the user's lines win
         content = f"{images}\n{content}"

@@ -24,10 +24,22 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         return text
     text = COPY.sub(r"COPY --from=quicksand \1/quicksand/", JOBS_STAGE.sub(lambda stage: stage[0] + _jobs(), text))
     text = DOCS.sub(r"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>", text)  # the manual, then the project's pages
+    if path.parent.name == "services":
+        text = _with_pinned_target(text)
     first = FIRST_STAGE.search(text)
     assert first
     with_python = first[1] if first[1] == "${IMAGE_PYTHON}" else first[2]  # Postgres' image gets it in its first stage
     return f"{text[: first.end()]}{_stage(with_python, pinned)}\n{text[first.end() :]}"
+
+
+def _with_pinned_target(text: str) -> str:
+    """Adds the target `pinned`: the image of a simulator whose code and lock are those of the pinned version."""
+    first, last = FIRST_STAGE.search(text), text.rindex("\nFROM ") + 1
+    assert first
+    stages = first[0] + text[last:].replace("\n", " AS pinned\n", 1)
+    stages = re.sub(rf"(AS |--from=){first[2]}\b", rf"\1pinned-{first[2]}", re.sub(r"(?m)^#.*\n", "", stages))
+    stages = stages.replace("COPY services/", "COPY --from=quicksand /quicksand/services/")
+    return f"{text[:last]}# A simulator of the pinned version.\n{stages}\n{text[last:]}"
 
 
 def _jobs() -> str:
