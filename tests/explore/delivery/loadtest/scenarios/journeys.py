@@ -1,0 +1,10 @@
+"""The load script."""
+
+from quicksand.load.session import Session
+
+START = "POST /orders"
+ENDS = ("order.completed", "order.cancelled", "order.expired")
+
+
+def visit(user: Session) -> None:
+    user.command("/orders", {"dish": "pizza", "card": "valid"})

@@ -1,0 +1,15 @@
+from alembic import op
+
+from chassis.schema import create_chassis_tables
+
+revision = "0001"
+down_revision = None
+
+
+def upgrade() -> None:
+    create_chassis_tables()
+    op.execute("""
+        CREATE TABLE rides (
+            id uuid PRIMARY KEY, partition smallint NOT NULL, version int NOT NULL, status text NOT NULL,
+            customer text, rider text, bonus_cents int NOT NULL)
+    """)

@@ -1,0 +1,12 @@
+from chassis.cache import RedisSettings
+from chassis.data import DatabaseSettings
+from chassis.effects import EffectSettings
+from chassis.messaging import BrokerSettings
+from chassis.service import ServiceSettings
+
+
+class Settings(ServiceSettings):
+    database: DatabaseSettings = DatabaseSettings.of(name="rides", user="courier_app")
+    broker: BrokerSettings = BrokerSettings.of(user="courier")
+    redis: RedisSettings = RedisSettings.of(user="courier")
+    effect: EffectSettings = EffectSettings()
