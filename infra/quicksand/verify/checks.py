@@ -57,7 +57,7 @@ async def run(
                     results = await _added_up(_check(snapshot))
                 results += [rest, await check_replica(databases)]
                 first = max(FIRST_NUMBER, *(result.number + 1 for result in results))
-                results += await check_own(databases.primary, first=first)
+                results += await check_own(databases.primary, first=first, addresses=addresses)
                 after = await sampling()
                 is_stuck = not rest.ok and after.progress == sample.progress and not snapshot.deliveries.queued
                 if is_stuck or (rest.ok and after == sample):
