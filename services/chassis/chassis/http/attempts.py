@@ -74,7 +74,7 @@ async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Resp
 
 
 async def run_command(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Response:
-    request.rewind()
+    request = await request.attempt()
     async with AsyncExitStack() as stack:
         request.scope[FUNCTION_STACK] = stack
         request.state.changes = changes
@@ -98,7 +98,7 @@ async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool) -
 
 
 async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool) -> Response:
-    request.rewind()
+    request = await request.attempt()
     request.scope[REQUEST_STACK].callback(reading.close)
     async with own_dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:
         request.scope[FUNCTION_STACK] = stack

@@ -6,18 +6,22 @@ The rules are those of I-JSON (RFC 7493): UTF-8, no member twice, numbers that a
 import json
 import math
 import re
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from typing import Any
 
 from starlette.datastructures import QueryParams
 from starlette.exceptions import HTTPException
-from starlette.requests import Request
+from starlette.requests import Request, empty_receive
+from starlette.types import Receive, Scope
 
 from chassis.http.problems import shortened
+from chassis.http.spool import Spool
 
 MAX_INTEGER = 2**53 - 1  # larger ones are rounded by readers that have only doubles (RFC 8259, section 6)
 SAFE_DIGITS = 16  # integers with fewer characters are within the limit, those with two more are not
 MAX_DEPTH = 128  # of arrays and objects; validation, the idempotency fingerprint and error responses all recurse
 TOO_DEEP = f"the body is nested too deeply: at most {MAX_DEPTH} levels of arrays and objects are accepted"
+UNPARSED = object()
 NOWHERE = -1  # the position of an error whose position is unknown
 UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # and what a body is in that declares no charset
 
@@ -27,20 +31,57 @@ class UnreadableError(HTTPException):
 
 
 class JsonRequest(Request):
-    """A request whose JSON is parsed once, after the rules above. `1.0` is an integer, as in JSON Schema."""
+    """A request that can be read again for a retry. Its JSON follows the rules above, and `1.0` is an integer."""
 
-    _attempted = False
+    def __init__(self, scope: Scope, receive: Receive = empty_receive) -> None:
+        super().__init__(scope, receive)
+        self.spool = Spool()
+        self.source: Callable[[], Awaitable[bytes]] | None = None  # reads the body in place of `receive`
+        self.parameters: QueryParams | None = None  # replaces those of the URL
+        self._document: Any = UNPARSED
+        self._attempted = False
+        self._retry: JsonRequest | None = None
 
-    def rewind(self) -> None:
-        """Begin an attempt. The body is parsed again, because the last one may have read its files or changed it."""
-        if self._attempted:
-            self._form = None
-            vars(self).pop("_json", None)
-        self._attempted = True
+    async def load(self) -> None:
+        """Receive the whole body, unless that was done. Raises `ProblemError` (503) if there is no room for it."""
+        if self.spool.content is not None or self.spool.is_on_disk:
+            return
+        if self.source:
+            self.spool.content = await self.source()
+        else:
+            await self.spool.fill(super().stream())
+
+    async def attempt(self) -> "JsonRequest":
+        """The request for the next attempt. A retry parses the body again: its files may be read, its JSON changed."""
+        if not self._attempted:
+            self._attempted = True
+            return self
+        await (self._retry or self).close()
+        self._retry = self.copy()
+        return self._retry
+
+    def copy(self) -> "JsonRequest":
+        """The same request, unparsed."""
+        other = JsonRequest(self.scope, self.receive)
+        other.spool, other.parameters = self.spool, self.parameters
+        return other
+
+    @property
+    def query_params(self) -> QueryParams:
+        return super().query_params if self.parameters is None else self.parameters
+
+    async def stream(self) -> AsyncGenerator[bytes, None]:
+        await self.load()
+        async for chunk in self.spool:
+            yield chunk
+        yield b""  # as Starlette's: its form parser ends on it
+
+    async def body(self) -> bytes:
+        return await super().body() if self.spool.content is None else self.spool.content
 
     async def json(self) -> Any:
         """The body's content. Raises `json.JSONDecodeError`, or `UnreadableError` if it is no text or too deep."""
-        if not hasattr(self, "_json"):  # Starlette's name for it
+        if self._document is UNPARSED:
             body = await self.body()
             try:
                 content = READER.decode(body.decode(json.detect_encoding(body), "surrogatepass"))
@@ -50,16 +91,8 @@ class JsonRequest(Request):
                 raise self._cause(error) from None
             if body.count(b"[") + body.count(b"{") > MAX_DEPTH and _depth(content) > MAX_DEPTH:
                 raise UnreadableError(400, TOO_DEEP)
-            self._json = content
-        return self._json
-
-    def set_body(self, body: bytes) -> None:
-        """Use a body that another `Request` has read."""
-        self._body = body  # Starlette's name for it
-
-    def keep(self, parameters: QueryParams) -> None:
-        """These are the request's query parameters from now on."""
-        self._query_params = parameters  # Starlette's name for them
+            self._document = content
+        return self._document
 
     def _cause(self, error: ValueError) -> Exception:
         """Why the body cannot be read."""

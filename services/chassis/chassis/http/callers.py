@@ -62,14 +62,14 @@ def authenticated_by(authenticate: Callable[..., Any]) -> Any:
     return Depends(Authentication(authenticate))
 
 
-def authentication_for(route: Dependant) -> Callable[[Request], Awaitable[Caller]]:
+def authentication_for(route: Dependant) -> Callable[[JsonRequest], Awaitable[Caller]]:
     """The function that authenticates this route's requests. Claims are parsed only if the route takes the `Caller`."""
     if own := authentication_of(route):
         return _as_query(own, route.path or "")
     return bearer_caller if any(isinstance(each.call, Scopes) for each in walk(route)) else _without_claims
 
 
-def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[Request], Awaitable[Caller]]:
+def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequest], Awaitable[Caller]]:
     """Make a query of this dependency, for the route with this path. Raises `TypeError` if it cannot run as one."""
 
     async def keep(request: Request, caller: Annotated[object, Depends(authenticate)]) -> Response:
@@ -84,10 +84,9 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[Request]
         )
     endpoint, yields = get_request_handler(dependant), has_yield(dependant)
 
-    async def run(received: Request) -> Caller:
-        request = JsonRequest(received.scope, received.receive)
-        request.set_body(await received.body())  # it may check a signature of the body, which the route needs, too
-        await run_query(endpoint, request, yields=yields)
+    async def run(request: JsonRequest) -> Caller:
+        await request.load()  # it may check a signature of the body, and should hold no connection while that arrives
+        await run_query(endpoint, request.copy(), yields=yields)
         del request.state.reading
         caller: Caller = request.state.caller
         return caller

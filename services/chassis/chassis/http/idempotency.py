@@ -12,8 +12,6 @@ further tenant's key is *qualified*: its row has a longer name. The lock of the 
 """
 
 import hashlib
-import json
-import re
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -25,7 +23,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data import Changes, Transaction, Write
-from chassis.http.bodies import UnreadableError
+from chassis.http.fingerprints import fingerprints
 from chassis.http.problems import ProblemError
 
 HEADER = "Idempotency-Key"
@@ -33,7 +31,6 @@ REPLAYED = "Idempotent-Replayed"
 TENANT = "x-idempotency-scope"  # the mark, among the stored headers. Earlier releases send it, so it is a hash
 MEANING = "__meaning__"  # an endpoint's function that reads a text as it is meant
 MAX_LENGTH = 255
-BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
 NOT_STORED = ("content-length", "set-cookie")  # a cookie is often a credential
 STREAMED = "an `@idempotent` command stores its response, so it cannot send a stream or a file: serve that from a GET"
 
@@ -101,14 +98,8 @@ class Key:
             raise ProblemError(400, f"{HEADER}: this header is required, with a new value for each command")
         if len(key) > MAX_LENGTH:
             raise ProblemError(400, f"{HEADER}: at most {MAX_LENGTH} characters are allowed")
-        route, path = request.scope["route"], request.scope["path"].encode()
-        meaning = getattr(route.endpoint, MEANING, None)
-        forms = (await canonical(request, meaning), await canonical(request), await request.body())
-        texts = [path + b"\0" + form for form in forms]
-        # Both forms are accepted, because another release of the route may declare parameters, or none.
-        with_query = path + b"?" + (query or "").encode() + b"\0" + forms[0]
-        texts = [*texts, with_query] if query is None else [with_query, *texts]
-        meant, *others = (hashlib.sha256(each).digest() for each in texts)
+        route = request.scope["route"]
+        meant, *others = await fingerprints(request, query, getattr(route.endpoint, MEANING, None))
         mark = tenant and hashlib.blake2b(tenant.encode(), digest_size=16).hexdigest()
         return cls(caller, f"{request.method} {route.path}", key, command_id, meant, others, mark)
 
@@ -215,29 +206,6 @@ async def release(transaction: Transaction, keys: Sequence[Row[Any]]) -> None:
 
 def _columns(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:
     return {name: [getattr(key, name) for key in keys] for name in ("caller", "route", "key")}
-
-
-async def canonical(request: Request, meaning: Callable[[str], str] | None = None) -> bytes:
-    """The request's JSON in canonical form, after RFC 8785, with its texts as they are meant.
-
-    A multipart form counts without its boundary, which a client chooses anew for a retry. Other bodies are unchanged.
-    """
-    try:
-        body = await request.json()
-        return json.dumps(_meant(body, meaning) if meaning else body, sort_keys=True, separators=(",", ":")).encode()
-    except (ValueError, UnreadableError):
-        if boundary := BOUNDARY.match(request.headers.get("Content-Type", "")):
-            parts = (await request.body()).split(f"--{boundary[1]}".encode("latin-1"))
-            return b"".join(hashlib.sha256(part).digest() for part in parts)
-        return await request.body()
-
-
-def _meant(value: Any, meaning: Callable[[str], str]) -> Any:
-    if isinstance(value, str):
-        return meaning(value)
-    if isinstance(value, list):
-        return [_meant(each, meaning) for each in value]
-    return {name: _meant(each, meaning) for name, each in value.items()} if isinstance(value, dict) else value
 
 
 def _headers(response: Response) -> dict[str, str]:

@@ -77,7 +77,7 @@ class Replays:
                 return
 
     async def _attempt(self, request: JsonRequest, checks: list[Dependant], started: list[Dependant]) -> None:
-        request.rewind()
+        request = await request.attempt()
         outer, passed = request.scope[REQUEST_STACK], False
         command = shared_of(request).get(Database).command(Cause.new(request.state.correlation_id))
         try:

@@ -168,14 +168,16 @@ class ServiceRoute(APIRoute):
 
         async def admitted(received: Request) -> Response:
             request = JsonRequest(received.scope, received.receive)
+            request.scope[REQUEST_STACK].callback(request.spool.close)
+            request.source = received.body if subclassed else None
             if not anonymous_:
-                request.state.caller = caller = await authenticate(received)
+                request.state.caller = caller = await authenticate(request)
                 await shared_of(request).get(Admission).admit(caller, begins_work=keyed)
             if request.scope["query_string"]:
-                request.keep(parameters.checked(request.query_params))
+                request.parameters = parameters.checked(request.query_params)
             if subclassed or request.method != "GET":
                 # Every attempt needs it, and none should hold a connection while it arrives.
-                request.set_body(await received.body())
+                await request.load()
             response = await attempts(request)
             if isinstance(response, StreamingResponse):
                 _prepare_stream(request, response, committed=not reads_only)

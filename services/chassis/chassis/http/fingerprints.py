@@ -1,0 +1,74 @@
+"""Hashes of a request's body, by which an idempotency key tells a retry from another request."""
+
+import asyncio
+import hashlib
+import json
+import re
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from typing import Any
+
+from starlette.requests import Request
+
+from chassis.http.bodies import JsonRequest, UnreadableError
+
+BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
+
+
+async def fingerprints(request: Request, query: str | None, meaning: Callable[[str], str] | None) -> list[bytes]:
+    """The request's hash, followed by those that other releases may have stored for it.
+
+    JSON counts in canonical form, after RFC 8785, with `meaning` applied to its strings. A multipart form counts
+    without its boundary, which a client chooses anew for a retry. A large body is loaded only if it is declared JSON.
+    """
+    kind, path = request.headers.get("Content-Type", "application/json"), request.scope["path"].encode()
+    spool = request.spool if isinstance(request, JsonRequest) and request.spool.is_on_disk else None
+    raw: Iterable[bytes] = spool or [await request.body()]
+    meant = plain = raw
+    if not spool or kind.partition(";")[0].strip().lower().endswith(("/json", "+json")):
+        with suppress(ValueError, UnreadableError):
+            document = await request.json()
+            plain = [_canonical(document)]
+            meant = [_canonical(_meant(document, meaning))] if meaning else plain
+    if plain is raw and (boundary := BOUNDARY.match(kind)):
+        separator = f"--{boundary[1]}".encode("latin-1")
+        meant = plain = [await asyncio.to_thread(hash_parts, raw, separator) if spool else hash_parts(raw, separator)]
+    texts = [(path, meant), (path, plain), (path, raw)]
+    # Both forms are accepted, because another release of the route may declare parameters, or none.
+    texts.insert(len(texts) if query is None else 0, (path + b"?" + (query or "").encode(), meant))
+    hashes = (_hash(*text) for text in texts)
+    return await asyncio.to_thread(list, hashes) if spool else list(hashes)
+
+
+def hash_parts(chunks: Iterable[bytes], separator: bytes) -> bytes:
+    """The concatenated hashes of the parts between the separators, wherever the chunks end."""
+    digests, current, rest = bytearray(), hashlib.sha256(), b""
+    for chunk in chunks:
+        *ended, rest = (rest + chunk).split(separator)
+        for part in ended:
+            current.update(part)
+            digests += current.digest()
+            current = hashlib.sha256()
+        current.update(rest[: -len(separator)])
+        rest = rest[-len(separator) :]  # a separator may begin in it
+    current.update(rest)
+    return bytes(digests + current.digest())
+
+
+def _hash(target: bytes, chunks: Iterable[bytes]) -> bytes:
+    digest = hashlib.sha256(target + b"\0")
+    for chunk in chunks:
+        digest.update(chunk)
+    return digest.digest()
+
+
+def _canonical(document: Any) -> bytes:
+    return json.dumps(document, sort_keys=True, separators=(",", ":")).encode()
+
+
+def _meant(value: Any, meaning: Callable[[str], str]) -> Any:
+    if isinstance(value, str):
+        return meaning(value)
+    if isinstance(value, list):
+        return [_meant(each, meaning) for each in value]
+    return {name: _meant(each, meaning) for name, each in value.items()} if isinstance(value, dict) else value

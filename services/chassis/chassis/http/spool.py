@@ -1,0 +1,75 @@
+"""Keeps a request's body, so that each attempt can read it. A large body goes to a temporary file."""
+
+import asyncio
+import os
+from collections.abc import AsyncIterable, AsyncIterator, Iterator
+from contextlib import suppress
+from tempfile import TemporaryFile
+from typing import IO, ClassVar
+
+from chassis.http.problems import LATER, ProblemError
+from chassis.telemetry import get_logger
+
+MEMORY_BYTES = 1024**2  # the largest body that stays in memory, and the size of a read or write
+DISK_BYTES = 1024**3  # for all bodies of a process; one that is alone may be larger
+UNAVAILABLE = {**LATER, "X-Unavailable": "uploads"}  # else the edge would assume overload
+
+
+class Spool:
+    """One body. Its file has no name, so a crash leaves nothing behind."""
+
+    _total_bytes: ClassVar[int] = 0
+
+    def __init__(self) -> None:
+        self.content: bytes | None = None  # a complete body that is in memory
+        self._file: IO[bytes] | None = None
+        self._size = 0
+
+    @property
+    def is_on_disk(self) -> bool:
+        return self._file is not None
+
+    async def fill(self, chunks: AsyncIterable[bytes]) -> None:
+        """Receive the body. Raises `ProblemError` (503) if there is no room for it."""
+        buffer = bytearray()
+        async for chunk in chunks:
+            buffer += chunk
+            if len(buffer) > MEMORY_BYTES:
+                await self._write(buffer)
+                buffer = bytearray()
+        if self.is_on_disk:
+            await self._write(buffer)
+        else:
+            self.content = bytes(buffer)
+
+    async def _write(self, data: bytearray) -> None:
+        self._size += len(data)
+        Spool._total_bytes += len(data)
+        if Spool._total_bytes > max(DISK_BYTES, self._size):
+            raise ProblemError(503, "too many uploads are in progress; try again", headers=UNAVAILABLE)
+        try:
+            self._file = self._file or TemporaryFile()  # noqa: SIM115  `close` closes it
+            await asyncio.to_thread(self._file.write, data)
+            self._file.flush()
+        except OSError as error:
+            get_logger().error("an upload could not be written: free space in TMPDIR", exc_info=error)
+            raise ProblemError(503, "the upload could not be stored; try again", headers=UNAVAILABLE) from None
+
+    def __iter__(self) -> Iterator[bytes]:
+        """Read the body from its start. Readers are independent. It blocks while it reads the file."""
+        if self._file:
+            for offset in range(0, self._size, MEMORY_BYTES):
+                yield os.pread(self._file.fileno(), MEMORY_BYTES, offset)
+        elif self.content:
+            yield self.content
+
+    async def __aiter__(self) -> AsyncIterator[bytes]:
+        chunks = iter(self)
+        while chunk := await asyncio.to_thread(next, chunks, b"") if self._file else next(chunks, b""):
+            yield chunk
+
+    def close(self) -> None:
+        Spool._total_bytes -= self._size
+        if self._file:
+            with suppress(OSError):  # on a full disk, it tries to flush again
+                self._file.close()
