@@ -5,7 +5,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
 
-from chassis.data import Base
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator, ErasureParticipant
 from chassis.personal.aliases import fields_of
@@ -99,5 +98,5 @@ def _warnings(
 
 
 def _marked(defined: Collection[object]) -> set[str]:
-    models = (each for each in defined if isinstance(each, type(Base)) and hasattr(each, "__table__"))
+    models = (each for each in defined if isinstance(each, type) and hasattr(each, "__table__"))
     return {column.name for model in models for column in model.__table__.columns if MARK in column.info}

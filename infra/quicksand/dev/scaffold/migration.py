@@ -22,6 +22,7 @@ from alembic.autogenerate import render, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations import ops
 
+from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
 from chassis.schema import chassis_migrations, migrations, tables
 from chassis.testing import databases
@@ -45,6 +46,7 @@ CHASSIS_TABLES = {
 WITHOUT_MODEL = sa.text("""
     SELECT relname FROM pg_class WHERE relispartition OR oid IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
 """)
+ONE_REGISTRY = "which its base does not know: give that base `registry=Base.registry`, with the chassis' `Base`"
 MAX_DESCRIPTION = 110  # characters: it is the first line of the file
 TEMPLATE = '''"""{description}"""
 
@@ -63,11 +65,23 @@ def upgrade() -> None:
 
 
 def models_of(service: str) -> sa.MetaData:
-    """The tables that the service's modules declare. Imports those modules."""
+    """The tables that the service's modules declare, on any base. Imports those modules. Raises `StackError`."""
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
         if module.name.split(".")[1] not in NOT_IMPORTED:
             importlib.import_module(module.name)
-    return registry_of(importlib.import_module(service).__path__[0]).metadata
+    own = registry_of(importlib.import_module(service).__path__[0]).metadata
+    if not (others := other_bases.tables(service)):
+        return own
+    merged = sa.MetaData()
+    for table in {**others, **own.tables}.values():
+        for key in table.foreign_keys:
+            try:
+                _ = key.column  # after the merge it would resolve, but the service's first flush would fail
+            except sa.exc.NoReferenceError:
+                raise StackError(f"{key.parent} refers to {key.target_fullname}, {ONE_REGISTRY}") from None
+        merged.naming_convention = table.metadata.naming_convention
+        table.to_metadata(merged)
+    return merged
 
 
 def write(
@@ -175,9 +189,9 @@ def main() -> None:
     intent = {"drop": arguments.drop, "rename": arguments.rename, "new": arguments.new}
     if arguments.service not in SERVICES:
         sys.exit(f"there is no service '{arguments.service}': choose one of {', '.join(SERVICES)}")
-    models = models_of(arguments.service)
     given = os.environ.get("TEST_DATABASE_URL")
     try:
+        models = models_of(arguments.service)
         with nullcontext(given) if given else temporary_postgres() as address:
             file, notes = write(arguments.service, arguments.what, models, address, **intent)
     except StackError as error:

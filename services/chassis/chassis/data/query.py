@@ -19,11 +19,12 @@ from chassis.data.driver.internals import attach_loaded
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
 from chassis.data.orm.rows import find
+from chassis.data.orm.session import as_in_sqlmodel
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
 NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
 
-RowT = TypeVar("RowT", bound=DeclarativeBase)
+RowT = TypeVar("RowT")
 T = TypeVar("T")
 Read = Callable[["Query"], Awaitable[T]]
 
@@ -69,6 +70,10 @@ class Query(FormerQuery):
         Each call reads the database. A row that is already loaded gets current columns, and keeps its relationships.
         """
         return await self._read(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
+
+    async def exec(self, statement: Any, **options: Any) -> Any:
+        """SQLModel's name for `execute`. For its `select` of one model or column, the result has values, not rows."""
+        return as_in_sqlmodel(statement, await self.execute(statement, **options))
 
     async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
         """As `get`, but raises `NoResultFound` if there is no such row."""
@@ -157,7 +162,7 @@ class Query(FormerQuery):
     async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
         mapper: Any = inspect(model)
         session = self._session.sync_session
-        is_simple = not options and mapper.is_mapper and is_loadable(model) and not self._has_listeners
+        is_simple = not options and mapper.is_mapper and is_loadable(mapper.class_) and not self._has_listeners
         if not (statement := is_simple and _by_key(mapper.class_, key.__class__)):
             loaded = len(session.identity_map)
             found = await self._session.get(model, key, **options)

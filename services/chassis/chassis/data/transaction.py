@@ -8,7 +8,6 @@ from uuid import UUID
 from weakref import ref
 
 from sqlalchemy import Row
-from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.util import greenlet_spawn
 
 from chassis.compat.sessions import FormerSession
@@ -17,7 +16,7 @@ from chassis.data.changes import AggregateT, Cause, Changes, Listener
 from chassis.data.driver.access import Access, DriverAccess
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.orm import rows
-from chassis.data.orm.session import Contended
+from chassis.data.orm.session import Contended, TransactionSession
 from chassis.data.orm.unit_of_work import UnitOfWork
 from chassis.data.writes import Write
 from chassis.runtime import crash_points
@@ -62,7 +61,7 @@ class Transaction(Changes, FormerSession):
         super().__init__(cause, shared)
 
     @property
-    def session(self) -> AsyncSession:
+    def session(self) -> TransactionSession:
         """SQLAlchemy's session, with autoflush, and the rows that this handler has locked or created.
 
         No other handler shares it. A handler that first asks for it in a batch is run again, in its own transaction.

@@ -8,11 +8,12 @@ from itertools import chain
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import JSON, Column, ColumnElement, MetaData, Table
+from sqlalchemy import JSON, Column, ColumnElement, Table
 from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Aggregate
 from chassis.data.driver.compiled import DIALECT
+from chassis.data.orm import other_bases
 from chassis.data.orm.registries import known_mappers
 from chassis.messaging import Consumer, Contract
 from chassis.personal.aliases import EventField, Fields, fields_of, with_synonyms
@@ -42,8 +43,11 @@ class Inventory:
         return sorted({quoted(column_of(each).table) for each in (*self.subjects, *self.users)})
 
     @property
-    def metadata(self) -> MetaData:
-        return self.consumer.aggregate.__mapper__.registry.metadata
+    def declared_tables(self) -> list[Table]:
+        """All that the service's code declares, on any base."""
+        model = self.consumer.aggregate
+        others = other_bases.tables(model.__module__.partition(".")[0])
+        return [*model.__mapper__.registry.metadata.tables.values(), *others.values()]
 
     @property
     def kept_paths(self) -> set[str]:
@@ -132,10 +136,11 @@ class Inventory:
         A library's models are in every service's metadata. They count only if they are listed or marked.
         """
         model = self.consumer.aggregate
-        package, mappers = model.__module__.partition(".")[0], known_mappers(model)
+        package = model.__module__.partition(".")[0]
+        mappers = known_mappers(model) | other_bases.mappers(package)
         foreign = {each.local_table for each in mappers if each.class_.__module__.partition(".")[0] != package}
         foreign -= {column_of(each).table for each in (*self.subjects, *self.users)}
-        columns = (column for table in self.metadata.tables.values() for column in table.columns)
+        columns = (column for table in self.declared_tables for column in table.columns)
         found = {each: [each.name, each.key] for each in columns if each.table not in foreign or MARK in each.info}
         for attribute, column in (each for mapper in mappers for each in mapper.columns.items()):
             if column in found:

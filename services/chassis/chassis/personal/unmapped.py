@@ -21,7 +21,7 @@ COLUMNS = text(f"""
 async def find(connection: AsyncConnection, inventory: Inventory, of_others: Fields) -> dict[Table, list[str]]:
     """Those that an erasure sets to NULL. Raises `ValueError` for any other one, unless it is in `keep`."""
     fields, found = inventory.fields(of_others), defaultdict(list)
-    tables = {quoted(each): each for each in inventory.metadata.tables.values()}
+    tables = {quoted(each): each for each in inventory.declared_tables}
     for column in await connection.execute(COLUMNS, {"models": [*tables], "names": [*fields, *of_others]}):
         name, table = f"{column.table}.{column.name}", tables.get(column.model)
         is_mapped = table is not None and column.name in {each.name for each in table.columns}

@@ -11,6 +11,8 @@ from contextlib import redirect_stdout, suppress
 
 from sqlalchemy import Table, text
 
+from chassis.data.driver.internals import is_temporary
+from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
 
 # Each table and view by its qualified name, and by its plain one if the search path finds it.
@@ -27,7 +29,12 @@ Catalog = Mapping[str, Sequence[str]]
 
 def is_enforced(service: str) -> bool:
     """Whether drift is an error. A service opts in, because one with an unused model works despite drift."""
-    return bool(getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False))
+    return bool(_setting(service))
+
+
+def _setting(service: str) -> object:
+    """`True` checks the models of the chassis' `Base`. "all" adds other bases, which could be for another database."""
+    return getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False)
 
 
 def import_models(service: str) -> None:
@@ -58,11 +65,12 @@ def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None
     registry = registry_of(importlib.import_module(service).__path__[0])
     # A library may declare tables that this service does not use, as the chassis does with `timers`.
     own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] == service}
-    own_names = {table.fullname for table in own if isinstance(table, Table)}
-    for name, table in sorted(registry.metadata.tables.items()):
+    others = {} if _setting(service) is True else other_bases.tables(service)
+    own_names = {table.fullname for table in own if isinstance(table, Table)} | others.keys()
+    for name, table in sorted({**others, **registry.metadata.tables}.items()):
         if name in catalog:
             yield from ((table, column.name) for column in table.columns if column.name not in catalog[name])
             continue
         is_own = own_names & {name, *(key.target_fullname.rpartition(".")[0] for key in table.foreign_keys)}
-        if is_own and "TEMP" not in " ".join(table._prefixes).upper():  # noqa: SLF001  no public way
+        if is_own and not is_temporary(table):
             yield table, None

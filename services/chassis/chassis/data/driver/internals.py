@@ -1,4 +1,4 @@
-"""Isolates the data layer's use of private attributes of SQLAlchemy and asyncpg. `schema/drift.py` reads one more.
+"""Isolates the chassis' use of private attributes of SQLAlchemy and asyncpg.
 
 `pyproject.toml` holds both to one minor version, and `test_chassis_private_parts.py` names what an upgrade has changed.
 """
@@ -174,6 +174,10 @@ def save_in_sequence(flush: UOWTransaction, mappers: Iterable[Mapper[Any]]) -> N
     """Let a flush write these tables one after the other. Without a relationship it sorts them by class name."""
     step: Any = unitofwork._SaveUpdateAll
     flush.dependencies.update(pairwise(step(flush, mapper) for mapper in mappers))
+
+
+def is_temporary(table: sqlalchemy.Table) -> bool:
+    return "TEMP" in " ".join(table._prefixes).upper()
 
 
 def registry_of(model: Any) -> Any:

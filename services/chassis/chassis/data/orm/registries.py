@@ -10,7 +10,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import DateTime
+from sqlalchemy import DateTime, MetaData
 from sqlalchemy.orm import Mapper, registry
 
 from chassis.data.driver import internals
@@ -60,6 +60,17 @@ def share(model: Any) -> None:
 def known_mappers(model: Any) -> set[Mapper[Any]]:
     """Those of all models that this one's service can refer to."""
     return {*model.__mapper__.registry.mappers, *(each.__mapper__ for each in _common)}
+
+
+def is_ours(metadata: MetaData) -> bool:
+    """Whether it belongs to one of these registries."""
+    return any(each.metadata is metadata for each in (DEFAULT, *_by_service.values()))
+
+
+def service_of_model(model: type) -> str | None:
+    """The name of the service that defines it, or `None` for a library's model."""
+    folder = _service_of(_file_of(model))
+    return folder.name if folder else None
 
 
 def _file_of(model: type) -> str:

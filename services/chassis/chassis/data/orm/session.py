@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Any, Protocol
 from weakref import WeakKeyDictionary, WeakSet
 
-from sqlalchemy import Connection, Engine, event, literal_column, select, text, tuple_
+from sqlalchemy import Connection, Engine, Result, event, literal_column, select, text, tuple_
 from sqlalchemy.exc import ProgrammingError
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import (
@@ -327,6 +327,16 @@ class TransactionSession(AsyncSession):
 
     async def flush(self, objects: Any = None) -> None:
         await greenlet_spawn(self.sync_session.flush_all)
+
+    async def exec(self, statement: Any, **options: Any) -> Any:
+        """SQLModel's name for `execute`."""
+        return as_in_sqlmodel(statement, await self.execute(statement, **options))
+
+
+def as_in_sqlmodel(statement: Any, result: Result[Any]) -> Any:
+    """SQLModel's `select` of one model or column yields values, not rows. It is optional, so it is not imported."""
+    is_scalar = type(statement).__name__ == "SelectOfScalar" and len(statement.column_descriptions) == 1
+    return result.scalars() if is_scalar else result
 
 
 def has_load_listeners(model: Any) -> bool:

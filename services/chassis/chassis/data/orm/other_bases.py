@@ -1,0 +1,41 @@
+"""Finds a service's tables on other declarative bases than the chassis', such as SQLModel's.
+
+A base whose tables the service does not own opts out with `MetaData(info={"external": True})`.
+"""
+
+import sys
+from collections.abc import Iterator
+from typing import Any
+
+from sqlalchemy import MetaData, Table, inspect
+from sqlalchemy.orm import Mapper
+
+from chassis.data.orm.registries import is_ours, service_of_model
+
+
+def mappers(service: str) -> set[Mapper[Any]]:
+    """The models that the service's imported modules define or name, and the others of those bases.
+
+    SQLModel has one base for the whole process, so a model of another service is left out.
+    """
+    named: Iterator[Any] = (inspect(each, raiseerr=False) for each in _globals(service) if isinstance(each, type))
+    registries = {each.registry for each in named if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)}
+    siblings = (mapper for registry in registries for mapper in registry.mappers)
+    return {each for each in siblings if service_of_model(each.class_) in (service, None)}
+
+
+def tables(service: str) -> dict[str, Table]:
+    """The tables of `mappers`, and the plain tables that the service's modules name, by their qualified names."""
+    candidates = (*(each.local_table for each in mappers(service)), *_globals(service))
+    return {each.key: each for each in candidates if isinstance(each, Table) and _is_wanted(each.metadata)}
+
+
+def _is_wanted(metadata: MetaData) -> bool:
+    return not is_ours(metadata) and not metadata.info.get("external")
+
+
+def _globals(service: str) -> Iterator[object]:
+    for name, module in sys.modules.copy().items():
+        if name.partition(".")[0] == service:
+            # By `type`, because `isinstance` would resolve a lazy proxy.
+            yield from (each for each in vars(module).copy().values() if issubclass(type(each), type | Table))
