@@ -18,6 +18,7 @@ jobs:
           # generated: suites, by `make generate`
           - coverage
           - test-conda-all
+          - test-newest
           - test-scale
           - test-any-restore
           - test-scaffold

@@ -36,6 +36,10 @@ test-kubernetes: dev  # the rendered chart, and one installation in the lab, wit
 test-long: dev  # the tests that are too slow for CI, and in no other suite
 	@tests/run long
 
+.PHONY: test-newest
+test-newest: dev  # the chassis on the newest releases of its libraries, regardless of locks and caps
+	@tests/newest --only-servers -m "not slow and not long" -k "not has_bounds" services/chassis
+
 .PHONY: test-scale
 test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
 	@$(PY) -m pytest -s loadtest/tests/test_verify_scale.py -k test_a_million_orders

@@ -1,6 +1,6 @@
 """Each place where the chassis relies on a private part of a library. After an upgrade, a failure names what has gone.
 
-`pyproject.toml` holds these libraries to the minor version with which these tests pass.
+`pyproject.toml` caps these libraries at the last minor version with which these tests pass.
 """
 
 import asyncio
@@ -29,7 +29,7 @@ from chassis.data.driver.internals import Connection
 from chassis.data.driver.pool import FairPool
 from chassis.data.ids import uuid7
 
-HELD = {"aiormq", "asyncpg", "fastapi", "redis", "sqlalchemy", "starlette"}
+HELD = {"aiormq", "asyncpg", "fastapi", "sqlalchemy"}
 SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
 
 

@@ -5,11 +5,11 @@ Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayE
 
 import asyncio
 import hashlib
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, ClassVar, TypeVar
 
 from pydantic import Field, SecretStr
-from redis.asyncio import Connection, ConnectionPool
+from redis.asyncio import ConnectionPool, SSLConnection
 from redis.asyncio import Redis as Client
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
@@ -74,8 +74,8 @@ class _Credentials(CredentialProvider):
         return self.get_credentials()
 
 
-class _TlsConnection(Connection):
-    """The library's own class for TLS builds a context for each connection, which takes longer than a call may."""
+class _TlsConnection(SSLConnection):
+    """Uses the settings' TLS context. Building one for each connection would take longer than a call may."""
 
     def __init__(self, *, settings: RedisSettings, **options: Any) -> None:
         super().__init__(**options)
@@ -84,15 +84,13 @@ class _TlsConnection(Connection):
     async def connect(self) -> None:
         """Connect and log in. Raises `TlsError` if TLS fails."""
         with self._settings.explaining_tls(f"Redis {self.host}:{self.port}"):
+            self.ssl_context.context = self._settings.tls_context()
             try:
                 await super().connect()  # type: ignore[no-untyped-call]  # the library declares no types for it
             except RedisError as error:
                 if "Connection closed by server" in str(error):  # the library has no class for it
                     raise ConnectionResetError from error
                 raise
-
-    def _connection_arguments(self) -> Mapping[str, Any]:
-        return {**super()._connection_arguments(), "ssl": self._settings.tls_context()}
 
 
 class Redis:
