@@ -19,7 +19,8 @@ def captured(report: Callable[[str], None]) -> Iterator[None]:
 
     def capture(_: object, __: str, fields: structlog.typing.EventDict) -> NoReturn:
         error = sys.exception() if fields.get("exc_info") is True else fields.get("exc_info")
-        if isinstance(error, BaseException):
+        # Work that is retried or parked has its error in the database, and a traceback only in some of its lines.
+        if isinstance(error, BaseException) and fields.keys().isdisjoint({"raised_at", "parked_id"}):
             report(described(error))
         raise structlog.DropEvent
 
