@@ -52,6 +52,11 @@ def test_a_panel_without_data_is_named(nothing: tuple[float, ...], tmp_path: Pat
     assert len(sheet.empty) == len(panels_of(document("overview")))
 
 
+def test_twelve_series_have_twelve_colours() -> None:
+    frame = panels.Frame(panels_of(document("messaging"))[0], 600, 300, WINDOW, [])
+    assert len({*frame.colours([(f"service {n}", Series({}, [], [])) for n in range(12)])}) == 12
+
+
 def test_a_panel_of_an_unknown_type_is_refused() -> None:
     board = document("overview")
     board["panels"][0]["type"] = "piechart"

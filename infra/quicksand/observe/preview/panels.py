@@ -21,7 +21,8 @@ CHARACTER, LINE = 6.6, 16  # pixels of small print
 TICK = 64  # pixels between the labels of the time axis, at least
 TABLE_ROW = 22  # pixels
 LEGEND_ROWS = 4
-IDENTITIES = ("c5", "c4", "c8", "c6", "c3", "c9")  # the style sheet's colours that are not those of a meaning
+# The style sheets' colours that have no meaning.
+IDENTITIES = ("c5", "c4", "c8", "c6", "c3", "c9", "plain", "plum", "petrol", "lilac", "sand", "olive")
 
 
 class Run(NamedTuple):
@@ -174,7 +175,7 @@ def _legend(lines: Lines, classes: list[str], pixels: float) -> list[list[tuple[
     rows = _wrapped(colours, pixels)
     if len(rows) > 2 and quiet:
         colours = {name: colour for name, colour in colours.items() if name not in quiet}
-        rows = _wrapped(colours | {f"{len(quiet)} at 0": "c7"}, pixels)
+        rows = _wrapped(colours | {f"{len(quiet)} series always zero": "c7"}, pixels)
     return rows
 
 
