@@ -380,19 +380,3 @@ Tools:
       commit: "1a34db6"
       results: |
         With 1, 8 and 32 connections, the mail server stores 1,050, 2,400 and 2,800 emails/s durably.
-  Test suites:
-    - command: make test test-campaign-1
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "a5eeebc"
-      results: |
-        With the servers installed, the core tests take 444 s, and a third of the drill campaign 23 to 28 minutes.
-    - command: make test-faults
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "8da1c49"
-      results: |
-        The fault suite's 226 tests take 56 minutes.
-    - command: make test-upgrade
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "5a75536"
-      results: |
-        The upgrades from three releases take 53 minutes, with other tests running during the first 29.

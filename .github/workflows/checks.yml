@@ -18,6 +18,7 @@ jobs:
           # generated: suites, by `make generate`
           - lint types compatibility test-grafana test-conda
           - test
+          - test-tools
           - test-slow
           - test-first-use
           - test-compose

@@ -13,8 +13,12 @@ test-conda-all: dev  # test-conda, and k6 on a stack, with verify on its client 
 	@$(PY) -m pytest tests/conda
 
 .PHONY: test
-test: dev  ## test the core, on real servers: chassis, services, API, saga, tools, docs
+test: dev  ## test the core, on real servers: the chassis, the services, their API and the saga
 	@tests/run core
+
+.PHONY: test-tools
+test-tools: dev  # the tools, the simulators, the dashboards, the manual and the repository's conventions
+	@tests/run tools
 
 .PHONY: test-slow
 test-slow: dev  # crashes, outages, migrations, released data, alert rules
@@ -63,6 +67,10 @@ test-faults: dev  # the long part of the fault suite: crash points, kills, freez
 .PHONY: test-faults-all
 test-faults-all: dev  # test-faults at full length
 	@FAULTS_LENGTH=full tests/run faults
+
+.PHONY: test-upgrade-last
+test-upgrade-last: dev  # test-upgrade for the last release
+	@$(PY) -m pytest -k d407c4c tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
 
 .PHONY: test-upgrade
 test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
@@ -124,6 +132,10 @@ test-oncall: dev  # incidents on a stack of its own: an alert and doctor name ea
 test-oncall-short: dev  # two incidents of test-oncall
 	@$(PY) -m pytest tests/oncall/test_incidents.py -s -k "right-revoked or index-dropped"
 
+.PHONY: test-restore-short
+test-restore-short: dev  # of test-restore: the first backup, and a restore after DELETE FROM orders under load
+	@$(PY) -m pytest tests/restore/test_restore.py -s -k "taken_by_itself or deleted_orders"
+
 .PHONY: test-restore
 test-restore: dev  # backups, and DELETE FROM orders under load, on a stack of its own; also with gigabytes (RESTORE_GB=1)
 	@$(PY) -m pytest tests/restore -s
@@ -138,7 +150,7 @@ test-login: axe  # a browser logs in at a certified OpenID Connect provider, whi
 
 .PHONY: test-gateways
 test-gateways: export GATEWAYS ?= seahaven
-test-gateways: dev  # the payment gateways' contract with the stand-in that make test lacks, or with GATEWAYS=stripe and your STRIPE_TEST_KEY
+test-gateways: dev  # the payment gateways' contract with the stand-in that test-tools lacks, or with GATEWAYS=stripe and your STRIPE_TEST_KEY
 	@$(PY) -m pytest -m "gateway and not long" tests/gateways
 
 .PHONY: test-project

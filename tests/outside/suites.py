@@ -34,7 +34,7 @@ DURATIONS_SHOWN = 15
 
 @pytest.hookimpl(tryfirst=True)  # before the JUnit plugin reads its option
 def pytest_configure(config: pytest.Config) -> None:
-    """Plain `pytest` runs what `make test` runs. With TEST_REPORTS, a directory, the durations are reported."""
+    """Plain `pytest` runs `make test test-tools`. With TEST_REPORTS, a directory, the durations are reported."""
     if config.args_source != pytest.Config.ArgsSource.ARGS and not (config.option.markexpr or config.option.keyword):
         config.option.markexpr = manifest.load().suites["test"].markers
     if reports := os.environ.pop("TEST_REPORTS", None):  # removed, because some tests run pytest themselves

@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from outside.runner import lanes, manifest
+from outside.runner import manifest
+from quicksand.dev.compatibility.release import RELEASES
 
 MANIFEST = manifest.load()
 
@@ -16,11 +17,15 @@ def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfi
     assert {folder for folder in pytestconfig.getini("norecursedirs") if "/" in folder} - named == set()
 
 
-def test_the_lanes_of_the_core_share_all_test_paths(pytestconfig: pytest.Config) -> None:
-    [[on_stack, *shared], *_], _ = lanes.plan(MANIFEST.suites["test"])
-    for steps in ([on_stack], shared):
-        paths = [word for step in steps for word in step.arguments[2:] if not word.startswith("-")]
-        assert sorted(paths) == sorted({Path(path).parts[0] for path in pytestconfig.getini("testpaths")})
+def test_the_core_and_the_tools_have_all_test_paths(pytestconfig: pytest.Config) -> None:
+    words = [word for name in ("test", "test-tools") for step in MANIFEST.suites[name].shared for word in step.split()]
+    ignored = {word.removeprefix("--ignore=") for word in words if word.startswith("--ignore=")}
+    assert {Path(path).parts[0] for path in pytestconfig.getini("testpaths")} | ignored <= {*words}
+
+
+def test_a_release_takes_at_most_five_hours_and_upgrades_from_the_last_one() -> None:
+    assert sum(MANIFEST.suites[name].budget_minutes for name in MANIFEST.tier("release")) <= 300
+    assert f"-k {RELEASES[-1].name} " in MANIFEST.suites["test-upgrade-last"].command
 
 
 @pytest.mark.parametrize(

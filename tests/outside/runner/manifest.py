@@ -21,7 +21,7 @@ class Suite(BaseModel, extra="forbid", frozen=True):
 
     about: str
     tier: Tier | None = None  # none for a part of another suite
-    budget_minutes: float = 0  # an aim for two idle cores: reported, never asserted
+    budget_minutes: float = 0  # as measured on two idle cores: reported, never asserted
     replaces: str = ""  # a suite of a lower tier whose tests this one runs, too
     on_tag: bool = False  # whether the workflow `release` runs it, besides the tier `ci`
     as_user: bool = False  # whether .ci/run runs it through .ci/as-user
