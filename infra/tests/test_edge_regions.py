@@ -25,7 +25,7 @@ from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.services import Service
 from quicksand.base.waiting import until
 from quicksand.dev.generate import edge, retries
-from quicksand.dev.generate.services import fill
+from quicksand.dev.generate.regions import fill
 from quicksand.runtimes.native import free_base
 from quicksand.stack import probes
 

@@ -14,7 +14,7 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.waiting import until
 from quicksand.dev.generate import edge
 from quicksand.dev.generate.frontends import LARGEST_BYTES, backend
-from quicksand.dev.generate.services import fill
+from quicksand.dev.generate.regions import fill
 from quicksand.runtimes.native import free_base
 from quicksand.runtimes.native.program import installed
 from quicksand.stack import probes

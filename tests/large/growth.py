@@ -6,7 +6,7 @@ Each has 18 operations, 7 event types, a panel and an SLO. It also subscribes to
 from pathlib import Path
 
 from launcher import write
-from quicksand.base.services.schema import PORT_OFFSETS
+from quicksand.base.port_offsets import PORT_OFFSETS
 
 NAMES = (
     *("booking", "slot", "pricing", "fraud", "invoice", "tax", "ledger", "loyalty", "voucher", "housekeeping"),

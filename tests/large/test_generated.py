@@ -14,6 +14,7 @@ from large.growth import grow
 from outside import conda
 from outside.checkout import python, run
 from outside.project import made, quicksand
+from quicksand.base import extras
 from quicksand.base.checkout import INFRA
 from quicksand.dev.generate import limits
 from quicksand.runtimes.kubernetes.chart_files import CHART
@@ -29,6 +30,8 @@ SIZES = (10, 20, 30)
 def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """It has 30 services. Beside it lies a profile of `generate` at each size."""
     project = made(tmp_path_factory.mktemp("large") / "resort")
+    for name in extras.PATHS:
+        extras.add(name, project / "quicksand.toml")
     for services in SIZES:
         grow(project, services)
         assert python(project, "-m", "cProfile", "-o", f"../{services}.profile", "-m", "quicksand", "generate") == ""

@@ -45,7 +45,7 @@ def test_the_kits_drills_hit_the_projects_services_and_name_its_panels_and_alert
     assert drills["event-poisoned"][0] == "slot: bug 'sql' in booking.requested.v1 of one booking"
     assert drills["table-locked"][0] == "bookings: LOCK TABLE bookings IN ACCESS EXCLUSIVE MODE"
     assert {"booking-killed", "slot-frozen", "slot-gone", "primary-lost", "binding-lost"} <= drills.keys()
-    rules = "".join(file.read_text() for file in hotel.glob("infra/prometheus/rules/*.yml"))
+    rules = "".join(file.read_text() for file in hotel.glob(".monitoring_cache/infra/prometheus/rules/*.yml"))
     assert [alert for _, _, *alerts in drills.values() for alert in alerts if f"alert: {alert}\n" not in rules] == []
 
 

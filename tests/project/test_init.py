@@ -20,8 +20,7 @@ from simulator.testing import free_port
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
 OURS = (str(PYTHON), "-m", "quicksand")
-TEMPO = "infra/tempo/tempo.yml"
-CHART = "infra/kubernetes/chart/Chart.yaml"  # has the version
+STATIC = "infra/localhost/localhost.cfg"
 PIN_USERS = ("infra/postgres/Dockerfile", "loadtest/Dockerfile", "services/Dockerfile")
 
 
@@ -66,32 +65,32 @@ def test_the_starter_passes_its_own_mypy(starter):
 def test_it_has_no_code_of_the_tools_or_the_chassis_and_generated_files_say_so(starter):
     files = run(starter, *GIT, "ls-files").splitlines()
     assert [name for name in files if name.startswith(("infra/quicksand", "services/chassis", ".quicksand"))] == []
-    for name in ("docker-compose.yml", "infra/edge/haproxy.cfg", "infra/postgres/start.sh", "services/Dockerfile"):
+    for name in ("docker-compose.yml", "infra/edge/haproxy.cfg", "infra/compose/health", "services/Dockerfile"):
         assert name in (starter / "infra/generated.txt").read_text().splitlines()
         assert "Generated" in "".join((starter / name).read_text().splitlines()[:2])
 
 
 def test_an_upgrade_regenerates_and_touches_nothing_of_the_users(project, tmp_path):
-    for name in (".env", "pyproject.toml", "services/slot/service.toml", "grafana/dashboards/mine.json"):
+    for name in (".env", "pyproject.toml", "services/slot/service.toml", "infra/edge/mine.cfg"):
         with (project / name).open("a") as file:
             file.write("# mine\n")
     run(project, *GIT, "add", "--all")
     run(project, *GIT, "commit", "--message", "mine")
-    wheel = later(project, tmp_path, {TEMPO: None, "infra/tempo/new.yml": b"new: 1\n"})
+    wheel = later(project, tmp_path, {STATIC: None, "infra/edge/new.yml": b"new: 1\n"})
 
     assert "has Quicksand 9" in quicksand(project, "upgrade", wheel)
 
     others = [name for name in changed(project) if not name.startswith("wheels/")]
-    assert others == sorted([TEMPO, "infra/tempo/new.yml", "infra/generated.txt", "quicksand.lock", CHART, *PIN_USERS])
-    assert not (project / TEMPO).exists()
+    assert others == sorted([STATIC, "infra/edge/new.yml", "infra/generated.txt", "quicksand.lock", *PIN_USERS])
+    assert not (project / STATIC).exists()
     assert len([*project.glob("wheels/*")]) == 1
 
 
 @pytest.mark.long
 def test_a_file_of_the_users_is_not_overwritten(project, tmp_path):
-    (mine := project / "infra/tempo/new.yml").write_text("mine")
-    said = quicksand(project, "upgrade", later(project, tmp_path, {"infra/tempo/new.yml": b"new: 1\n"}), status=1)
-    assert "infra/tempo/new.yml is yours" in said
+    (mine := project / "infra/edge/new.yml").write_text("mine")
+    said = quicksand(project, "upgrade", later(project, tmp_path, {"infra/edge/new.yml": b"new: 1\n"}), status=1)
+    assert "infra/edge/new.yml is yours" in said
     assert mine.read_text() == "mine"
 
 
@@ -126,9 +125,9 @@ def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project
 
 
 def test_the_clones_command_acts_on_the_project_that_it_is_called_in(project):
-    (project / TEMPO).write_text("edited")
+    (project / STATIC).write_text("edited")
     for folder in ("services", ".quicksand/infra"):
-        assert TEMPO in run(project / folder, *OURS, "generate", "--check", status=1)
+        assert STATIC in run(project / folder, *OURS, "generate", "--check", status=1)
 
 
 def test_the_command_follows_a_pin_that_git_has_changed(project, tmp_path):

@@ -41,4 +41,4 @@ def test_the_control_room_serves_the_dashboards(hotel):
 def test_no_panel_is_empty_without_saying_what_it_needs(hotel, tmp_path):
     quicksand(hotel, "load", "--rate", "3", "--duration", "30")
     quicksand(hotel, "dashboards", "--minutes", "2", "--out", str(tmp_path))
-    assert len(list(tmp_path.glob("*.png"))) == len(list(hotel.glob("grafana/dashboards/*.json"))) > 0
+    assert len(list(tmp_path.glob("*.png"))) == len(list(hotel.glob(".monitoring_cache/grafana/dashboards/*.json"))) > 0

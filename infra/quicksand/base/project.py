@@ -26,6 +26,7 @@ FIELDS = {
 # `logs --SUBJECT` and `chaos --SUBJECTS` must not be one of these.
 OPTIONS = {"faults", "follow", "help", "id", "lines", "rate", "runtime", "seed", "stack", "subject"}
 TABLES = ("receiver", "slos")  # whoever reads one validates it
+KEYS = (*FIELDS, *TABLES, "extras")  # quicksand.base.extras reads the last
 
 
 @dataclass(frozen=True)
@@ -63,8 +64,8 @@ def read(file: Path) -> Project:
         raise DeclarationError(str(error)) from None
     except tomllib.TOMLDecodeError as error:
         raise DeclarationError(f"{file} is not valid TOML: {error}") from None
-    if unknown := sorted(declared.keys() - {*FIELDS, *TABLES}):
-        raise DeclarationError(f"{file}: {unknown[0]} is unknown: choose from {', '.join([*FIELDS, *TABLES])}")
+    if unknown := sorted(declared.keys() - {*KEYS}):
+        raise DeclarationError(f"{file}: {unknown[0]} is unknown: choose from {', '.join(KEYS)}")
     for field, (pattern, example) in FIELDS.items():
         value = declared.get(field)
         if not (isinstance(value, str) and re.fullmatch(pattern, value)):

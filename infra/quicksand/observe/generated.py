@@ -11,6 +11,11 @@ PATTERNS = ["grafana/dashboards/*.json"]
 def files() -> dict[str, str]:
     """Each file by its path below the repository. Raises `StackError` for a wrong declaration."""
     slos.check(slos.OBJECTIVES, declared())
+    return rendered()
+
+
+def rendered() -> dict[str, str]:
+    """As `files`, without the check that imports the services."""
     return {
         "infra/prometheus/rules/runbooks.html": runbooks.page(),
         "infra/prometheus/rules/services.yml": alerts.services_file(),

@@ -1,9 +1,9 @@
 """What each field of a `service.toml` may hold."""
 
+from quicksand.base.port_offsets import PORT_OFFSETS
 from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_the_edges
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
-PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # of ten free ports each: quicksand.base.ports
 NAME = r"\w[\w.-]*"
 PATH = r"(/[\w.~-]+)+"
 SIZE = r"(?i)\d+(\.\d+)? ?[kmg]i?b?|\d{7,}b?"

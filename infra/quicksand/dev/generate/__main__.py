@@ -3,28 +3,30 @@
 Each of `GENERATORS`, and the project's `generated`, is a module: `files()` has the content of each file by its path
 below the repository, and `PATTERNS` says where nothing else may be.
 
-During a merge it resolves the conflicts in generated text.
+During a merge it resolves the conflicts in generated text, and separates services that have the same ports.
 """
 
 import difflib
+import os
 from collections.abc import Iterator
+from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 
 from launcher import write
+from quicksand.base import extras
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
-from quicksand.base.frontends import FRONTENDS
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.contracts import committed
-from quicksand.dev.generate import conflicts, contracts, limits, openapi
+from quicksand.dev.generate import conflicts, merged_ports
 from quicksand.dev.project import files as project_files
 from quicksand.dev.scaffold import dependency
-from quicksand.runtimes.kubernetes import chart_files
 
 COMMAND = "quicksand generate"
 ACCEPT = "allow a breaking change of this event, effect or timer; repeatable"
+WITH = "from now on, also write these files; repeatable"
 SHOWN_LINES = 20
 GENERATORS = (
     "quicksand.dev.generate.contracts",
@@ -40,18 +42,28 @@ GENERATORS = (
 
 
 def main() -> None:
-    """Write or compare; exit status 1 where something is out of date."""
+    """Write or compare; exit status 1 where something is out of date.
+
+    Modules that read the manifests are imported late, because they reject two services with the same ports.
+    """
     parser = Parser(prog="quicksand generate", description=__doc__)
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--check", action="store_true", help="only report the files that are out of date")
     mode.add_argument("--accept", action="append", default=[], metavar="NAME", help=ACCEPT)
+    parser.add_argument("--with", action="append", default=[], dest="extras", choices=extras.PATHS, help=WITH)
     arguments = parser.parse_args()
+    if arguments.check and arguments.extras:
+        parser.error("--with changes quicksand.toml: leave out --check")
     if arguments.check:
         _check_contracts(accept=[])
         if lines := list(drift()):
             raise SystemExit("\n".join(lines))
         return
     conflicts.resolve(CHECKOUT)
+    for name, offset in merged_ports.separate(CHECKOUT).items():
+        print(f"services/{name}/service.toml now has port_offset = {offset}: an earlier service has its former ports")
+    for name in arguments.extras:
+        extras.add(name)
     try:
         _check_contracts(arguments.accept)
         _renew_topology()
@@ -63,13 +75,19 @@ def main() -> None:
         _update(path, content)
     for path in stale:
         path.unlink()
+        with suppress(OSError):  # the directory has other files
+            os.removedirs(path.parent)
     _refuse_conflicts()
+    from quicksand.dev.generate import limits  # noqa: PLC0415  see above
+
     for warning in limits.of_checkout():
         print(f"warning: {warning}")
 
 
 def _check_contracts(accept: list[str]) -> None:
     """First, so that a breaking change leaves all files as they are."""
+    from quicksand.dev.generate import contracts, openapi  # noqa: PLC0415  see `main`
+
     snapshot, warnings = contracts.checked(accept)
     for warning in (*warnings, *openapi.warnings()):
         print(warning)
@@ -98,6 +116,8 @@ def _refuse_conflicts() -> None:
 
 def generated() -> tuple[dict[Path, bytes], set[Path]]:
     """What each file must hold, and the files that lie among them and are generated no more."""
+    from quicksand.runtimes.kubernetes import chart_files  # noqa: PLC0415  see `main`
+
     modules = [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
     patterns = [pattern for module in (*modules, chart_files) for pattern in module.PATTERNS]
     made = {
@@ -106,7 +126,8 @@ def generated() -> tuple[dict[Path, bytes], set[Path]]:
         for path, content in module.files().items()
     }
     static = project_files.static(patterns)
-    made |= chart_files.files(_written() | static | made, dependency.version(KIT))
+    if "kubernetes" in extras.chosen():
+        made |= chart_files.files(_written() | static | made, dependency.version(KIT))
     if KIT == CHECKOUT:
         found = {path for pattern in patterns for path in CHECKOUT.glob(pattern) if path.is_file()}
     else:
@@ -118,6 +139,8 @@ def generated() -> tuple[dict[Path, bytes], set[Path]]:
 
 def _written() -> dict[str, bytes]:
     """The project's own files that the chart is derived from."""
+    from quicksand.base.frontends import FRONTENDS  # noqa: PLC0415  see `main`
+
     patterns = (".env", "services/*/compose.yml", *(f"{one.place}/**/*" for one in FRONTENDS.values()))
     found = (file for pattern in patterns for file in CHECKOUT.glob(pattern) if file.is_file())
     return {file.relative_to(CHECKOUT).as_posix(): file.read_bytes() for file in found}

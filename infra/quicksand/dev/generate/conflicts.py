@@ -16,7 +16,7 @@ REGION = re.compile(
 
 def unresolved(checkout: Path) -> list[Path]:
     """The files of a merge or a rebase that still have conflict markers."""
-    names = (_git(checkout, "diff", "--name-only", "--relative", "--diff-filter=U", "-z") or "").split("\0")
+    names = (git(checkout, "diff", "--name-only", "--relative", "--diff-filter=U", "-z") or "").split("\0")
     files = (checkout / name for name in dict.fromkeys(names))
     return [file for file in files if file.is_file() and MARKER.search(file.read_bytes())]
 
@@ -25,17 +25,17 @@ def resolve(checkout: Path) -> None:
     """Merge each such file again with its generated parts empty. One that conflicts even then stays as it is."""
     for file in unresolved(checkout):
         name = file.relative_to(checkout).as_posix()
-        sides = [_git(checkout, "show", f":{stage}:./{name}") or "" for stage in (OURS, BASE, THEIRS)]
+        sides = [git(checkout, "show", f":{stage}:./{name}") or "" for stage in (OURS, BASE, THEIRS)]
         with tempfile.TemporaryDirectory() as directory:
             copies = [Path(directory, str(number)) for number in range(len(sides))]
             for copy, side in zip(copies, sides, strict=True):
                 copy.write_text(REGION.sub(r"\g<begin>\g<end>", side), encoding="utf-8", newline="")
-            merged = _git(checkout, "merge-file", "--stdout", *map(str, copies))
+            merged = git(checkout, "merge-file", "--stdout", *map(str, copies))
         if merged is not None and any(map(REGION.search, sides)):
             file.write_text(merged, encoding="utf-8", newline="")
 
 
-def _git(checkout: Path, *words: str) -> str | None:
+def git(checkout: Path, *words: str) -> str | None:
     """Its output; None if it fails, or is not installed."""
     try:
         return subprocess.run(["git", *words], cwd=checkout, capture_output=True, check=True).stdout.decode()  # noqa: S603, S607  no shell; the user's git

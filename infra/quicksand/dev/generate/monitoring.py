@@ -1,14 +1,53 @@
-"""The generated regions of Prometheus' and Alertmanager's configuration: whom to scrape, and where alerts go."""
+"""Prometheus' and Alertmanager's configuration: whom to scrape, and where alerts go.
+
+As a program it writes all files of the monitoring into a directory, for a project that does not commit them.
+"""
 
 import json
+import sys
+from pathlib import Path
+from textwrap import indent
 
+from launcher import write
+from quicksand.base import extras
+from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.project import FILE, PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS, SMTP
+from quicksand.dev.generate.regions import fill, own_settings
+from quicksand.observe import generated
 
+SCRAPING = ("infra/prometheus/prometheus.yml", "infra/prometheus/compose.yml")
 SCRAPED = [one for one in SIMULATORS.values() if one.metrics]
 EMAIL = {"email_configs": [{"to": f"on-call@{PROJECT.name}.example", "send_resolved": True}]}
+
+
+def files() -> dict[str, str]:
+    """Each file by its path below the repository. Raises `StackError`."""
+    parts = regions()
+    for path in SCRAPING:
+        parts[path]["own"] = indent(own_settings("scrape.yml"), "  ")
+    return {path: fill((KIT / path).read_text(), texts) for path, texts in parts.items()}
+
+
+def render(root: Path) -> None:
+    """Write the static, the generated and the project's own files below `root`, and delete others there.
+
+    Raises `StackError`.
+    """
+    static = {name: content for name, content in _below(KIT).items() if not name.startswith("grafana/dashboards/")}
+    made = {name: text.encode() for name, text in (files() | generated.rendered()).items()}
+    wanted, before = static | made | _below(CHECKOUT), _below(root)
+    for name, content in wanted.items() - before.items():
+        write(root / name, content)
+    for name in before.keys() - wanted.keys():
+        (root / name).unlink()
+
+
+def _below(root: Path) -> dict[str, bytes]:
+    found = (file for folder in extras.PATHS["monitoring"] for file in (root / folder).rglob("*") if file.is_file())
+    return {file.relative_to(root).as_posix(): file.read_bytes() for file in found}
 
 
 def regions() -> dict[str, dict[str, str]]:
@@ -57,3 +96,10 @@ def _receiver() -> str:
                 ' such as webhook_configs = [{url = "http://pager.example/alerts"}]'
             )
     return "".join(f"    {key}: {json.dumps(value, default=str)}\n" for key, value in receiver.items())
+
+
+if __name__ == "__main__":
+    try:
+        render(Path(sys.argv[1]))
+    except StackError as error:
+        sys.exit(str(error))

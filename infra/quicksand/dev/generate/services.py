@@ -2,9 +2,7 @@
 
 import json
 import re
-from collections.abc import Mapping
 from pathlib import PurePath
-from textwrap import indent
 
 from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT, KIT
@@ -12,12 +10,11 @@ from quicksand.base.passwords import FILES
 from quicksand.base.services import SERVICES, Service
 from quicksand.cli.environment import source_directories
 from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing
-from quicksand.dev.generate.conflicts import REGION
+from quicksand.dev.generate.regions import fill, own_settings
 
 SECRETS = "infra/compose/secrets"  # development's own passwords
 DATABASES = "-- Generated from services/*/service.toml by `quicksand generate`: each service's database and roles.\n"
 CONFIGURABLE = ("infra/postgres/postgresql.conf", "infra/rabbitmq/rabbitmq.conf", "infra/redis/redis.conf")
-SCRAPING = ("infra/prometheus/prometheus.yml", "infra/prometheus/compose.yml")
 PATTERNS = [f"{SECRETS}/{server}/*" for server in ("postgres", "rabbitmq", "redis")]
 
 
@@ -29,19 +26,17 @@ def files() -> dict[str, str]:
         **edge.regions(
             retry_rules=[*retries.rules(routes)], openapi_bytes=len(openapi.files()[f"{openapi.PAGES}/openapi.json"])
         ),
-        **monitoring.regions(),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
         "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, SERVICES.values()))},
     }
     for path, regions in sizing.regions(sizing.size()).items():
         parts.setdefault(path, {}).update(regions)
-    for path in SCRAPING:
-        parts[path]["own"] = indent(own_settings("scrape.yml"), "  ")
     if KIT == CHECKOUT:  # a project's is its owner's
         parts["pyproject.toml"] = {"paths": _code(), "pins": _pins(), "editable": _editable()}
     filled = {path: fill((KIT / path).read_text(), regions) for path, regions in parts.items()}
     found = {
         **filled,
+        **monitoring.files(),
         "infra/compose/generated.yml": compose.whole(),
         "infra/compose/watch.yml": compose.watch(),
         "infra/compose/own-servers.yml": compose.own_servers(filled[compose.TOOLS]),
@@ -52,20 +47,6 @@ def files() -> dict[str, str]:
         lambda path: found.get(path) or text.read((KIT if path.startswith("infra/") else CHECKOUT) / path)
     )
     return found
-
-
-def own_settings(name: str) -> str:
-    """The project's `config/NAME`, which ends a server's configuration and so overrides it. Empty without one."""
-    file = CHECKOUT / "config" / name
-    return "".join(f"{line}\n" for line in text.read(file).splitlines()) if file.exists() else ""
-
-
-def fill(template: str, regions: Mapping[str, str]) -> str:
-    """The file's text with each of its regions made anew. Raises `ValueError` where it has others than these."""
-    there = [found["name"] for found in REGION.finditer(template)]
-    if sorted(there) != sorted(regions):
-        raise ValueError(f"the file has the generated parts {there}, and should have {list(regions)}")
-    return REGION.sub(lambda found: found["begin"] + regions[found["name"]] + found["end"], template)
 
 
 def _access(service: Service) -> str:

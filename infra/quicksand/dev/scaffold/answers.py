@@ -12,10 +12,10 @@ from chassis.messaging.payloads import written_keys
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.compose_files import merged, parsed
 from quicksand.base.errors import StackError
+from quicksand.base.port_offsets import first_free
 from quicksand.base.ports import OFFSETS
 from quicksand.base.services import DECLARED, ROOM, SERVICES
 from quicksand.base.services.names import RESERVED_DATABASES, conflict, is_the_edges
-from quicksand.base.services.schema import PORT_OFFSETS
 from quicksand.dev.scaffold.words import forms
 from quicksand.topology.contracts import load
 
@@ -60,16 +60,16 @@ class Answers:
         cls, name: str, listens_to: str | None, emits: str | None, effect: str | None, names: str | None = None
     ) -> "Answers":
         """Raises `StackError` for a name that cannot be or is taken, and for an event that nobody publishes."""
-        _refuse_name(name)
-        heard, told = _heard(listens_to) if listens_to else [], _event(emits or f"{name}.done")
+        refuse_name(name)
+        heard, told = heard_events(listens_to) if listens_to else [], _event(emits or f"{name}.done")
         if (published := _published().get(told)) is not None:
             raise StackError(f"{published['publisher']} publishes {told} already: a type of event has one publisher")
         thing, things = _names(names, told)
         taken = {name, thing, told.partition(".")[0]}
-        return cls(name, heard, told, _effect(effect, taken), thing, things, _free_ports())
+        return cls(name, heard, told, _effect(effect, taken), thing, things, free_ports())
 
 
-def _refuse_name(name: str) -> None:
+def refuse_name(name: str) -> None:
     if not NAME.fullmatch(name) or iskeyword(name):
         raise StackError(f"'{name}' cannot be a service's name: write small letters and digits, as in shipping")
     if (CHECKOUT / "services" / name).exists():
@@ -122,7 +122,7 @@ def _effect(effect: str | None, taken: set[str]) -> str:
     return effect
 
 
-def _heard(text: str) -> list[Heard]:
+def heard_events(text: str) -> list[Heard]:
     heard = [_newest(each) for each in listed(text) or [text]]
     for unversioned, times in Counter(each["type"].rpartition(".")[0] for each in heard).items():
         if times > 1:
@@ -158,9 +158,5 @@ def _published() -> Mapping[str, Heard]:
     }
 
 
-def _free_ports() -> int:
-    taken = {service.port_offset for service in SERVICES.values()}
-    free = [offset for offset in PORT_OFFSETS if offset not in taken]
-    if not free:
-        raise StackError(f"a stack has ports for {len(PORT_OFFSETS)} services, and all are taken: remove one first")
-    return free[0]
+def free_ports() -> int:
+    return first_free({service.port_offset for service in SERVICES.values()})

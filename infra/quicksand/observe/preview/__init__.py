@@ -12,7 +12,7 @@ from typing import Any
 
 from jinja2 import Template
 
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base import extras
 from quicksand.clients.prometheus import Prometheus, Window
 from quicksand.observe.boards import grafana
 from quicksand.observe.plot import STYLE
@@ -20,7 +20,7 @@ from quicksand.observe.preview.sheet import OWN_STYLE, Sheet, save
 
 __all__ = ["boards", "draw_all", "needs"]
 
-DASHBOARDS = CHECKOUT / "grafana" / "dashboards"
+DASHBOARDS = extras.monitoring_root() / "grafana" / "dashboards"
 OVERVIEW = "overview"
 
 
@@ -54,6 +54,7 @@ def needs() -> dict[str, str]:
 
 
 def boards() -> list[dict[str, Any]]:
-    """The committed dashboards, the overview first."""
+    """The dashboards that Grafana gets, the overview first."""
+    extras.render_monitoring()
     found = [json.loads(file.read_text()) for file in sorted(DASHBOARDS.glob("*.json"))]
     return sorted(found, key=lambda board: board["uid"] != OVERVIEW)

@@ -9,11 +9,12 @@ replaces it again.
 """
 
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 
+from quicksand.base import extras
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
@@ -58,6 +59,8 @@ class Change:
         # `parked replay` runs the services' handlers in `tools`, which no active profile builds.
         if build() or (images.is_built(self.stack.name, "tools") and build("tools")):
             raise StackError("the images could not be built: see above; running instances continue")
+        if "monitoring" not in extras.chosen():  # its files are in the new images
+            self._check_configuration(self.stack.containers.values())
         containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
         self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
@@ -67,10 +70,7 @@ class Change:
 
     def reread(self, outdated: Sequence[Container]) -> None:
         """Restart these containers, whose files have changed. A signal would not do: a file may have been replaced."""
-        for service in sorted({one.service for one in outdated} & CHECKS.keys()):
-            check = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", CHECKS[service][0], service)
-            if docker.show("compose", *self.options, *check, *CHECKS[service][1:], environment=self.environment):
-                raise StackError(f"{service} keeps its configuration: correct the error above, then: quicksand up")
+        self._check_configuration(outdated)
         primary = self.stack.nodes[0] if any(one.name in self.stack.postgres for one in outdated) else None
         for one in sorted(outdated, key=lambda one: one.name == primary):
             self.report(f"{one.name} reads its configuration files again")
@@ -106,6 +106,12 @@ class Change:
                 f"a new instance of {service} would have another image or other settings: first, quicksand up"
             )
         _start(new)
+
+    def _check_configuration(self, servers: Iterable[Container]) -> None:
+        for service in sorted({one.service for one in servers} & CHECKS.keys()):
+            check = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", CHECKS[service][0], service)
+            if docker.show("compose", *self.options, *check, *CHECKS[service][1:], environment=self.environment):
+                raise StackError(f"{service} keeps its configuration: correct the error above, then: quicksand up")
 
     def _replace_postgres(self) -> None:
         """The standby first. If it was replaced, it takes the lead, so that the other node can be replaced, too."""

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from quicksand.base import env_file
+from quicksand.base import env_file, extras
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.scripts import script
 from quicksand.base.services import ROOM, SERVICES
@@ -20,6 +20,7 @@ BUILT = (
     *SERVICES,
     *(one.container for one in SIMULATORS.values() if one.built),
     *("postgres", "etcd", "loadtest", "tools", "explore-sagas", ROOM, "stack-jobs"),
+    *(() if "monitoring" in extras.chosen() else ("prometheus", "alertmanager", "grafana", "tempo")),
 )
 OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # and the profile that asks for it
 PATIENCE_SECONDS = 8.0

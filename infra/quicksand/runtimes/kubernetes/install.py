@@ -3,6 +3,8 @@
 import json
 import os
 import re
+import subprocess
+import sys
 import time
 from contextlib import suppress
 from dataclasses import replace
@@ -11,9 +13,10 @@ from pathlib import Path
 
 import yaml
 
-from quicksand.base import backup_settings, compose_files, login
+from quicksand.base import backup_settings, compose_files, extras, login
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.errors import StackError
+from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.base.waiting import until
@@ -49,6 +52,7 @@ def install(
         undo = "uninstall" if before["status"] == "pending-install" else "rollback"
         undo = f"helm {undo} {name} --kube-context {cluster.context} --namespace {cluster.namespace}"
         raise StackError(f"Helm is still changing '{name}', or was interrupted: wait for it, or else run {undo}")
+    provide_chart(report)
     own = _own_values([*([LAB_VALUES] if cluster.is_lab else []), *wanted.values])
     directory = wanted.directory
     environment = own.get(
@@ -85,6 +89,15 @@ def install(
     return True
 
 
+def provide_chart(report: Report) -> None:
+    """Generate the chart for a project's first deployment. Raises `StackError`."""
+    if "kubernetes" not in extras.chosen() or not (CHART / "Chart.yaml").exists():
+        report(f"writing {chart_files.CHART}: commit it together with quicksand.toml")
+        command = [sys.executable, "-P", "-m", "quicksand", "generate", "--with", "kubernetes"]
+        if subprocess.run(command, cwd=CHECKOUT, check=False).returncode:  # noqa: S603  our own command
+            raise StackError("the chart could not be generated: see above")
+
+
 def status(cluster: Cluster, name: str) -> Row:
     """Helm's `info` on the release; empty if there is none.
 
@@ -97,7 +110,7 @@ def status(cluster: Cluster, name: str) -> Row:
             raise
         return {}
     chart = json.loads(cluster.helm("get", "metadata", name, "--output=json", timeout_seconds=60))["chart"]
-    if chart != yaml.safe_load((CHART / "Chart.yaml").read_bytes())["name"]:
+    if chart != PROJECT.name:
         raise StackError(f"'{name}' in {cluster.namespace} is a release of the chart {chart}: choose another --stack")
     return found
 

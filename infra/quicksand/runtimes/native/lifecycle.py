@@ -18,6 +18,7 @@ from quicksand.runtimes.native import components, launching, processes, rabbitmq
 from quicksand.runtimes.native import plan as plans
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
+from quicksand.runtimes.native.postgres import SQL
 from quicksand.runtimes.native.program import fingerprint
 from quicksand.runtimes.native.reaper import send
 from quicksand.runtimes.native.starting import Start
@@ -29,7 +30,7 @@ EXIT_SECONDS = 10.0
 # The steps of `up` apply these files to running servers, without a restart.
 APPLIED_BY_STEPS = (
     INFRA / "postgres" / "pg_hba.conf",
-    *sorted((INFRA / "postgres").glob("*.sql")),
+    *SQL,
     INFRA / "rabbitmq" / "definitions.json",
     INFRA / "redis" / "rights",
 )

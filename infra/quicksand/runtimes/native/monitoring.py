@@ -7,8 +7,8 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
+from quicksand.base import extras
 from quicksand.base.addresses import DASHBOARDS
-from quicksand.base.checkout import INFRA
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS, SMTP
@@ -20,6 +20,7 @@ from quicksand.runtimes.native.program import ONE_THREAD, Program, installed
 from quicksand.stack import probes
 
 NAMES = ("prometheus", "alertmanager", "pushgateway", "redis-exporter")
+INFRA = extras.monitoring_root() / "infra"
 RULES = INFRA / "prometheus" / "rules"
 GRAFANA = "{{ $externalLabels.grafana_url }}"  # in the alerts' links; Grafana runs in containers only
 SINGLE = {  # one target each, by the port that is asked
@@ -91,6 +92,7 @@ def _program(
 
 def configure(layout: Layout, plan: Plan) -> None:
     """Their configuration, and who is to be asked. Redis' exporter gets its password as a file."""
+    extras.render_monitoring()
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
     dashboards = f"http://{HOST}:{plan.ports['edge']}{DASHBOARDS}"

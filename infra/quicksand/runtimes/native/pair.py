@@ -11,7 +11,6 @@ from quicksand.runtimes.native import jobs, passwords, postgres
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.postgres import (
-    CONFIGURATION,
     PRIMARY,
     REPLICA,
     binaries,
@@ -56,7 +55,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def configure(layout: Layout, plan: Plan) -> None:
-    shared = {name: (CONFIGURATION / name).read_text() for name in FILES}
+    shared = {name: postgres.FILES[name].read_text() for name in FILES}
     password = f"*:*:*:replicator:{passwords.password(layout, 'replicator')}\n"
     for node in postgres.PAIR:
         own = {"pg_ident.conf": "", "pgpass": password, "node.conf": _node(layout, plan, node)}

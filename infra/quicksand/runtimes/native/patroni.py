@@ -27,9 +27,7 @@ from quicksand.stack import StackError, probes
 ETCD = "etcd"
 COPIED = (
     *(CONFIGURATION / name for name in ("postgresql.conf", "pg_hba.conf")),
-    *CONFIGURATION.glob("*.py"),
-    *CONFIGURATION.glob("*.sh"),
-    *CONFIGURATION.glob("*.sql"),
+    *(file for file in postgres.FILES.values() if file.suffix in {".py", ".sh", ".sql"}),
     PACKAGE / "runtimes" / "native" / "reaper.py",
 )
 ARCHIVE = PACKAGE / "archive"
@@ -62,7 +60,7 @@ def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
     local = "" if elsewhere else f"repo1-path={layout.backups}\n"
     if not option_in(theirs, "spool-path"):  # a restore cleans it, and only the user postgres may enter the default
         local += f"spool-path={layout.backups / 'spool'}\n"
-    return f"{(CONFIGURATION / 'pgbackrest.conf').read_text()}{local}\n{theirs}"
+    return f"{postgres.FILES['pgbackrest.conf'].read_text()}{local}\n{theirs}"
 
 
 def places(layout: Layout, node: str) -> str:

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from quicksand.base.checkout import INFRA
+from quicksand.base.checkout import INFRA, KIT
 from quicksand.base.ports import HOST
 from quicksand.base.scripts import script
 from quicksand.runtimes.native import jobs
@@ -23,6 +23,9 @@ PAIR = PRIMARY, REPLICA = "postgres-primary", "postgres-replica"  # they stay wh
 NODES = ("postgres-1", "postgres-2")  # under Patroni, where either may lead
 STREAMS = "SELECT count(*) > 0 FROM pg_stat_replication WHERE sync_state = 'sync' AND state = 'streaming'"
 CONFIGURATION = INFRA / "postgres"
+# By name. A project has only the generated ones, and takes the others from its pinned version.
+FILES = {file.name: file for folder in (KIT / "infra" / "postgres", CONFIGURATION) for file in folder.glob("*.*")}
+SQL = [FILES[name] for name in sorted(FILES) if name.endswith(".sql")]
 INSTALLED = Path("/usr/lib/postgresql")  # Debian's versions, side by side
 
 
@@ -113,7 +116,9 @@ def own(path: Path) -> None:
 
 def create_roles(layout: Layout, plan: Plan) -> None:
     """Databases, roles and rights; again at every start, which changes nothing. Both nodes read pg_hba.conf again."""
-    command = [*client(layout, plan, primary(plan)), "-f", CONFIGURATION / "bootstrap.sql"]
+    for file in SQL:  # they include each other, so they need one directory
+        layout.configure(f"roles/{file.name}", file.read_text())
+    command = [*client(layout, plan, primary(plan)), "-f", layout.config / "roles" / "bootstrap.sql"]
     jobs.run(layout, "postgres-roles", command, env={"SECRETS": str(layout.secrets / "postgres")})
     for node in nodes(plan):
         with suppress(StackError):  # the replica of a new pair does not run yet

@@ -1,6 +1,6 @@
 """The control room, which the edge leads to. It may do here what the command line does: break every component."""
 
-from quicksand.base import addresses
+from quicksand.base import addresses, extras
 from quicksand.base.checkout import CHECKOUT, PACKAGE, PYTHON
 from quicksand.base.ports import HOST
 from quicksand.base.project import FILE, PROJECT
@@ -15,7 +15,7 @@ CODE = (
     *(PACKAGE / name for name in ("control_room", "drill", "load", "observe", "verify")),
     *(CHECKOUT / "loadtest" / name for name in ("drills", PROJECT.package)),
     CHECKOUT / FILE,
-    CHECKOUT / "grafana" / "dashboards",
+    extras.monitoring_root() / "grafana" / "dashboards",
     DEFINITIONS,  # the map's lanes
 )
 ASKED = (*addresses.URLS, *addresses.SERVERS)

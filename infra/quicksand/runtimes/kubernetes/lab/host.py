@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
-from quicksand.base.checkout import INFRA
+from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 from quicksand.base.waiting import attempts
@@ -85,7 +85,7 @@ def run(
 
 def hard_link(source: Path, target: Path) -> None:
     """Copy a file, or a directory's contents, as hard links. Raises `StackError` across file systems."""
-    run("unshare", "--mount", INFRA / "kubernetes" / "lab" / "link", source, target)
+    run("unshare", "--mount", KIT / "infra" / "kubernetes" / "lab" / "link", source, target)
 
 
 def quiet(_message: str) -> None:

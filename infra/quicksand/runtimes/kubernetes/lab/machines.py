@@ -5,13 +5,13 @@ import signal
 from contextlib import suppress
 from pathlib import Path
 
-from quicksand.base.checkout import INFRA
+from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
 from quicksand.base.waiting import until
 from quicksand.runtimes.kubernetes.lab import cgroups, containerd, host, layout, network, programs
 from quicksand.runtimes.kubernetes.lab.layout import CONTROL, NODES, directory
 
-BOOT = INFRA / "kubernetes" / "lab" / "boot"
+BOOT = KIT / "infra" / "kubernetes" / "lab" / "boot"
 START_SECONDS = 120.0
 
 

@@ -7,7 +7,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from quicksand.base.checkout import INFRA
+from quicksand.base.checkout import KIT
 from quicksand.runtimes.kubernetes.lab import host
 from quicksand.stack import Report, StackError
 
@@ -61,7 +61,9 @@ def install(report: Report = host.quiet) -> None:
     with ThreadPoolExecutor() as pool:
         unpacking = pool.submit(_unpack_debian)
         for package in missing:
-            host.run(INFRA / "offline" / "conda", f"{package}={CONDA[package]}", timeout_seconds=DOWNLOAD_SECONDS)
+            host.run(
+                KIT / "infra" / "offline" / "conda", f"{package}={CONDA[package]}", timeout_seconds=DOWNLOAD_SECONDS
+            )
         unpacking.result()
 
 
@@ -80,7 +82,7 @@ def _unpack_debian() -> None:
     with tempfile.TemporaryDirectory(dir=cache()) as work:
 
         def download(release: str) -> None:
-            script = INFRA / "offline" / "debian"
+            script = KIT / "infra" / "offline" / "debian"
             host.run(script, "download", release, work, *DEBIAN[release], timeout_seconds=DOWNLOAD_SECONDS)
 
         with ThreadPoolExecutor() as pool:

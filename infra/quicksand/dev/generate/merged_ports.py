@@ -1,0 +1,66 @@
+"""Separates the services that two branches have given the same `port_offset`.
+
+The one that reached the default branch first may be deployed, so it keeps its ports, in whichever direction the
+branches are merged or rebased. If neither is there, the current branch's own keeps them.
+"""
+
+import math
+import re
+from pathlib import Path
+
+from quicksand.base import text
+from quicksand.base.port_offsets import first_free
+from quicksand.dev.generate.conflicts import git
+
+BRANCHES = ("origin/HEAD", "origin/main", "origin/master", "main", "master", "HEAD")  # by precedence
+OFFSET = re.compile(r"^([ \t]*port_offset[ \t]*[=:][ \t]*)(\d+)", re.MULTILINE)  # in TOML and YAML
+ANSWERS = ".copier-answers.yml"
+
+
+def separate(checkout: Path) -> dict[str, int]:
+    """Rewrite the manifests of the later services, and return their new offsets by name. Raises `StackError`.
+
+    A collision that an edit has caused, and no merge, is left for the manifests' reader to report.
+    """
+    holders: dict[int, list[Path]] = {}
+    for file in sorted(checkout.glob("services/*/service.toml")):
+        if offset := _offset(text.read(file)):
+            holders.setdefault(offset, []).append(file)
+    moved: dict[Path, int] = {}
+    for offset, files in holders.items():
+        for file in _later(files, offset) if files[1:] else ():
+            moved[file] = first_free({*holders, *moved.values()})
+    for manifest, offset in moved.items():
+        for file in filter(Path.exists, (manifest.with_name(ANSWERS), manifest)):
+            file.write_text(OFFSET.sub(rf"\g<1>{offset}", text.read(file), count=1), encoding="utf-8")
+    return {file.parent.name: offset for file, offset in moved.items()}
+
+
+def _later(files: list[Path], offset: int) -> list[Path]:
+    arrivals = {file: [_arrival(file, offset, branch) for branch in BRANCHES] for file in files}
+    first = min(arrivals.values())
+    return [file for file in files if arrivals[file] > first and _is_new(file, offset)]
+
+
+def _is_new(file: Path, offset: int) -> bool:
+    """Whether git tracks it with this offset, and the default branch does not know it with another one."""
+    deployed = next(filter(None, (_committed(file, branch) for branch in BRANCHES[:-1])), offset)
+    return _committed(file, "") == deployed == offset
+
+
+def _arrival(file: Path, offset: int, branch: str) -> float:
+    """The number of the branch's commit that brought this offset. Infinite if the branch does not have it."""
+    if _committed(file, branch) != offset:
+        return math.inf
+    search = ("--first-parent", "-m", "--no-patch", "--pickaxe-regex", f"-Sport_offset *= *{offset}")
+    commit = git(file.parent, "log", "-1", "--no-show-signature", "--format=%H", *search, branch, "--", file.name)
+    return int(git(file.parent, "rev-list", "--first-parent", "--count", (commit or branch).strip(), "--") or 0)
+
+
+def _committed(file: Path, branch: str) -> int | None:
+    """Its offset on this branch; without a branch, in the index."""
+    return _offset(git(file.parent, "show", f"{branch}:./{file.name}") or "")
+
+
+def _offset(manifest: str) -> int | None:
+    return int(found[2]) if (found := OFFSET.search(manifest)) else None

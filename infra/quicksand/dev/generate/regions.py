@@ -1,0 +1,21 @@
+"""Fills the generated regions of files that are otherwise written by hand."""
+
+from collections.abc import Mapping
+
+from quicksand.base import text
+from quicksand.base.checkout import CHECKOUT
+from quicksand.dev.generate.conflicts import REGION
+
+
+def own_settings(name: str) -> str:
+    """The project's `config/NAME`, which ends a server's configuration and so overrides it. Empty without one."""
+    file = CHECKOUT / "config" / name
+    return "".join(f"{line}\n" for line in text.read(file).splitlines()) if file.exists() else ""
+
+
+def fill(template: str, regions: Mapping[str, str]) -> str:
+    """The file's text with each of its regions made anew. Raises `ValueError` where it has others than these."""
+    there = [found["name"] for found in REGION.finditer(template)]
+    if sorted(there) != sorted(regions):
+        raise ValueError(f"the file has the generated parts {there}, and should have {list(regions)}")
+    return REGION.sub(lambda found: found["begin"] + regions[found["name"]] + found["end"], template)
