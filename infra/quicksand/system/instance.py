@@ -28,7 +28,7 @@ from chassis.runtime import Loop, Looping, Part, Stage
 from chassis.schema.migrations import check_migrated
 from chassis.service import Clients, Service
 from quicksand.system.network import fresh_context
-from quicksand.system.state import OpenEffect
+from quicksand.system.state import OpenEffect, State
 from quicksand.system.storage import Storage
 
 HANDLER_SECONDS = 20.0  # of real time; a handler's own timeout would make a history depend on the host's load
@@ -75,6 +75,12 @@ class Instance:
 
     async def handle(self, batch: Sequence[Envelope]) -> None:
         await Processor(_patient(self.shared.get(Consumer)), self.database).process(batch)
+
+    async def read(self) -> State:
+        """The state of its database. A sidecar first moves its application's events into the outbox."""
+        for intake in (part for part in self._parts if hasattr(part, "move") and _of_chassis(part)):
+            await _drain(intake.move)  # importing `Intake` would declare its table for all services
+        return await self.storage.read()
 
     async def retry_events(self) -> None:
         await Retries(_patient(self.shared.get(Consumer)), self.database).step()

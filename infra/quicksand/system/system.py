@@ -145,7 +145,7 @@ class System:
         storage = self.world.instances[self._known(service)].storage
         await storage.set_time(self.now)
         rows = await storage.connection.fetch(sql, *arguments)
-        if not sql.lstrip().upper().startswith("SELECT"):
+        if not sql.lstrip().upper().startswith("SELECT") or "emit_event" in sql:
             await self.world.read(service)
         return rows
 

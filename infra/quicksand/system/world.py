@@ -56,7 +56,7 @@ class World:
 
     async def read(self, service: str) -> None:
         """Catch up with a change of the service's database that no step has made."""
-        self._take(service, await self.instances[service].storage.read())
+        self._take(service, await self.instances[service].read())
 
     async def databases(self) -> Node:
         """A connection to each service's database, at the current time."""
@@ -80,7 +80,7 @@ class World:
             try:
                 async with self._confined(entry):
                     yield entry
-                before, after = self.states[service], await storage.read()
+                before, after = self.states[service], await self.instances[service].read()
                 entry.notes += differences(before, after, storage.watched, self.names)
                 entry.notes = [Note(note.fact, self.names.within(note.detail)) for note in entry.notes]
                 self._take(service, after)

@@ -32,6 +32,10 @@ FIELDS = COMMON | {
     "pass_env": Rule('a list such as ["QS_LOG_LEVEL"]', lambda value: all_match(r"[A-Za-z_]\w*", value)),
     "environment": Rule("a table, below the line [environment]", lambda value: isinstance(value, dict)),
 }
+SIDECAR_FIELDS = FIELDS | {
+    "sidecar": FLAG,
+    "database": Rule("the name of the application's database", lambda value: matches(NAME, value)),
+}
 EDGE_FIELDS = {
     "shield": FLAG,
     "cache": Rule('a list such as ["/rooms", "/rooms/*"]', lambda value: all_match(r"(/([\w.~-]+|\*))+", value)),

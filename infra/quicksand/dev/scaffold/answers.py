@@ -61,9 +61,7 @@ class Answers:
     ) -> "Answers":
         """Raises `StackError` for a name that cannot be or is taken, and for an event that nobody publishes."""
         refuse_name(name)
-        heard, told = heard_events(listens_to) if listens_to else [], _event(emits or f"{name}.done")
-        if (published := _published().get(told)) is not None:
-            raise StackError(f"{published['publisher']} publishes {told} already: a type of event has one publisher")
+        heard, told = heard_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")
         thing, things = _names(names, told)
         taken = {name, thing, told.partition(".")[0]}
         return cls(name, heard, told, _effect(effect, taken), thing, things, free_ports())
@@ -90,12 +88,15 @@ def _components() -> set[str]:
     return {*merged()["services"], *swarm, *OFFSETS, *edge, "servers"} - {ROOM}  # servers.env is beside SERVICE.env
 
 
-def _event(text: str) -> str:
-    """The type with its version."""
+def new_event(text: str) -> str:
+    """The type with its version. Raises `StackError` if it is malformed, or has a publisher."""
     found = TYPE.fullmatch(text)
     if found is None or found["done"] == "waiting":
         raise StackError(f"'{text}' is no type of event: say what happened to what, as in shipment.dispatched")
-    return text if found["version"] else f"{text}.v1"
+    told = text if found["version"] else f"{text}.v1"
+    if (published := _published().get(told)) is not None:
+        raise StackError(f"{published['publisher']} publishes {told} already: a type of event has one publisher")
+    return told
 
 
 def _names(given: str | None, told: str) -> tuple[str, str]:

@@ -18,10 +18,14 @@ LOCK = "requirements.txt"
 
 
 def make(trial: Trial, answers: Answers) -> None:
+    fill(trial, TEMPLATE, asdict(answers))
+
+
+def fill(trial: Trial, source: str, answers: dict[str, object]) -> None:
     """Write the service's folder in the trial's copy. Ruff formats it, because line lengths depend on the names."""
-    folder = f"services/{answers.name}"
-    told = [f"--data={name}={_written(value)}" for name, value in (asdict(answers) | {"manual": MANUAL}).items()]
-    trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *told, TEMPLATE, folder)
+    folder = f"services/{answers['name']}"
+    told = [f"--data={name}={_written(value)}" for name, value in (answers | {"manual": MANUAL}).items()]
+    trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *told, source, folder)
     shutil.copy(CHASSIS / LOCK, trial.root / folder)
     trial.python("-m", "ruff", "check", "--quiet", "--fix-only", folder)
     trial.python("-m", "ruff", "format", "--quiet", folder)

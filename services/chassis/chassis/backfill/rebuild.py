@@ -31,12 +31,15 @@ UNFINISHED_EFFECT = text("""
     SELECT kind FROM effects WHERE open UNION ALL SELECT type FROM parked WHERE source = 'effect' LIMIT 1
 """)
 HAS_TIMERS = text("SELECT true WHERE to_regclass('timers') IS NOT NULL")
+IS_SIDECAR = text("SELECT true WHERE to_regclass('chassis_intake') IS NOT NULL")
 PENDING_TIMER = text("SELECT kind FROM timers WHERE NOT kind ^@ 'cron:' LIMIT 1")
 FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handled_at < :emptied_at")
 
 
 async def tables_of(database: Database) -> list[str]:
     """The service's own tables. None can be spared: a replay would apply its handlers' writes to it a second time."""
+    if await database.fetch(IS_SIDECAR):
+        raise BackfillError("a sidecar cannot be rebuilt, because the tables are its application's: omit --rebuild")
     return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
 
 
