@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from uuid import UUID
 
-from aiormq.abc import DeliveredMessage
+from aio_pika.abc import AbstractIncomingMessage
 from chassis_broker import Broker
 from chassis_kit import SettingsOf, contract_of, eventually
 from chassis_relays import emitting
@@ -33,7 +33,7 @@ class Pair:
         self.received: set[UUID] = set()
         self._acknowledging: set[asyncio.Task[None]] = set()
 
-    def enqueue(self, subscription: Subscription, message: DeliveredMessage) -> None:
+    def enqueue(self, subscription: Subscription, message: AbstractIncomingMessage) -> None:
         """Take it, and acknowledge it as the worker does."""
         events = Delivery.all_in(message, contract_of(subscription.vhost), subscription.vhost)
         for event in events:

@@ -32,3 +32,4 @@ async def test_a_message_has_every_attribute_of_its_outbox_row(
     assert Envelope.parse(message.body) == sent
     assert json.loads(message.body).keys() == sent.model_dump(exclude_none=True).keys()
     assert message.routing_key == sent.routing_key
+    assert (message.properties.delivery_mode, message.properties.priority) == (2, None)

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 
 import aiormq
 import pytest
-from aiormq.abc import DeliveredMessage
+from aio_pika.abc import AbstractIncomingMessage
 from chassis_broker import Broker
 from chassis_kit import AllSettings, SettingsOf, Sql, eventually
 from chassis_listening import Listening, noted, said
@@ -217,7 +217,7 @@ class Receiving:
         self.words: list[str] = []
         self.receiver = Receiver(settings.broker, vhost, [Subscription(vhost, queue)], self._enqueue)
 
-    def _enqueue(self, _: Subscription, message: DeliveredMessage) -> None:
+    def _enqueue(self, _: Subscription, message: AbstractIncomingMessage) -> None:
         self.words.append(Envelope.parse(message.body).data["word"])
 
     async def has(self, *words: str) -> bool:

@@ -23,11 +23,11 @@ from sqlalchemy import inspect, text
 from sqlalchemy.orm import make_transient_to_detached
 from starlette.requests import Request
 
-import chassis.messaging.link  # noqa: F401  it sets the size of aiormq's buffer
 from chassis.data import Database
 from chassis.data.driver.internals import Connection
 from chassis.data.driver.pool import FairPool
 from chassis.data.ids import uuid7
+from chassis.messaging import underlay
 
 HELD = {"aiormq", "asyncpg", "fastapi", "sqlalchemy"}
 SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
@@ -158,7 +158,7 @@ async def test_asyncpg_has_its_socket_in_transport(database: Database) -> None:
 
 
 async def test_aiormq_sizes_its_buffer_by_frame_buffer_size() -> None:
-    """`messaging/link.py` enlarges it."""
-    buffer = aiormq.Connection("amqp://127.0.0.1").write_queue
-    assert isinstance(buffer, asyncio.Queue)
-    assert buffer.maxsize == 1000
+    """`messaging/underlay.py` enlarges it in a subclass. `test_chassis_underlay.py` covers the rest of that module."""
+    ours: Any = underlay._Buffered("amqp://127.0.0.1").write_queue
+    plain: Any = aiormq.Connection("amqp://127.0.0.1").write_queue
+    assert plain.maxsize < ours.maxsize == 1000

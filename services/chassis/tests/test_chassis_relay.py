@@ -101,12 +101,16 @@ async def test_a_commit_wakes_the_relay_of_its_process_without_a_poll(
     assert len(await broker.take(queue)) == 2
 
 
+async def _underlay(publisher: Publisher) -> Any:
+    assert publisher._channel is not None
+    return await publisher._channel.get_underlay_channel()
+
+
 async def test_a_batch_is_written_in_a_few_turns_of_the_event_loop(
     database: Database, publisher: Publisher, broker: Broker, queue: str
 ) -> None:
     """Not each event in a turn of its own: on a busy loop that is seconds for a batch."""
-    channel = publisher._channel
-    assert channel is not None
+    channel = await _underlay(publisher)
     await emitting(database, BATCH)
     batch = [Message("maker", [row]) for row in await fetched(database, 0, BATCH)]
     publishing = asyncio.gather(*(publisher.publish(message, mandatory=True) for message in batch))
@@ -141,10 +145,8 @@ async def test_a_relay_outlives_a_stuck_connection_that_cancels_what_waits_for_a
 async def test_while_the_broker_blocks_publishers_nothing_is_written_that_would_pile_up(
     database: Database, publisher: Publisher, relay: Relay, broker: Broker, queue: str
 ) -> None:
-    link, channel = publisher._link, publisher._channel
-    assert link is not None
-    assert channel is not None
-    unblocked: asyncio.Event = link._connection._Connection__connection_unblocked  # type: ignore[attr-defined]  # the library's own
+    channel = await _underlay(publisher)
+    unblocked: asyncio.Event = channel.connection._Connection__connection_unblocked
     await emitting(database, 1)
     unblocked.clear()  # as after `Connection.Blocked`, which the broker sends when it runs out of memory
     publisher.unblock_seconds = 0.1
@@ -165,7 +167,7 @@ async def test_a_connection_that_stays_blocked_although_the_broker_is_well_is_re
     publisher.unblock_seconds, publisher.blocked_seconds = 0.1, 0.2
     blocked = publisher._link
     assert blocked is not None
-    blocked._connection._Connection__connection_unblocked.clear()  # type: ignore[attr-defined]  # and nobody sets it
+    (await _underlay(publisher)).connection._Connection__connection_unblocked.clear()  # and nobody sets it
     await emitting(database, 1)
     async with relaying(Relay(contract_of(broker.name), database, publisher)):
         await eventually(lambda: _none_pending(sql))

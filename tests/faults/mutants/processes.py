@@ -14,7 +14,7 @@ from chassis.messaging.consuming import handling, inbox
 from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
-from chassis.messaging.consuming.subscription import Subscription, _acknowledge
+from chassis.messaging.consuming.subscription import Subscription
 from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
 from chassis.messaging.publishing import relay
@@ -35,7 +35,7 @@ def ack_before_commit() -> None:
 
     async def acknowledged_first(self: Worker, batch: Batch) -> None:
         for delivery in dict(batch).values():
-            await _acknowledge(delivery.message)
+            await delivery.message.ack(multiple=True)
         await handle(self, batch)
 
     async def nothing(self: Subscription, delivery: Delivery) -> None:

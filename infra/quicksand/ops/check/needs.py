@@ -8,7 +8,7 @@ import logging
 import sys
 from functools import partial
 
-from aiormq.exceptions import ChannelNotFoundEntity
+from aio_pika.exceptions import ChannelNotFoundEntity
 
 from chassis.check import Finding, broker, database
 from chassis.check.findings import lines
@@ -43,7 +43,7 @@ async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
 
 async def _counting(queue: str, link: Link) -> str:
     try:
-        await (await link.channel(confirms=False)).queue_declare(queue, passive=True)
+        await (await link.channel(confirms=False)).get_queue(queue)
     except ChannelNotFoundEntity:
         return f"queue '{queue}' is missing"
     return ""

@@ -23,7 +23,7 @@ from chassis.messaging.parked.parking import Parked, park
 from chassis.messaging.partitions import pause
 from chassis.messaging.partitions.ownership import Held
 from chassis.messaging.partitions.pause import BACKFILL, Pause
-from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.message import body_of
 from chassis.messaging.publishing.outbox import Declared, emitted
 from chassis.timers.scheduling import Schedule
 
@@ -257,7 +257,7 @@ class Backfill:
         """These events as the broker would deliver them. One that cannot be parsed is parked, as a consumer does."""
         envelopes = []
         for event in events:
-            body = Message(event.source, [event]).body
+            body = body_of(event.source, [event])
             try:
                 envelopes.append(Envelope.parse(body))
             except MalformedEventError as error:

@@ -16,7 +16,7 @@ from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, rehandle
 from chassis.messaging.events import Contract, Envelope, MalformedEventError, read
 from chassis.messaging.parked.parking import described
-from chassis.messaging.publishing.message import Message
+from chassis.messaging.publishing.message import body_of
 from chassis.schema.catalog import ALL_TABLES, CHASSIS_TABLES
 from chassis.schema.row_security import HiddenRowsError, all_rows
 
@@ -53,7 +53,7 @@ def check_readable(contract: Contract, events: Sequence[Row[Any]]) -> None:
     classes = {each.type: each for consumed in contract.consumes.values() for each in consumed}
     for event in events:
         try:
-            envelope = Envelope.parse(Message(event.source, [event]).body)
+            envelope = Envelope.parse(body_of(event.source, [event]))
         except MalformedEventError:
             continue  # it is parked
         try:

@@ -9,14 +9,14 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from functools import partial
 
-from aio_pika.exceptions import ProbableAuthenticationError
-from aiormq.exceptions import ChannelAccessRefused, ChannelNotFoundEntity, ConnectionClosed, InvalidFrameError
+from aio_pika.exceptions import ChannelNotFoundEntity, ConnectionClosed, InvalidFrameError, ProbableAuthenticationError
 
 from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
 from chassis.messaging import BrokerSettings, Contract
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.link import BROKER_AWAY, Link
 from chassis.messaging.publishing import marker, rights
+from chassis.messaging.underlay import ChannelAccessRefused
 from chassis.schema.tables import PARTITIONS
 
 DEFINITIONS = 'QS_SECRETS_DIR="${SECRETS:?}" python -m quicksand.topology definitions'
@@ -67,11 +67,11 @@ async def _tried(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
 
 async def _publishing(contract: Contract, link: Link) -> str:
     try:
-        await (await link.channel(confirms=False)).exchange_declare(EXCHANGE, passive=True)
+        await (await link.channel(confirms=False)).get_exchange(EXCHANGE)
     except ChannelNotFoundEntity:
         return f"exchange '{EXCHANGE}' is missing"
     try:
-        await (await link.channel(confirms=False)).queue_declare(marker.queue(contract), passive=True)
+        await (await link.channel(confirms=False)).get_queue(marker.queue(contract))
     except ChannelNotFoundEntity:
         return f"queue '{marker.queue(contract)}' is missing, so a loss of the broker's data would not be noticed"
     refused = await rights.first_refused(link, [event.type for event in contract.publishes])
@@ -82,12 +82,13 @@ async def _consuming(contract: Contract, link: Link) -> str:
     channel = await link.channel(confirms=False)
     for queue in (*map(contract.queue, range(PARTITIONS)), contract.dead_letter_queue):
         try:
-            await channel.queue_declare(queue, passive=True)
+            await channel.get_queue(queue)
         except ChannelNotFoundEntity:
             return f"queue '{queue}' is missing"
     # The broker looks at the permission before it looks for the queue. So no message is taken from a real one.
+    absent = await channel.get_queue(contract.queue(rights.NO_PARTITION), ensure=False)
     with suppress(ChannelNotFoundEntity):
-        await channel.basic_get(contract.queue(rights.NO_PARTITION))
+        await absent.get(fail=False, timeout=None)
     return ""
 
 

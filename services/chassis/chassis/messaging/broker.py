@@ -11,13 +11,21 @@ from collections.abc import AsyncIterator, Coroutine, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from typing import Any
 
-import aiormq
-from aio_pika.exceptions import AMQPConnectionError, ChannelNotFoundEntity, DeliveryError, ProbableAuthenticationError
-from aiormq.exceptions import ChannelAccessRefused, ChannelPreconditionFailed, InvalidFrameError
+import aio_pika
+from aio_pika.abc import AbstractChannel
+from aio_pika.exceptions import (
+    AMQPConnectionError,
+    ChannelNotFoundEntity,
+    ChannelPreconditionFailed,
+    DeliveryError,
+    InvalidFrameError,
+    ProbableAuthenticationError,
+)
 
 from chassis.messaging import metrics
 from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded, naming_closure
 from chassis.messaging.publishing.message import MESSAGE_BYTES, Message
+from chassis.messaging.underlay import ChannelAccessRefused, publish_pipelined
 from chassis.runtime import NotYetError, TlsError, crash_points
 from chassis.runtime.loop import cancellation_is_ours
 
@@ -63,7 +71,7 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
         return await Link.opened(settings, vhost, purpose)
     except TlsError as error:
         raise NoBrokerError(str(error)) from None
-    except InvalidFrameError:  # aiormq drops the reason that the broker has given
+    except InvalidFrameError:  # the library drops the reason that the broker has given
         refusal = f"{where} does not open vhost '{settings.name_of(vhost)}' for user {settings.user}"
         advice = f"unless the broker's log names a connection limit or a vhost that is down, {APPLY}"
         raise NoBrokerError(f"{refusal}: {advice}") from None
@@ -109,8 +117,8 @@ class Publisher:
         self._settings = settings
         self._vhost = vhost
         self._link: Link | None = None
-        self._channel: aiormq.Channel | None = None
-        self._spare_channels: list[aiormq.Channel] = []
+        self._channel: AbstractChannel | None = None
+        self._spare_channels: list[AbstractChannel] = []
         self._isolated = asyncio.Semaphore(ISOLATED_CHANNELS)
         self._isolate_until = 0.0
         self._failed = False
@@ -177,13 +185,14 @@ class Publisher:
         assert self._link is not None, "open() comes first"
         try:
             async with self._own_channel(self._link) as channel:
-                await bounded(ANSWER_SECONDS, channel.basic_publish(b"", exchange=EXCHANGE, routing_key=routing_key))
+                exchange = await channel.get_exchange(EXCHANGE, ensure=False)
+                await bounded(ANSWER_SECONDS, exchange.publish(aio_pika.Message(b""), routing_key, mandatory=False))
         except ChannelAccessRefused:
             return False
         return True
 
     @asynccontextmanager
-    async def _own_channel(self, link: Link) -> AsyncIterator[aiormq.Channel]:
+    async def _own_channel(self, link: Link) -> AsyncIterator[AbstractChannel]:
         async with self._isolated:
             spare = self._spare_channels
             channel = spare.pop() if spare else await link.channel(confirms=True, expendable=True)
@@ -217,7 +226,7 @@ class Publisher:
         self._spare_channels = []
         try:
             self._channel = await link.channel(confirms=True)
-            await bounded(ANSWER_SECONDS, self._channel.exchange_declare(EXCHANGE, passive=True))
+            await bounded(ANSWER_SECONDS, self._channel.get_exchange(EXCHANGE))
         except BaseException as error:
             link.end("channel")
             await link.close()
@@ -237,17 +246,8 @@ class Publisher:
         link.end("blocked")
 
 
-async def _publish(channel: aiormq.Channel, message: Message, routing_key: str, *, mandatory: bool) -> None:
-    # The library's exchange object is not used. With it, every message waits until the previous one is written,
-    # which takes several turns of the event loop, and seconds for a batch on a busy loop.
-    publishing = channel.basic_publish(
-        message.body,
-        exchange=EXCHANGE,
-        routing_key=routing_key,
-        properties=message.properties,
-        mandatory=mandatory,
-        wait=False,
-    )
+async def _publish(channel: AbstractChannel, message: Message, routing_key: str, *, mandatory: bool) -> None:
+    publishing = publish_pipelined(channel, EXCHANGE, message, routing_key, mandatory=mandatory)
     try:
         with naming_closure():
             await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)

@@ -1,28 +1,23 @@
 """One connection to the broker. When it ends, its owner replaces it; it never reconnects by itself.
 
-The AMQP library's own recovery is not used, because it can wait for ever: after a resource alarm and a restart of the
+aio-pika's `connect_robust` is not used, because it can wait for ever: after a resource alarm and a restart of the
 broker, it waits for the `connection.unblocked` of the lost connection. So publishers and consumers own a `Link`, check
 whether it is over, and open another. Every wait for the broker has a time limit.
 """
 
 import asyncio
 import contextlib
-import logging
-import ssl
-from collections.abc import Coroutine, Iterator
+from collections.abc import Awaitable, Coroutine, Iterator
 from functools import partial
 from typing import Any, ClassVar, Self, TypeVar
 
-import aiormq
+from aio_pika.abc import AbstractChannel
 from aio_pika.connection import make_url
-from aio_pika.exceptions import CONNECTION_EXCEPTIONS, AMQPConnectionError, ProbableAuthenticationError
-from aiormq.connection import TransportFactory
-from pamqp.commands import Basic
-from pamqp.common import FieldTable
+from aio_pika.exceptions import CONNECTION_EXCEPTIONS, ProbableAuthenticationError
 from pydantic import Field, SecretStr, field_validator
-from yarl import URL
 
 from chassis.messaging import metrics
+from chassis.messaging.underlay import Connection, on_consumer_cancel
 from chassis.runtime import TlsSettings, Variables
 from chassis.runtime.settings import authenticated
 
@@ -30,39 +25,7 @@ ANSWER_SECONDS = 5.0  # to connect, and for each response
 CLOSE_SECONDS = 1.0  # for a clean close
 BROKER_AWAY = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
 REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "blocked")
-# The number of frames that can wait to be written. The library's default is 10. When the buffer is full, each event of
-# a batch waits for a turn of the event loop, which takes 10 ms under load.
-aiormq.Connection.FRAME_BUFFER_SIZE = 1000
-UNDECODABLE = "x-undecodable"  # a header that replaces all others; its value is the error
 T = TypeVar("T")
-_decode_properties = Basic.Properties.unmarshal
-
-
-def _decode_or_mark(properties: Basic.Properties, flags: int, data: bytes) -> None:
-    """Deliver a message with a property that the library cannot decode, such as a timestamp in nanoseconds.
-
-    The library would close the connection at each delivery, so that one message would block all queues of its vhost.
-    """
-    try:
-        _decode_properties(properties, flags, data)
-    except (ValueError, OverflowError, OSError) as error:  # the last two are `datetime`'s
-        properties.headers = {UNDECODABLE: str(error)}
-
-
-Basic.Properties.unmarshal = _decode_or_mark  # type: ignore[assignment,method-assign]  # the library has no hook
-
-
-def _is_news(record: logging.LogRecord) -> bool:
-    """A filter for the library's log: a broker that is away is no error of this process.
-
-    A failed attempt to connect is raised, too, and its owner logs it. That the broker closes a connection is a warning.
-    """
-    if str(record.msg).startswith("Unexpected connection close"):
-        record.levelno, record.levelname = logging.WARNING, "WARNING"
-    return not str(record.msg).startswith("error when creating transport")
-
-
-logging.getLogger("aiormq.connection").addFilter(_is_news)
 
 
 class BrokerSettings(TlsSettings):
@@ -119,11 +82,8 @@ class Link:
         )
         self.over = asyncio.Event()
         self.reason = ""
-        self._left: set[aiormq.Channel] = set()  # closed on purpose
         self._labels = vhost, purpose
-        self._socket = _Socket(settings.tls_context())
-        name: FieldTable = {"connection_name": f"{settings.user} {purpose}"}
-        self._connection = aiormq.Connection(url, transport_factory=self._socket, client_properties=name)
+        self._connection = Connection(url, f"{settings.user} {purpose}", settings.tls_context())
 
     @classmethod
     async def opened(cls, settings: BrokerSettings, vhost: str, purpose: str) -> Self:
@@ -136,30 +96,35 @@ class Link:
         link = cls(settings, vhost, purpose, password)
         try:
             with settings.explaining_tls(f"broker {settings.host}:{settings.port}"):
-                await bounded(ANSWER_SECONDS, link._connection.connect())
+                await bounded(ANSWER_SECONDS, link._connect())
         except BaseException:
             link.end("unreachable")
-            link._socket.abort()
+            await link._connection.abort()
             raise
-        link._connection.closing.add_done_callback(lambda _: link.end("closed"))
         return link
 
-    async def channel(self, *, confirms: bool, expendable: bool = False) -> aiormq.Channel:
+    async def _connect(self) -> None:
+        await self._connection.connect()
+        self._connection.close_callbacks.add(lambda *_: self.end("closed"))
+
+    async def channel(self, *, confirms: bool, expendable: bool = False) -> AbstractChannel:
         """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_AWAY`.
 
         The connection goes on if the broker closes an `expendable` one.
         """
-        opening = self._connection.channel(publisher_confirms=confirms, on_return_raises=confirms)
-        channel = await bounded(ANSWER_SECONDS, opening)
-        assert isinstance(channel, aiormq.Channel), "the library declares a base class"
+        channel = self._connection.channel(publisher_confirms=confirms, on_return_raises=confirms)
         if not expendable:
-            channel.closing.add_done_callback(lambda _: None if channel in self._left else self.end("channel"))
-        channel.on_consumer_cancel_callbacks.add(lambda _: self.end("cancelled"))
+            channel.close_callbacks.add(self._on_channel_close)
+        await bounded(ANSWER_SECONDS, channel.initialize())
+        await on_consumer_cancel(channel, partial(self.end, "cancelled"))
         return channel
 
-    async def leave(self, channel: aiormq.Channel) -> None:
+    def _on_channel_close(self, *_: object) -> None:
+        self.end("channel")
+
+    async def leave(self, channel: AbstractChannel) -> None:
         """Close one channel. The connection goes on, unless the broker does not answer."""
-        self._left.add(channel)
+        channel.close_callbacks.discard(self._on_channel_close)
         with contextlib.suppress(*BROKER_AWAY):
             await bounded(ANSWER_SECONDS, channel.close())
         if not channel.is_closed:
@@ -197,7 +162,8 @@ class Link:
 
     async def ready(self) -> None:
         """Wait until the connection may publish. Never returns if the connection ends before that."""
-        await self._connection.ready()
+        if transport := self._connection.transport:  # the connection's own `ready` ignores a block
+            await transport.ready()
 
     async def close(self) -> None:
         """Close the connection within `CLOSE_SECONDS`. The broker requeues unacknowledged messages."""
@@ -207,10 +173,10 @@ class Link:
         except BROKER_AWAY:
             pass  # the broker notices the closed socket
         finally:
-            self._socket.abort()
+            await self._connection.abort()
 
 
-async def bounded(seconds: float, action: Coroutine[Any, Any, T]) -> T:
+async def bounded(seconds: float, action: Awaitable[T]) -> T:
     """The action's result. Raises `TimeoutError` after `seconds`, and `ConnectionError` if the library cancels it.
 
     The action runs in its own task. The library cancels tasks that wait for a stuck connection, and their cleanup may
@@ -252,26 +218,7 @@ async def _ended(seconds: float, *actions: Coroutine[Any, Any, Any]) -> list[boo
             task.cancel()
 
 
-def _retrieve(task: "asyncio.Task[Any]") -> None:
+def _retrieve(task: "asyncio.Future[Any]") -> None:
     """Mark the exception as retrieved, because the caller may no longer wait."""
     if not task.cancelled():
         task.exception()
-
-
-class _Socket(TransportFactory):
-    """Keeps the socket, to close it without waiting for a peer that may be frozen."""
-
-    def __init__(self, context: ssl.SSLContext | None) -> None:
-        self._context = context
-        self._writer: asyncio.StreamWriter | None = None
-
-    async def create(self, url: URL, **_: Any) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
-        try:
-            reader, self._writer = await asyncio.open_connection(url.host, url.port, ssl=self._context)
-        except OSError as error:
-            raise AMQPConnectionError(*error.args) from error
-        return reader, self._writer
-
-    def abort(self) -> None:
-        if self._writer is not None:
-            self._writer.transport.abort()

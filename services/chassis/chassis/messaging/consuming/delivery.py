@@ -5,8 +5,7 @@ from dataclasses import dataclass
 from typing import Any, Self
 from uuid import UUID
 
-from aiormq.abc import DeliveredMessage
-from pamqp.common import FieldTable
+from aio_pika.abc import AbstractIncomingMessage
 from pydantic_core import to_json
 
 from chassis.data import Database
@@ -14,9 +13,9 @@ from chassis.data.database import retrying
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.consuming.splitting import elements
 from chassis.messaging.events import Contract, Envelope, MalformedEventError
-from chassis.messaging.link import UNDECODABLE
 from chassis.messaging.parked.parking import Parked, park
 from chassis.messaging.publishing.message import SEVERAL, events_in
+from chassis.messaging.underlay import UNDECODABLE
 
 SUSPICIOUS_REDELIVERIES = 2  # from then on attempts are counted, because the event may kill its process (`suspects`)
 
@@ -28,24 +27,23 @@ class Delivery:
     `last` marks the last event of its message: when it is committed, the message can be acknowledged.
     """
 
-    message: DeliveredMessage
+    message: AbstractIncomingMessage
     event: Any  # as `events_in` returns it
     last: bool
     envelope: Envelope | None = None
     malformed: str = ""
 
     @classmethod
-    def all_in(cls, message: DeliveredMessage, contract: Contract, vhost: str) -> list[Self]:
+    def all_in(cls, message: AbstractIncomingMessage, contract: Contract, vhost: str) -> list[Self]:
         """A message's events: at least one. One that its publisher may not publish there is malformed, too."""
-        content_type = message.header.properties.content_type
-        *earlier, latest = events_in(message.body, content_type)
-        if content_type == SEVERAL and isinstance(latest, bytes):  # the batch cannot be parsed as a whole
+        *earlier, latest = events_in(message.body, message.content_type)
+        if message.content_type == SEVERAL and isinstance(latest, bytes):  # the batch cannot be parsed as a whole
             *earlier, latest = elements(latest)
         events = [cls._of(message, event, contract, vhost, last=False) for event in earlier]
         return [*events, cls._of(message, latest, contract, vhost, last=True)]
 
     @classmethod
-    def _of(cls, message: DeliveredMessage, event: Any, contract: Contract, vhost: str, *, last: bool) -> Self:
+    def _of(cls, message: AbstractIncomingMessage, event: Any, contract: Contract, vhost: str, *, last: bool) -> Self:
         try:
             envelope = Envelope.parse(event)
             check_origin(contract, vhost, message, envelope)
@@ -61,7 +59,7 @@ class Delivery:
     @property
     def redeliveries(self) -> int:
         """How often the broker has delivered the message before."""
-        count = _headers(self.message).get("x-delivery-count", 0)
+        count = self.message.headers.get("x-delivery-count", 0)
         return count if isinstance(count, int) else 0
 
     @property
@@ -72,14 +70,10 @@ class Delivery:
     @property
     def death(self) -> str:
         """The reason for which the broker dead-lettered it, and the queue."""
-        deaths: Any = _headers(self.message).get("x-death")
+        deaths: Any = self.message.headers.get("x-death")
         if not isinstance(deaths, list) or not deaths:
             return "no reason given"
         return f"{deaths[0].get('reason')} in {deaths[0].get('queue')}"
-
-
-def _headers(message: DeliveredMessage) -> FieldTable:
-    return message.header.properties.headers or {}
 
 
 async def park_malformed(database: Database, vhost: str, delivery: Delivery) -> None:
@@ -91,28 +85,28 @@ async def park_malformed(database: Database, vhost: str, delivery: Delivery) -> 
     """
     body = delivery.body
     id_ = UUID(bytes=hashlib.sha256(body).digest()[:16])
-    parked = Parked(id_, vhost, delivery.message.header.properties.message_type or "unknown", None, body)
+    parked = Parked(id_, vhost, delivery.message.type or "unknown", None, body)
     async for attempt in retrying(database.patience_seconds):
         with attempt:
             async with database.transaction("parking") as transaction:
                 await park(transaction, parked, delivery.malformed)
 
 
-def check_origin(contract: Contract, vhost: str, message: DeliveredMessage, envelope: Envelope) -> None:
+def check_origin(contract: Contract, vhost: str, message: AbstractIncomingMessage, envelope: Envelope) -> None:
     """Check that an event comes from the service that may publish it. Raises `MalformedEventError`.
 
     The broker guarantees three things: the vhost, the routing key (a topic permission limits it to the publisher's own
     types) and the `user_id`. The envelope's source, type and partition must match them. Otherwise the broker user of
     one service could publish events of another.
     """
-    if error := _headers(message).get(UNDECODABLE):
+    if error := message.headers.get(UNDECODABLE):
         raise MalformedEventError(f"an AMQP property of its message cannot be decoded: {error!s}")
     owner = contract.owner(vhost)
     if envelope.source != owner:
         raise MalformedEventError(f"its source is {envelope.source}, but in vhost {vhost} only {owner} publishes")
     if (home := contract.homes.get(envelope.type, vhost)) != vhost:
         raise MalformedEventError(f"{envelope.type} is published in vhost {home}, but came through {vhost}")
-    if (user := message.header.properties.user_id) != owner:
+    if (user := message.user_id) != owner:
         raise MalformedEventError(f"it was published by user {user or 'unknown'}, not by {owner}")
     # Republishing puts the subscriber before the key. A dead letter comes through another exchange, with another key.
     if message.exchange == EXCHANGE and not f".{message.routing_key}".endswith(f".{envelope.routing_key}"):

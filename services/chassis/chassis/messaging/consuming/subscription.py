@@ -12,9 +12,8 @@ import asyncio
 import time
 from collections.abc import Callable, Sequence
 
+from aio_pika.abc import AbstractChannel, AbstractIncomingMessage, AbstractQueue
 from aio_pika.exceptions import ChannelNotFoundEntity
-from aiormq import Channel
-from aiormq.abc import DeliveredMessage
 
 from chassis.messaging import metrics
 from chassis.messaging.broker import MissingError, TopologyError, connect
@@ -26,7 +25,7 @@ from chassis.telemetry import get_logger
 PREFETCH = 200
 SHORT_SECONDS = 10.0  # after a connection that ends sooner, the next one is opened after a growing backoff
 
-Enqueue = Callable[["Subscription", DeliveredMessage], None]
+Enqueue = Callable[["Subscription", AbstractIncomingMessage], None]
 
 
 class Subscription:
@@ -41,7 +40,7 @@ class Subscription:
     async def ack(self, delivery: Delivery) -> None:
         """Acknowledge all messages up to this one. An error is only logged, as the inbox ignores redeliveries."""
         try:
-            await bounded(ANSWER_SECONDS, _acknowledge(delivery.message))
+            await bounded(ANSWER_SECONDS, delivery.message.ack(multiple=True))
         except BROKER_AWAY as error:
             get_logger().warning("could not acknowledge", queue=self.queue, vhost=self.vhost, error=repr(error))
         crash_points.reach("consumer.after_ack")
@@ -59,7 +58,7 @@ class Receiver:
         self._settings = settings
         self.vhost = vhost
         self._subscriptions = list(subscriptions)
-        self._channels: dict[Subscription, Channel] = {}  # of the current connection
+        self._channels: dict[Subscription, AbstractChannel] = {}  # of the current connection
         self._changing = asyncio.Lock()  # of these two
         self._enqueue = enqueue
         self._link: Link | None = None  # the current connection; messages of others are dropped
@@ -82,7 +81,7 @@ class Receiver:
         try:
             channel = await link.channel(confirms=False)
             for queue in queues:
-                await self._check(channel, queue)
+                await self._find(channel, queue)
             await link.leave(channel)
             await self._subscribe(link)
         except BaseException as error:
@@ -163,20 +162,20 @@ class Receiver:
     async def _consume(self, link: Link, subscription: Subscription) -> None:
         """Consume a queue on its own channel. The library calls `take` once per message, in sequence."""
 
-        async def take(message: DeliveredMessage) -> None:
+        async def take(message: AbstractIncomingMessage) -> None:
             if self._link is link and not subscription.over:
                 self._enqueue(subscription, message)
 
         channel = await link.channel(confirms=False)
-        await bounded(ANSWER_SECONDS, channel.basic_qos(prefetch_count=PREFETCH))
-        await self._check(channel, subscription.queue)
-        await bounded(ANSWER_SECONDS, channel.basic_consume(subscription.queue, take))
+        await bounded(ANSWER_SECONDS, channel.set_qos(prefetch_count=PREFETCH))
+        queue = await self._find(channel, subscription.queue)
+        await bounded(ANSWER_SECONDS, queue.consume(take))
         self._channels[subscription] = channel
 
-    async def _check(self, channel: Channel, queue: str) -> None:
-        """Raise `MissingError` if the queue is missing."""
+    async def _find(self, channel: AbstractChannel, queue: str) -> AbstractQueue:
+        """The queue of this name. Raises `MissingError` if it is missing."""
         try:
-            await bounded(ANSWER_SECONDS, _ask(channel, queue))
+            return await bounded(ANSWER_SECONDS, channel.get_queue(queue))
         except ChannelNotFoundEntity:
             raise MissingError("queue", queue, self._settings.name_of(self.vhost)) from None
 
@@ -186,7 +185,7 @@ class Receiver:
         while not await link.is_over(self.watch_seconds):
             try:
                 first = self._subscriptions[0]  # it is never removed
-                await bounded(silence_seconds, _ask(self._channels[first], first.queue))
+                await bounded(silence_seconds, self._channels[first].get_queue(first.queue))
             except BROKER_AWAY:
                 link.end("unanswered")
 
@@ -194,13 +193,3 @@ class Receiver:
         link, self._link = self._link, None
         if link is not None:
             await link.close()
-
-
-async def _acknowledge(message: DeliveredMessage) -> None:
-    assert message.delivery_tag, "a delivered message has one; 0 would acknowledge all messages"
-    await message.channel.basic_ack(message.delivery_tag, multiple=True)
-
-
-async def _ask(channel: Channel, queue: str) -> None:
-    """Check that the broker answers. Raises `ChannelNotFoundEntity` if the queue is missing."""
-    await channel.queue_declare(queue, passive=True)

@@ -13,7 +13,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from itertools import takewhile
 
-from aiormq.abc import DeliveredMessage
+from aio_pika.abc import AbstractIncomingMessage
 
 from chassis.data import Database
 from chassis.data.systemic import systemic
@@ -48,7 +48,7 @@ class Worker:
         self.retries = Retries(consumer, database)
         self._processor.listeners.append(self.retries.loop.wake)
         self._receivers: list[Receiver] = []
-        self._queue: deque[tuple[Subscription, DeliveredMessage]] = deque()
+        self._queue: deque[tuple[Subscription, AbstractIncomingMessage]] = deque()
         self._arrived = asyncio.Event()
         self._stopping = asyncio.Event()
         self._ended = asyncio.Event()  # not set while a batch is handled
@@ -59,7 +59,7 @@ class Worker:
     def add(self, receiver: Receiver) -> None:
         self._receivers.append(receiver)
 
-    def enqueue(self, subscription: Subscription, message: DeliveredMessage) -> None:
+    def enqueue(self, subscription: Subscription, message: AbstractIncomingMessage) -> None:
         self._queue.append((subscription, message))
         self._arrived.set()
 

@@ -8,15 +8,14 @@ all subscribers' queues are bound.
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
+from aio_pika import DeliveryMode, Message
 from aio_pika.exceptions import ChannelNotFoundEntity, PublishError
-from aiormq.exceptions import ChannelAccessRefused
-from pamqp.commands import Basic
 
 from chassis.messaging.broker import EXCHANGE, MissingError
 from chassis.messaging.events import Contract
 from chassis.messaging.link import ANSWER_SECONDS, BrokerSettings, Link, bounded
-from chassis.messaging.publishing.message import PERSISTENT
 from chassis.messaging.publishing.rights import NO_PARTITION
+from chassis.messaging.underlay import ChannelAccessRefused
 
 
 def queue(contract: Contract) -> str:
@@ -41,24 +40,25 @@ class Marker:
         async with self._link() as link:
             channel = await link.channel(confirms=False)
             try:
-                if (await bounded(ANSWER_SECONDS, channel.queue_declare(self._queue, passive=True))).message_count:
+                found = await bounded(ANSWER_SECONDS, channel.get_queue(self._queue))
+                if found.declaration_result.message_count:
                     return True
                 # The count is also 0 if the queue's leader is slow or being elected. A get waits for the leader, and
                 # the message is requeued when the connection closes.
-                message = await bounded(ANSWER_SECONDS, channel.basic_get(self._queue))
+                message = await bounded(ANSWER_SECONDS, found.get(fail=False, timeout=None))
             except (ChannelNotFoundEntity, ChannelAccessRefused):
                 raise self._missing("queue") from None
-            return isinstance(message.delivery, Basic.GetOk)
+            return message is not None
 
     async def write(self) -> None:
         """Publish the marker, and wait for the confirm."""
         key = f"{routing_prefix(self._contract)}.{self._contract.publishes[0].type}"
-        properties = Basic.Properties(delivery_mode=PERSISTENT)
+        message = Message(b"", delivery_mode=DeliveryMode.PERSISTENT)
         async with self._link() as link:
             channel = await link.channel(confirms=True)
-            sent = channel.basic_publish(b"", exchange=EXCHANGE, routing_key=key, properties=properties, mandatory=True)
+            exchange = await channel.get_exchange(EXCHANGE, ensure=False)
             try:
-                await bounded(ANSWER_SECONDS, sent)
+                await bounded(ANSWER_SECONDS, exchange.publish(message, key, mandatory=True))
             except PublishError:
                 raise self._missing("the binding of queue") from None
 

@@ -9,12 +9,11 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from pamqp.commands import Basic
+import aio_pika
 from pydantic_core import from_json, to_json
 from sqlalchemy import Row
 
 UNKNOWN = UUID(int=0)  # no event has this id
-PERSISTENT = 2  # the broker writes the message to disk
 ONE = "application/cloudevents+json"
 SEVERAL = "application/cloudevents-batch+json"
 MESSAGE_BYTES = 2**20  # of a message with several events; far below RabbitMQ's `max_message_size` (16 MiB since 4.0)
@@ -45,28 +44,31 @@ class Stored(NamedTuple):
 OutboxRow = Row[Any] | Stored
 
 
-class Message:
-    """A message made of outbox rows whose `data` is JSON text. All have the same partition and type.
+class Message(aio_pika.Message):
+    """A persistent message made of outbox rows. All have the same partition and type."""
 
-    The text is copied into the body, because it is expensive to parse it and to write it as JSON again.
-    """
-
-    __slots__ = ("body", "properties", "routing_key")
+    __slots__ = ("routing_key",)
 
     def __init__(self, source: str, rows: Sequence[OutboxRow]) -> None:
         """`source` is the service that publishes. The broker refuses a message if its user has another name."""
-        first, alone = rows[0], len(rows) == 1
-        self.routing_key = f"p{first.partition:02d}.{first.type}"
-        events = ", ".join(f'{_attributes(source, row)[:-1]}, "data": {row.data}}}' for row in rows)
-        self.body = (events if alone else f"[{events}]").encode()
-        self.properties = Basic.Properties(
-            content_type=ONE if alone else SEVERAL,
-            delivery_mode=PERSISTENT,
+        first = rows[0]
+        super().__init__(
+            body_of(source, rows),
+            content_type=ONE if len(rows) == 1 else SEVERAL,
+            delivery_mode=aio_pika.DeliveryMode.PERSISTENT,
             message_id=str(first.id),  # of the first event
-            message_type=first.type,
+            type=first.type,
             user_id=source,
             timestamp=first.created_at,
         )
+        self.priority = None  # not aio-pika's 0, which messages without a priority overtake since RabbitMQ 4.3
+        self.routing_key = f"p{first.partition:02d}.{first.type}"
+
+
+def body_of(source: str, rows: Sequence[OutboxRow]) -> bytes:
+    """The JSON of one event, or of a batch. Each row's `data` is JSON text, and is copied without being parsed."""
+    events = ", ".join(f'{_attributes(source, row)[:-1]}, "data": {row.data}}}' for row in rows)
+    return (events if len(rows) == 1 else f"[{events}]").encode()
 
 
 def size_bytes(text: str) -> int:

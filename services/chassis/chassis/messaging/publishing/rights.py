@@ -6,12 +6,13 @@ Every event of another type would block its subject. So a missing permission del
 import asyncio
 from collections.abc import Iterable
 
+from aio_pika import Message
 from aio_pika.exceptions import AMQPConnectionError
-from aiormq.exceptions import ChannelAccessRefused
 
 from chassis.messaging.broker import APPLY, EXCHANGE, NoBrokerError, TopologyError
 from chassis.messaging.events import Contract
 from chassis.messaging.link import BrokerSettings, Link
+from chassis.messaging.underlay import ChannelAccessRefused
 from chassis.telemetry import get_logger
 
 NO_PARTITION = 99  # there are at most 64 partitions, so that no queue receives the test messages
@@ -42,9 +43,10 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
 async def first_refused(link: Link, types: Iterable[str]) -> str:
     """The first type that the broker refuses, or an empty string."""
     channel = await link.channel(confirms=True)
+    exchange = await channel.get_exchange(EXCHANGE, ensure=False)
     for type_ in types:
         try:
-            await channel.basic_publish(b"", exchange=EXCHANGE, routing_key=f"p{NO_PARTITION}.{type_}")
+            await exchange.publish(Message(b""), f"p{NO_PARTITION}.{type_}", mandatory=False)
         except ChannelAccessRefused:
             return type_
     return ""
