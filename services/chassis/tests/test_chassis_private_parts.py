@@ -29,7 +29,7 @@ from chassis.data.driver.pool import FairPool
 from chassis.data.ids import uuid7
 from chassis.messaging import underlay
 
-HELD = {"aiormq", "asyncpg", "fastapi", "sqlalchemy"}
+HELD = {"asyncpg", "fastapi", "sqlalchemy"}
 SCOPE: dict[str, Any] = {"type": "http", "method": "GET", "headers": [], "query_string": b"a=1", "path": "/"}
 
 
