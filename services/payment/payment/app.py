@@ -25,7 +25,7 @@ settings = Settings.load()
 provider = chosen_gateway(settings, settings.effect.concurrency)
 ledger = chosen_gateway(settings, connections=1)
 guard = effect_guard("provider", settings.effect)
-waiting = Waiting(settings.action_ttl_seconds, settings.provider_poll_seconds)
+waiting = Waiting(settings.action_ttl_seconds, settings.provider_poll_seconds, settings.void_unconfirmed)
 retry_for_seconds = settings.charge_retry_for_seconds or None
 give_up_seconds = None if retry_for_seconds else settings.charge_give_up_seconds
 webhooks = webhook_router("/payments/webhooks", settings.webhook, provider.sender, check_charge)

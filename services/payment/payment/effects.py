@@ -215,6 +215,8 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
         if outcome and (event := _change(payment.status, outcome)):
             self._move(payment, event, changes)
             changes.state(metrics.Updates).append(check.trigger)
+        elif self._waiting.has_expired(payment, check.polls):
+            self._move(payment, ChargeGivenUp(unconfirmed=True), changes)
         elif payment.waiting_for:
             self._waiting.poll_later(changes, payment, check.polls)
         elif not outcome and check.trigger == "webhook" and check.provider_id and payment.status in GIVEN_BACK:

@@ -92,8 +92,11 @@ class ChargeDeclined:
     provider_id: str | None = None
 
 
+@dataclass(frozen=True)
 class ChargeGivenUp:
     """Nobody knows whether the provider has taken the money, and the order waits no longer."""
+
+    unconfirmed: bool = False  # it is the customer who has not responded
 
 
 class ChargeVoided:

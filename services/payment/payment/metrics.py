@@ -6,7 +6,7 @@ from chassis.data import Changes
 from chassis.messaging import emitted, saga
 from chassis.telemetry import metrics
 from payment.events import PaymentDeclined, PaymentRefunded, PaymentVoided
-from payment.models import PROVIDER_UNAVAILABLE
+from payment.models import GIVEN_UP
 
 UPDATES_TOTAL = Counter(
     "payment_updates_total",
@@ -30,7 +30,7 @@ def count(changes: Changes) -> None:
         match emission.event:
             case PaymentVoided():
                 saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()
-            case PaymentDeclined(reason=reason) if reason == PROVIDER_UNAVAILABLE:
+            case PaymentDeclined(reason=reason) if reason in GIVEN_UP:
                 saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()  # given up, then voided
             case PaymentRefunded():
                 saga.COMPENSATIONS_TOTAL.labels("refund_payment").inc()

@@ -32,6 +32,8 @@ IGNORE = Verdict.IGNORE
 
 NO_CURRENCY = "XXX"  # ISO 4217: no currency is involved
 PROVIDER_UNAVAILABLE = "provider_unavailable"
+NOT_CONFIRMED = "not_confirmed"
+GIVEN_UP = (PROVIDER_UNAVAILABLE, NOT_CONFIRMED)
 
 IGNORED = dict.fromkeys(get_args(Status), IGNORE)
 SUPERSEDED: dict[str | None, Verdict] = {"voiding": IGNORE, "voided": IGNORE}  # the charge, by a void
@@ -88,8 +90,8 @@ class Payment(StateMachine):
                 self.reason = "expired"
             case ChargeDeclined(reason=reason):
                 self.reason = reason
-            case ChargeGivenUp():
-                self.reason = PROVIDER_UNAVAILABLE
+            case ChargeGivenUp(unconfirmed=unconfirmed):
+                self.reason = NOT_CONFIRMED if unconfirmed else PROVIDER_UNAVAILABLE
         return True
 
     @property
@@ -99,5 +101,5 @@ class Payment(StateMachine):
 
     @property
     def given_up(self) -> bool:
-        """Whether it was we who called the charge off, because the provider could not be reached in time."""
-        return self.reason == PROVIDER_UNAVAILABLE
+        """Whether this service voids the charge, because the provider or the customer has not responded in time."""
+        return self.reason in GIVEN_UP

@@ -72,7 +72,12 @@ class Settings(ServiceSettings):
         Waiting.action_ttl_seconds,
         gt=0,
         le=7 * 24 * 3600,
-        description="time for a customer to confirm a payment at the bank; the order's stock stays reserved meanwhile",
+        description="time for a customer to confirm a payment at the bank",
+    )
+    void_unconfirmed: bool = Field(
+        default=False,
+        description="void and decline a charge that is unconfirmed after `QS_ACTION_TTL_SECONDS`, instead of waiting"
+        " for its order's cancellation",
     )
     provider_poll_seconds: float = Field(
         Waiting.poll_seconds,

@@ -14,10 +14,11 @@ from chassis.testing import apply_outcome, attempt_at, deliver, emitted, fire, r
 from chassis.webhooks import Delivery
 from payment import api, metrics
 from payment.effects import ChargeCard, Charger, CheckCharge, Checker, RefundCharge, Refunder, VoidCharge, Voider
-from payment.events import ActionRequired, OrderCancelled
+from payment.events import ActionRequired, ChargeVoided, OrderCancelled
 from payment.gateway import Charge, ChargeStatus, RejectedError
 from payment.handlers import check_charge, consumer, timers
 from payment.models import Payment, Status
+from payment.polling import Waiting
 from payment.provider import Provider
 
 GUARD = effect_guard("provider", EffectSettings())
@@ -65,9 +66,9 @@ async def given(transaction, status, provider_id="ch_1"):
     return payment
 
 
-async def checked(transaction, payment, charge, check=None):
+async def checked(transaction, payment, charge, check=None, checker=CHECKER):
     attempt = replace(attempt_at(payment.id), payload=(check or CheckCharge()).model_dump_json())
-    await apply_outcome(transaction, CHECKER, attempt, charge)
+    await apply_outcome(transaction, checker, attempt, charge)
 
 
 def effects(transaction):
@@ -97,6 +98,21 @@ async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
 
     assert len(effects(transaction)) == 4
     assert [event.type for event in emitted(transaction)] == ["payment.action_required.v1", "payment.captured.v1"]
+
+
+async def test_an_unconfirmed_charge_is_declined_only_after_its_void(transaction):
+    payment, waiting = await given(transaction, "requires_action"), Charge(status="requires_action")
+    checker = Checker(None, GUARD, Waiting(action_ttl_seconds=30, void_unconfirmed=True))
+
+    await checked(transaction, payment, waiting, CheckCharge(polls=1000))  # by default it waits for a cancellation
+    await checked(transaction, payment, waiting, CheckCharge(polls=2), checker)  # after 15 s
+    assert payment.status == "requires_action"
+    await checked(transaction, payment, waiting, CheckCharge(polls=3), checker)  # after 35 s
+    assert (effects(transaction), emitted(transaction)) == ([VoidCharge(provider_id="ch_1")], [])
+    await apply_outcome(transaction, Voider(None, GUARD), attempt_at(payment.id), ChargeVoided())
+
+    [declined] = emitted(transaction)
+    assert (declined.type, declined.event.reason) == ("payment.declined.v1", "not_confirmed")
 
 
 @pytest.mark.parametrize("theirs", [Charge(status="refund_pending"), None], ids=["pending", "unknown"])
