@@ -56,6 +56,7 @@ ELSEWHERE = (
         "loadtest/scenarios",
     ),
     *("infra/generated.txt", "services/carrier", "services/NAME", "services/pager", "invariants.py", "faults.py"),
+    *("services/billing", "services/mail/", "mapping.py"),
 )
 MOVED = {page for page in PAGES if "\n\nThis page is now [" in page.read_text()}  # they keep old links working
 TUTORIAL = {"shipping"}  # the service that its reader makes

@@ -8,6 +8,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.dev.scaffold import commands
 from quicksand.dev.scaffold.answers import Answers, listed
+from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.debug import debug
 from quicksand.dev.scaffold.retire import retire
 from quicksand.runtimes import running
@@ -16,7 +17,11 @@ from quicksand.runtimes import running
 def main() -> None:
     arguments = _parser().parse_args()
     try:
-        if arguments.command == "new":
+        if arguments.command == "new" and arguments.source is not None:
+            if arguments.emits or arguments.effect or arguments.names:
+                sys.exit("a copy has the events and calls of its source: leave out --emits, --effect and --names")
+            commands.copy(Plan.parse(arguments.name, arguments.source, arguments.listens_to), dry_run=arguments.dry_run)
+        elif arguments.command == "new":
             answers = Answers.parse(
                 arguments.name, arguments.listens_to, arguments.emits, arguments.effect, arguments.names
             )
@@ -60,6 +65,7 @@ def _parser() -> Parser:
         metavar="EVENT,..",
         help="events to consume: the first creates a row, the others update it (none)",
     )
+    new.add_argument("--from", dest="source", metavar="SERVICE", help="copy this service of Quicksand's")
     new.add_argument("--emits", metavar="EVENT", help="the event to publish, such as shipment.dispatched (<name>.done)")
     new.add_argument("--effect", metavar="WHOM", help="the external system to call, such as carrier")
     new.add_argument("--names", metavar="ONE,SEVERAL", help="singular and plural name of its rows (from --emits)")

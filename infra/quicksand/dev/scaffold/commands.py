@@ -3,7 +3,7 @@
 import re
 import shutil
 import subprocess
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -13,6 +13,8 @@ from quicksand.base.services import DECLARATION, DECLARED, SERVICES, Service
 from quicksand.cli.environment import find_packages
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
+from quicksand.dev.scaffold.copies import writing
+from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
 
@@ -22,19 +24,39 @@ NEXT = """next:
   {test:<44} # its own tests
   quicksand up                                 # starts it with the others
   git add --all && git commit                  # its folder and what is generated belong together
-{manual}/how-to/services.md explains its files."""
+{manual}/how-to/{page}.md explains its files."""
 SHOWN_FILES = 8
 
 
 def new(answers: Answers, *, dry_run: bool) -> None:
     """Make a service. Raises `StackError`."""
     _say(f"making services/{answers.name} from {template.TEMPLATE}, in a copy of the repository")
+    add(answers.name, lambda trial: template.make(trial, answers), dry_run=dry_run)
+
+
+def copy(plan: Plan, *, dry_run: bool) -> None:
+    """Make a service from one of the pinned version. Raises `StackError`."""
+    _say(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
+    try:
+        add(plan.name, lambda trial: writing.make(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
+    except StackError as error:
+        if f"{plan.name} cannot read what" not in str(error):
+            raise
+        # The check's own advice is about code that does not exist yet.
+        raise StackError(
+            f"{plan.name} would need fields that the committed events lack: run quicksand generate and commit first"
+        ) from None
+    _say(plan.advice)
+
+
+def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str = "services") -> None:
+    """Add the service that `write` puts into a trial, and generate. `page` is its how-to guide. Raises `StackError`."""
     with Trial.begin() as trial:
-        template.make(trial, answers)
+        write(trial)
         _say("generating what comes of it")
         trial.python("-m", "quicksand.dev.generate")
         changes = trial.changes()
-    _show(changes, [answers.name])
+    _show(changes, [name])
     if dry_run:
         _say("nothing was written")
         return
@@ -47,7 +69,7 @@ def new(answers: Answers, *, dry_run: bool) -> None:
     apply(changes)
     find_packages()
     test = "quicksand test" if IN_PROJECT else ".venv/bin/python -m pytest"
-    _say(NEXT.format(test=f"{test} services/{answers.name}", manual=template.MANUAL))
+    _say(NEXT.format(test=f"{test} services/{name}", manual=template.MANUAL, page=page))
 
 
 def remove(names: Sequence[str], *, dry_run: bool) -> None:

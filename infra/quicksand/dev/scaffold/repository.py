@@ -19,10 +19,8 @@ from packaging.utils import canonicalize_name
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.compose_files import ROOT
-from quicksand.base.services import SERVICES
-from quicksand.base.simulators import SIMULATORS
 from quicksand.dev.generate import services
-from quicksand.dev.scaffold import dependency, documents, pruned
+from quicksand.dev.scaffold import dependency, documents, pruned, sources
 from quicksand.topology.files import dump_definitions, read_definitions
 
 TEMPLATE = CHECKOUT / "infra" / "templates" / "repository"
@@ -35,14 +33,12 @@ COPIED = (
 )
 TESTING = ("hypothesis", "pytest", "pytest-asyncio")
 ENTRY = re.compile(r"^(([a-z0-9][a-z0-9.-]*)(?:\[[^]]*\])?==.*\n(?: .*\n)*)", re.MULTILINE)
-LINK = re.compile(r"\[([^\]]+)\]\((?!\w+://|#)([^)#\s]+)[^)\s]*\)")
 
 
 def main() -> None:
     """Copy, generate, and add what only a repository has."""
     name, out, chassis = sys.argv[1], Path(sys.argv[2]), sys.argv[3]
-    service = SERVICES[name]
-    simulators = [one.name for one in SIMULATORS.values() if one.container in service.depends_on]
+    simulators = [one.name for one in sources.simulators_of(CHECKOUT / "services" / name)]
     for place in (*COPIED, *(f"services/{each}" for each in (name, *simulators))):
         copy(CHECKOUT / place, out / place, tests=place == f"services/{name}")
     definitions = pruned.topology(read_definitions(), name)
@@ -88,13 +84,13 @@ def copy(source: Path, target: Path, *, tests: bool) -> None:
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
     else:
-        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", *([] if tests else ["tests"])))
-        shutil.rmtree(target / "checks", ignore_errors=True)
+        for name, file in sources.files(source, "checks", *([] if tests else ["tests"])).items():
+            copy(file, target / name, tests=tests)
 
 
 def without_dead_links(page: Path) -> str:
     """The page with the words of links to what was not copied."""
-    return LINK.sub(lambda link: link[0] if (page.parent / link[2]).exists() else link[1], page.read_text())
+    return sources.relinked(page.read_text(), lambda path: path if (page.parent / path).exists() else None)
 
 
 def locked(name: str) -> Iterator[str]:

@@ -1,0 +1,87 @@
+"""The user's events as a copy declares them: their classes, their fields and sample values."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, datetime
+from decimal import Decimal
+from keyword import iskeyword
+from typing import Any, NamedTuple, get_args
+from uuid import UUID
+
+from chassis.messaging import Event
+from quicksand.dev.scaffold.answers import Heard
+from quicksand.dev.scaffold.copies.recipe import Recipe
+
+SAMPLES = {
+    "str": '"sample"',
+    "int": "1",
+    "float": "1.5",
+    "bool": "True",
+    "Decimal": 'Decimal("1.00")',
+    "UUID": "UUID(int=1)",
+    "date": "date(2100, 1, 1)",
+    "datetime": "datetime(2100, 1, 1, tzinfo=UTC)",
+}
+JSON_TYPES = {"string": "str", "integer": "int", "number": "float", "boolean": "bool"}
+
+
+class Field(NamedTuple):
+    """Both are Python source."""
+
+    annotation: str
+    sample: str
+
+
+@dataclass(frozen=True)
+class Consumed:
+    """An event that the copy consumes. The examples are those of `invoice.issued.v1`."""
+
+    type: str
+    publisher: str
+    vhost: str
+    kind: str  # invoice_issued
+    class_name: str  # InvoiceIssued
+    fields: Mapping[str, Field]
+    others: list[str]  # the publisher's fields that are not declared, such as lists and nested models
+    mapped: list[str]  # the wanted fields that it has, by name and type
+
+
+def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
+    """`source` is the publisher's class."""
+    wanted = {**recipe.needs, **recipe.optional}
+    taken = {*recipe.words.values()}.union(*recipe.identifiers) - recipe.words.keys()
+    words = re.findall(r"[a-z0-9]+", heard["type"].rpartition(".")[0].lower())
+    name = "".join(map(str.capitalize, words))
+    schema = source.model_json_schema(mode="serialization")
+    types = {key: found for key in heard["fields"] if (found := _annotation(source, schema, key))}
+    mapped = [key for key, sample in wanted.items() if types.get(key) == type(sample).__name__]
+    fields = {
+        key: Field(annotation, repr(wanted[key]) if key in mapped else SAMPLES[annotation.split()[0]])
+        for key, annotation in types.items()
+    }
+    return Consumed(
+        type=heard["type"],
+        publisher=heard["publisher"],
+        vhost=heard["vhost"],
+        kind="_".join(words),
+        class_name=f"Incoming{name}" if name in taken else name,
+        fields=fields,
+        others=[key for key in heard["fields"] if key not in fields],
+        mapped=mapped,
+    )
+
+
+def _annotation(source: type[Event], schema: Mapping[str, Any], key: str) -> str:
+    """Of a scalar field, without the publisher's own types and constraints. Empty for any other field."""
+    if not key.isidentifier() or iskeyword(key) or key in SAMPLES or key not in schema["properties"]:
+        return ""
+    choices = schema["properties"][key].get("anyOf", [schema["properties"][key]])
+    resolved = (schema["$defs"][each["$ref"].rpartition("/")[2]] if "$ref" in each else each for each in choices)
+    kinds = {each.get("type") for each in resolved}
+    scalars = kinds - {"null"}
+    if len(scalars) != 1 or not (name := JSON_TYPES.get(scalars.pop(), "")):
+        return ""
+    declared = source.model_fields[key].annotation if key in source.model_fields else None
+    special = (each.__name__ for each in (Decimal, UUID, date, datetime) if each in (declared, *get_args(declared)))
+    return next(special, name) + (" | None" if "null" in kinds else "")

@@ -1,0 +1,37 @@
+"""Wraps the comments and docstrings that a longer name has made too long. Ruff's formatter leaves those alone."""
+
+import re
+import textwrap
+
+WIDTH = 120
+QUOTES = '"""'
+SUMMARY = re.compile(rf"( *){QUOTES}(.+){QUOTES}")
+COMMENT = re.compile(r"( *)(?:(\S.*?)  )?# (?!noqa|type:)(.+)")
+
+
+def wrapped(code: str) -> str:
+    """Python code in which no comment and no text in triple quotes has a line longer than `WIDTH`."""
+    done, left, inside = list[str](), code.split("\n")[::-1], False
+    while left:
+        line = left.pop()
+        indent = line[: len(line) - len(line.lstrip())]
+        inside ^= line.count(QUOTES) == 1
+        if len(line) <= WIDTH:
+            done.append(line)
+        elif summary := SUMMARY.fullmatch(line):
+            done += [*_lines(QUOTES + summary[2], indent), indent + QUOTES]
+        elif inside:
+            while re.match(rf"{indent}[a-zA-Z`]", left[-1]) and QUOTES not in left[-1]:  # the rest of its paragraph
+                line += f" {left.pop().strip()}"
+            done += _lines(line.strip(), indent)
+        elif comment := COMMENT.fullmatch(line):
+            done += [*_lines(comment[3], f"{indent}# "), *([indent + comment[2]] if comment[2] else [])]
+        else:
+            done.append(line)
+    return "\n".join(done)
+
+
+def _lines(text: str, indent: str) -> list[str]:
+    return textwrap.wrap(
+        text, WIDTH, initial_indent=indent, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False
+    )

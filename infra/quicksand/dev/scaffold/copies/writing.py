@@ -1,0 +1,83 @@
+"""A copy's files: the source's, edited and renamed; those of its template; its runbooks; its simulators' manifests."""
+
+import re
+from collections.abc import Callable, Mapping
+from functools import partial
+from pathlib import Path
+from posixpath import dirname, join, normpath, relpath
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+
+from launcher import write
+from quicksand.base.checkout import INSTALLED
+from quicksand.base.project import PROJECT
+from quicksand.base.services import ROOM
+from quicksand.base.simulators import DECLARATION
+from quicksand.dev.scaffold import sources
+from quicksand.dev.scaffold.copies import renaming
+from quicksand.dev.scaffold.copies.plan import Plan
+from quicksand.dev.scaffold.copies.wrapping import wrapped
+
+MACROS = FileSystemLoader(Path(__file__).parent)
+JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, keep_trailing_newline=True)  # noqa: S701  it writes code
+PAGE = r"(?<![\w/])docs/(?=how-to/)"  # of the manual, in a comment or a message
+UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a project does not have our rules; the reason stays
+
+
+def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
+    """Write the copy into the project at `root`, whose Python runs ruff. A runbook of the user's is kept."""
+    for path, text in files(plan).items():
+        if path.startswith("services/") or not (root / path).exists():
+            write(root / path, (wrapped(text) if path.endswith(".py") else text).encode())
+    for words in (("check", "--fix-only", "--select=F401,I"), ("format",), ("check", "--add-noqa", "--select=E501")):
+        python("-m", "ruff", *words, "--quiet", f"services/{plan.name}")
+
+
+def files(plan: Plan) -> dict[str, str]:
+    """Each file's text, by its path in the project. Raises `StackError` if the recipe does not fit its source."""
+    recipe, subject = plan.recipe, renaming.subject(plan.recipe, plan.events[0].type)
+    values = {**vars(plan), "subject": subject, "project": PROJECT.name, "room": ROOM}
+    values["macros"] = JINJA.get_template("macros.jinja").module
+
+    def render(text: str, **more: object) -> str:
+        return JINJA.from_string(text).render(values, **more)
+
+    rename = renaming.Renaming(
+        {old: render(new) for old, new in recipe.words.items()}
+        | {PAGE: f"{INSTALLED}/docs/", UNUSED_NOQA: "  # ", r"(?<=^port_offset = )\d+": str(plan.port_offset)}
+        | {rf"(?<=\{{offset = ){old}\b": str(new) for old, new in plan.simulator_offsets.items()}
+        | renaming.of_service(recipe, plan.name)
+        | renaming.of_subject(recipe.subject, subject)
+    )
+    places = _places(plan, render)
+    moved = {normpath(f"services/{recipe.name}/{name}"): path for name, path in places.items()}
+    found = {}
+    for (name, path), origin in zip(places.items(), moved, strict=True):
+        found[path] = recipe.edited(name, rename, render)
+        if path.endswith(".md"):
+            found[path] = sources.relinked(found[path], partial(_link, origin, moved))
+        elif path.endswith(".toml"):
+            found[path] = re.sub(" {3,}# ", "  # ", found[path])  # the new names have broken the comments' alignment
+    for name, file in sources.files(recipe.folder / sources.TEMPLATE).items():
+        if file.suffix == ".jinja":
+            for event in plan.events if "KIND" in name else plan.events[:1]:
+                path = name.removesuffix(".jinja").replace("NAME", plan.name).replace("KIND", event.kind)
+                found[f"services/{plan.name}/{path}"] = render(file.read_text(encoding="utf-8"), event=event)
+    return found
+
+
+def _places(plan: Plan, render: Callable[[str], str]) -> dict[str, str]:
+    """The path in the project of each source, by its path from the source's folder."""
+    recipe = plan.recipe
+    places = {name: f"services/{plan.name}/{name.replace(recipe.name, plan.name, 1)}" for name in recipe.copied}
+    for alert in re.findall(r"^- alert: (\w+)", recipe.read("alerts.yml"), re.MULTILINE):
+        places[f"../../docs/runbooks/{alert}.md"] = f"docs/runbooks/{alert}.md"
+    for one in sources.simulators_of(recipe.folder):
+        places |= {f"../{one.name}/{name}": f"services/{one.name}/{name}" for name in (DECLARATION, "compose.yml")}
+    return places | {name: render(path) for name, path in recipe.also.items()}
+
+
+def _link(page: str, moved: Mapping[str, str], link: str) -> str:
+    """A link to what was not copied leads into the pinned version."""
+    target = normpath(join(dirname(page), link))
+    return relpath(target if target in moved.values() else join(INSTALLED, target), dirname(moved[page]))

@@ -1,0 +1,150 @@
+"""`new-service --from`, without a project: the templates fit today's services. tests/templates has the whole way."""
+
+import os
+import re
+import sys
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from enum import StrEnum
+from functools import partial
+from uuid import UUID
+
+import pytest
+
+from chassis.messaging import Event
+from outside.checkout import run
+from quicksand.base.checkout import KIT
+from quicksand.base.errors import StackError
+from quicksand.dev.scaffold.copies import renaming, writing
+from quicksand.dev.scaffold.copies.events import consumed
+from quicksand.dev.scaffold.copies.plan import Plan
+from quicksand.dev.scaffold.copies.recipe import Recipe
+
+SHOP = re.compile(r"(?<![a-z])(?<!any )order(?![ _]by| of arrival| mark)|shop|ticket(?!})|stock", re.IGNORECASE)
+IMPORTS = """
+import pathlib, runpy
+
+def test_the_checks_and_the_commands_can_be_imported():
+    files = [file for folder in ("checks", "*_ops") for file in pathlib.Path("services").glob(f"*/{folder}/*.py")]
+    assert {"main", "check_ledger", "check_mailbox"} <= {name for file in files for name in runpy.run_path(str(file))}
+"""
+
+
+class Currency(StrEnum):
+    EUR = "EUR"
+
+
+class Renewed(Event, type="subscription.renewed.v1"):
+    customer: str
+    amount_cents: int
+    currency: Currency
+    payment_token: str
+    email: str
+    tax: Decimal
+    until: date | None
+    lines: list[str]
+
+
+class Ended(Event, type="subscription.ended.v2"):
+    customer: str
+    email: str
+
+
+class Issued(Event, type="invoice.issued.v1"):
+    customer: UUID
+    amount_cents: int | None
+    currency: str
+
+
+def plan(name, source, *classes):
+    recipe = Recipe.load(source)
+    heard = partial(dict, publisher="plans", vhost="plans")
+    events = [consumed(heard(type=each.type, fields=[*each.model_fields][1:]), each, recipe) for each in classes]
+    return Plan(recipe, name, events, 60, {11: 399})
+
+
+def python(project, *words):
+    path = os.pathsep.join(map(str, project.glob("services/*")))
+    return run(project, sys.executable, *words, variables={"PYTHONPATH": path})
+
+
+@pytest.fixture(scope="module")
+def project(tmp_path_factory):
+    root = tmp_path_factory.mktemp("copies")
+    settings = (KIT / "infra/templates/project/pyproject.toml.in").read_text()
+    (root / "pyproject.toml").write_text(settings.replace("{{ name }}", "club"))
+    (root / ".quicksand").symlink_to(KIT)
+    for name, source in (("billing", "payment"), ("mail", "notification")):
+        writing.make(root, partial(python, root), plan(name, source, Renewed, Ended))
+    return root
+
+
+def texts(project, *patterns):
+    files = (file for pattern in patterns for file in project.glob(pattern))
+    return {file: file.read_text() for file in files if file.is_file()}
+
+
+def test_a_copy_passes_a_projects_lint(project):
+    python(project, "-m", "ruff", "check", "services")
+    python(project, "-m", "ruff", "format", "--check", "services")
+
+
+def test_a_copy_has_none_of_the_shops_words(project):
+    found = texts(project, "services/**/*", "docs/**/*")
+    assert [(file.name, line) for file, text in found.items() for line in text.split("\n") if SHOP.search(line)] == []
+
+
+def test_the_links_of_a_copy_lead_to_files(project):
+    pages = texts(project, "services/*/*.md", "docs/runbooks/*")
+    links = [page.parent / path for page, text in pages.items() for path in re.findall(r"\]\(([^)#]+)", text)]
+    assert links
+    assert [link for link in links if not link.is_file()] == []
+
+
+def test_a_simulator_is_declared_on_free_ports_and_not_copied(project):
+    compose, manifest = texts(project, "services/provider/*.yml", "services/provider/*.toml").values()
+    assert len([*project.glob("services/provider/*")]) == 2
+    assert "http://billing:8080/billing/webhooks" in compose
+    assert "offset = 399," in manifest
+
+
+@pytest.mark.slow
+def test_a_copy_passes_its_own_tests(project, database_address, monkeypatch):
+    """Those that differ from the source's by more than names. The others are only imported."""
+    monkeypatch.setenv("TEST_DATABASE_URL", database_address)
+    (project / "test_imports.py").write_text(IMPORTS)
+    chosen = "_mapping.py or _ledger.py or test_imports.py or Requested or cancel or expired or given_up"
+    python(project, "-m", "pytest", "-p", "chassis.fixtures", "-k", chosen, "services", "test_imports.py")
+
+
+def test_a_field_that_is_absent_or_of_another_type_is_named_and_not_guessed():
+    made = plan("billing", "payment", Issued, Ended)
+    assert made.advice == (
+        "invoice.issued.v1 lacks customer (str), amount_cents (int), payment_token (str): fill in the TODO lines of"
+        " services/billing/billing/mapping.py"
+    )
+    assert writing.files(made)["services/billing/billing/mapping.py"].count("# TODO") == 3
+
+
+@pytest.mark.parametrize(
+    ("noun", "subject"),
+    {"invoices": "invoice", "order": "order", "refund": "subject", "class": "subject", "a-b": "subject"}.items(),
+)
+def test_the_users_noun_is_taken_unless_the_code_needs_it(noun, subject):
+    assert renaming.subject(Recipe.load("payment"), f"{noun}.created.v1") == subject
+
+
+def test_a_users_event_does_not_hide_a_class_of_the_copy():
+    class Requested(Event, type="charge.requested.v1"): ...
+
+    class Placed(Event, type="order.placed.v1"): ...
+
+    events = plan("billing", "payment", Requested, Placed).events
+    assert [each.class_name for each in events] == ["IncomingChargeRequested", "OrderPlaced"]
+
+
+def test_an_edit_that_no_longer_applies_is_an_error():
+    recipe = replace(Recipe.load("payment"), edits={"README.md": [("no such text", "")]})
+    with pytest.raises(StackError, match=r"README\.md does not contain 'no such text': correct services/payment/templ"):
+        recipe.edited("README.md", str, str)

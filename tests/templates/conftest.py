@@ -1,0 +1,54 @@
+"""The starter from an installed wheel, after all steps of docs/how-to/templates.md."""
+
+import os
+import re
+from contextlib import contextmanager
+from dataclasses import replace
+
+import pytest
+
+from installed.conftest import user, wheel, with_pip  # noqa: F401  fixtures
+from outside import diffs
+from quicksand.base.checkout import CHECKOUT
+
+NAME = f"{os.environ.get('TEST_STACK', 'tests')}-copies"
+PAGE = (CHECKOUT / "docs" / "how-to" / "templates.md").read_text()
+BLOCK = re.compile(r"^```(\w*)\n(.*?)^```", re.MULTILINE | re.DOTALL)
+AUTHOR = {f"GIT_{who}_{what}": "test" for who in ("AUTHOR", "COMMITTER") for what in ("NAME", "EMAIL")}
+
+
+@pytest.fixture(scope="session")
+def reader(user, wheel, tmp_path_factory):  # noqa: F811  fixtures
+    """Types `quicksand ..` in that project."""
+    installed = with_pip(user, wheel, tmp_path_factory.mktemp("installed"))
+    installed.types("init", "hotel", "--name", NAME)
+    reader = replace(installed, directory=installed.directory / "hotel")
+    shell = reader.having("bash", "-ec", PATH=f"{reader.program[0].parent}:{os.environ['PATH']}", **AUTHOR)
+    printed = ""
+    for language, block in BLOCK.findall(PAGE):
+        if language == "diff":
+            diffs.apply(reader.directory, block)
+        elif language == "sh":
+            printed = shell.types(block)
+        else:
+            assert block in printed
+    shell.types("git add --all && git commit --message 'Payments and email'")
+    return reader
+
+
+@contextmanager
+def changed(file, old, new):
+    """Inside, the file has the new text in place of the old one."""
+    before = file.read_text()
+    assert old in before
+    file.write_text(before.replace(old, new))
+    try:
+        yield
+    finally:
+        file.write_text(before)
+
+
+def double_charge(reader):
+    """Inside, each retry of a charge has a new idempotency key."""
+    key = "type(attempt.subject)(int=attempt.subject.int + attempt.tries - 1)"
+    return changed(reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", f"charge({key}")

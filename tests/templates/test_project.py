@@ -1,0 +1,68 @@
+"""The project with both copies, without a stack."""
+
+import re
+
+import pytest
+
+from templates.conftest import PAGE, changed, double_charge
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+
+EXPLORE = ("explore", "--histories", "30", "--seed", "0")
+
+
+def test_it_takes_at_most_40_lines():
+    assert len(re.findall(r"^\+.+", PAGE.partition("## Charging again")[0], re.MULTILINE)) <= 40
+
+
+@pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy", "quicksand generate --check"])
+def test_it_passes_its_static_checks(reader, command):
+    reader.having(".venv/bin/python", "-m").types(*command.split())
+
+
+def test_its_services_pass_their_tests(reader):
+    reader.types("test", "services", "tests/test_system.py")
+
+
+@pytest.mark.parametrize("service", ["billing", "mail"])
+def test_a_copys_migrations_fit_its_models(reader, service):
+    assert "no migration is needed" in reader.types("new-migration", service, "again")
+
+
+def test_explore_passes(reader):
+    assert "PASSED" in reader.types(*EXPLORE)
+
+
+def test_explore_finds_a_double_charge(reader):
+    with double_charge(reader):
+        assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
+
+
+def test_explore_finds_an_email_that_was_never_sent(reader):
+    with changed(reader.directory / "services/mail/mail/effects.py", "await self._mailer.send(mail)", "None"):
+        assert "A sent email has not arrived" in reader.types(*EXPLORE, status=1)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "advice"),
+    [
+        ("fees --from order", "give --from one of notification, payment"),
+        ("fees --from payment --listens-to slot.held", "add the event to billing"),
+        ("fees --from payment --emits fee.paid", "leave out --emits"),
+        ("slots --from payment --listens-to slot.held", "the service slot has a vhost"),
+    ],
+)
+def test_a_mistake_gets_one_sentence(reader, arguments, advice):
+    [sentence] = reader.types("new-service", *arguments.split(), status=1).splitlines()
+    assert advice in sentence
+
+
+def test_a_removed_copy_can_be_made_again(reader):
+    try:
+        reader.types("remove-service", "mail")
+        assert "--listens-to" in reader.types("new-service", "letters", "--from", "notification", status=1)
+        said = reader.types("new-service", "letters", "--from", "notification", "--listens-to", "billing.refunded")
+        assert "no field is missing" in said
+        reader.types("test", "services/letters/tests/test_letters_mapping.py")
+    finally:
+        reader.having("bash", "-ec").types("git reset --hard && git clean -fd && git clean -fdx services")
