@@ -26,6 +26,7 @@ jobs:
           - test-faults-all
           - test-upgrade
           - test-first-year
+          - test-templates
           - test-large
           - test-surge
           - test-front

@@ -80,6 +80,10 @@ test-upgrade: dev  # each release: its services beside today's while orders flow
 test-first-year: dev  # a project of init changes its events, tables, services and jobs under load; each unsafe change is stopped
 	@$(PY) -m pytest tests/first_year
 
+.PHONY: test-templates
+test-templates: dev  # the starter gets payment and email by new-service --from: tests, types, explore, a double charge; natively and under Compose
+	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/templates
+
 .PHONY: test-large
 test-large: dev  # a project of 30 services: generate is linear, and HAProxy, Prometheus, Compose and Helm accept it; twelve run natively
 	@infra/native/bootstrap browser && infra/offline/engine start && $(PY) -m pytest tests/large -s
