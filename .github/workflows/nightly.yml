@@ -38,6 +38,7 @@ jobs:
           - test-oncall
           - test-restore
           - test-managed
+          - test-sidecar
           - test-login
           - test-gateways
           - test-project-all

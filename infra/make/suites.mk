@@ -148,6 +148,10 @@ test-restore: dev  # backups, and DELETE FROM orders under load, on a stack of i
 test-managed: dev  # the shop on servers that behave as managed ones: TLS, a pooler, other names; a Postgres server per service
 	@$(PY) -m pytest tests/managed
 
+.PHONY: test-sidecar
+test-sidecar: dev  # a Django application joins by the tutorial, natively and under Compose; kills under load; a benchmark
+	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/sidecar -s
+
 .PHONY: test-login
 test-login: axe  # a browser logs in at a certified OpenID Connect provider, which this installs; key rotation and an outage under load
 	@grafana/install ../tests/login/provider && $(PY) -m pytest tests/login -s
