@@ -19,6 +19,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import EXTERNAL
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.ops import external, faults, starting
+from quicksand.ops.logs import print_as_text
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import RUNTIMES, for_down, implementation, running
 from quicksand.stack import Component, Stack, StackError, remembered, rotation
@@ -94,6 +95,7 @@ def _parser() -> Parser:
     logs.add_argument("component", nargs="?")
     logs.add_argument("--follow", "-f", action="store_true", help="keep printing new lines")
     logs.add_argument("--lines", "-n", type=int, default=20)
+    logs.add_argument("--format", choices=("text", "json"), help="default: text on a terminal, otherwise json")
     about = f"show all lines of one {PROJECT.subject}, correlation id or trace"
     logs.add_argument(f"--{PROJECT.subject}", "--subject", dest="subject", metavar="ID", help=about)
     env = command("env", "print the stack's addresses, or the environment of a component or external service")
@@ -170,12 +172,16 @@ def _age(component: Component) -> str:
 
 def _logs(arguments: argparse.Namespace) -> None:
     if arguments.subject is None:
+        if arguments.format == "text" or (arguments.format is None and sys.stdout.isatty()):
+            print_as_text()
         running(arguments.stack).show_log(arguments.component, lines=arguments.lines, follow=arguments.follow)
         return
     if arguments.component or arguments.follow:
         raise StackError(
             f"--{PROJECT.subject} tells what all components know until now: leave out the component and --follow"
         )
+    if arguments.format == "json":
+        raise StackError(f"--{PROJECT.subject} prints only text: leave out --format")
     sys.argv[1:] = [*(["--stack", arguments.stack] if arguments.stack else []), "--", arguments.subject]
     runpy.run_module("quicksand.ops.story", run_name="__main__")  # only now: it is slow to import
 
