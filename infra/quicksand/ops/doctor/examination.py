@@ -33,7 +33,7 @@ from quicksand.ops.doctor import (
 )
 from quicksand.ops.doctor.findings import Finding, Severity, broken, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
-from quicksand.ops.doctor.symptoms import Symptom
+from quicksand.ops.doctor.symptoms import Logged, Symptom
 from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
@@ -111,13 +111,15 @@ async def examine(patient: Patient) -> Report:
             return components.absent(patient.stack)
         return ask(lambda each: signals.read(each, signals.UNSEEN_ON_OWN_SERVERS if own else signals.UNSEEN)), []
 
-    (full, (gone, unready)), (stored, subjects), at_broker, signs, alerts, measured = await asyncio.gather(
+    (full, (gone, unready)), (stored, subjects), at_broker, signs, alerts, (measured, log) = await asyncio.gather(
         asyncio.gather(asyncio.to_thread(disks.full, patient.stack, prometheus), asyncio.to_thread(absent)),
         _databases(patient.addresses, prometheus),
         asyncio.to_thread(_broker, patient.addresses),
         asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, known)]),
         asyncio.to_thread(ask, lambda each: signals.alerts(each, signals.OUR_SERVERS_JOBS if own else ())),
-        asyncio.to_thread(_measure, prometheus, with_backups=not own),
+        asyncio.gather(
+            asyncio.to_thread(_measure, prometheus, with_backups=not own), asyncio.to_thread(_logged, prometheus)
+        ),
     )
     explained = {(sign.where, sign.runbook) for sign in signs} | {(one.where, "NoSynchronousStandby") for one in full}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
@@ -136,7 +138,7 @@ async def examine(patient: Patient) -> Report:
     ]
     seen += [*measured.get("queues", ()), *progress.unfinished((subjects or {}).values()), *measured.get("backups", ())]
     findings = arranged([each for each in seen if isinstance(each, Finding)], alerts)
-    symptoms = [each.explained(findings) for each in seen if isinstance(each, Symptom)]
+    symptoms = [each.explained(findings, log) for each in seen if isinstance(each, Symptom)]
     return Report([*symptoms, *findings], subjects, [name for name in MEASUREMENTS if name not in measured])
 
 
@@ -153,6 +155,12 @@ def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, 
         if with_backups and (prometheus.at(backups.MEASURED, now) or not prometheus.at(backups.EXPECTED, now)):
             found["backups"] = backups.examine(prometheus)
     return found
+
+
+def _logged(prometheus: Prometheus | None) -> list[Logged]:
+    with suppress(StackError):  # another finding says that Prometheus does not respond
+        return signals.logged_exceptions(prometheus) if prometheus else []
+    return []
 
 
 def _simulated(patient: Patient) -> list[str]:

@@ -14,7 +14,7 @@ from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.clients.prometheus import SCRAPE_SECONDS, Prometheus, Window
 from quicksand.ops.doctor.findings import Finding, warning
-from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, STOPS_EVENTS, Symptom
+from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, STOPS_EVENTS, Symptom
 
 RUNBOOK = "AvailabilityBurning"
 HISTORY_SECONDS = 600
@@ -107,7 +107,9 @@ def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
             suspects, runbooks = {*SERVICES, *SIMULATORS}, FAILS_REQUESTS | STOPS_EVENTS | {"DependencyRateLimited"}
             found[service] = Symptom("requests", what, RUNBOOK, suspects=suspects, runbooks=runbooks)
         else:
-            found[service] = Symptom("requests", what, RUNBOOK, suspects={service}, runbooks=FAILS_REQUESTS)
+            found[service] = Symptom(
+                "requests", what, RUNBOOK, suspects={service}, runbooks=FAILS_REQUESTS, events=REQUEST_FAILED
+            )
     return list(found.values())
 
 

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from quicksand.base.simulators import SIMULATORS
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.doctor.findings import Finding, broken, hint, warning
+from quicksand.ops.doctor.symptoms import Logged
 
 NEEDED = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
 SNAPSHOT_AGE = "max by (service) (database_snapshot_age_seconds)"
@@ -213,6 +214,12 @@ def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[F
 
 def _rank(labels: dict[str, str]) -> tuple[bool, bool, str]:
     return labels["alertname"].endswith("Burning"), labels.get("severity") != "page", labels["alertname"]
+
+
+def logged_exceptions(prometheus: Prometheus) -> list[Logged]:
+    """The exceptions in the last two minutes of the services' logs, the most frequent first."""
+    found = prometheus.at(f"sort_desc(sum by (service, event, error) ({RECENT}) > 0)", time.time())
+    return [Logged(**series.labels) for series in found if "error" in series.labels]
 
 
 def by_service(prometheus: Prometheus, query: str) -> dict[str, int]:
