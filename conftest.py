@@ -26,6 +26,8 @@ pytest_plugins = [
 
 for name in ("STRIPE_LEDGER_KEY", "STRIPE_LEDGER_KEY_FILE"):
     os.environ.pop(name, None)  # with the shell's key, `verify` would contact Stripe
+for name in [name for name in os.environ if name.startswith(("OTEL_", "SENTRY_"))]:
+    del os.environ[name]  # the tests' bugs must not reach the developer's accounts
 
 EFFECTS = {"QS_EFFECT_TIMEOUT_SECONDS": "0.5", "QS_EFFECT_LEASE_SECONDS": "2"}
 SETTINGS = {

@@ -19,7 +19,7 @@ ISSUER, APP = "https://login.example/$realm", "https://app.example"
 def env(tmp_path, monkeypatch):
     """An empty .env, and a shell without these settings."""
     monkeypatch.setattr(login, "CHECKOUT", tmp_path)
-    for name in (*login.TOKENS, *login.EDGE):
+    for name in (*login.EVERY_SERVICE, *login.EDGE):
         monkeypatch.delenv(name, raising=False)
     return tmp_path / ".env"
 
@@ -38,9 +38,15 @@ def test_the_native_runtime_accepts_each_setting_of_the_edge():
 def test_compose_passes_on_every_setting_for_tokens():
     assert {*login.TOKENS, "QS_TOKEN_KEYS_FILE"} == {f"QS_TOKEN_{name.upper()}" for name in TokenSettings.model_fields}
     services = compose_files.merged()["services"]
-    passed = {name: (*login.TOKENS, *service.pass_env) for name, service in SERVICES.items()}
+    passed = {name: (*login.EVERY_SERVICE, *service.pass_env) for name, service in SERVICES.items()}
     for name, variables in {"edge": login.EDGE, **passed}.items():
         assert [key for key, value in services[name]["environment"].items() if value is None] == [*variables]
+
+
+def test_a_native_stack_gets_the_variables_of_sentry_and_opentelemetry(env):
+    given = {"SENTRY_DSN": "https://key@sentry.example/1", "OTEL_EXPORTER_OTLP_HEADERS": "a=Basic%20b,c=d"}
+    env.write_text("".join(f"{name}={value}\n" for name, value in given.items()))
+    assert Plan(settings=with_login({})).settings == dict.fromkeys(SERVICES, given)
 
 
 def test_by_default_a_native_stack_gets_nothing():

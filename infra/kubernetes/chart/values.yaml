@@ -52,6 +52,7 @@ service:
   minReplicas: 2           # service.toml's `replicas` counts if it is higher
   autoscaled: false        # true: the chart sets no number of replicas, so that an upgrade does not undo an autoscaler
   env: {}                  # settings, beside those of service.toml: docs/reference/settings.md
+  envFrom: []              # secret variables, such as OTEL_EXPORTER_OTLP_HEADERS: [{secretRef: {name: telemetry}}]
   secrets: {}              # more files in /run/secrets, each with its key in the Secret
   resources:
     requests: {cpu: 100m, memory: 128Mi}  # the memory limit is service.toml's

@@ -381,3 +381,11 @@ def test_a_service_and_the_tools_get_its_separate_postgres_server() -> None:
     assert environment(pods(objects)["payment"])["QS_DATABASE_HOSTS"] == "own.example:5432"
     files = objects["ConfigMap", "tools"]["data"]
     assert [name for name, text in files.items() if "own.example" in text] == ["payment.env"]
+
+
+def test_every_service_gets_the_variables_of_its_telemetry() -> None:
+    objects = render("service.env.SENTRY_ENVIRONMENT=staging", "service.envFrom[0].secretRef.name=telemetry")
+    for name in SERVICES:
+        [container] = objects["Deployment", name]["spec"]["template"]["spec"]["containers"]
+        assert {"name": "SENTRY_ENVIRONMENT", "value": "staging"} in container["env"]
+        assert container["envFrom"] == [{"secretRef": {"name": "telemetry"}}]

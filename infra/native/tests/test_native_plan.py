@@ -63,6 +63,13 @@ def test_a_plan_is_remembered_as_it_was(layout: Layout) -> None:
     assert plans.is_complete(layout)
 
 
+def test_a_plan_with_a_collectors_key_is_private(layout: Layout) -> None:
+    layout.root.mkdir()
+    Plan().write(layout, complete=True)
+    Plan(settings={"order": {"OTEL_EXPORTER_OTLP_HEADERS": "key=secret"}}).write(layout, complete=True)
+    assert (layout.root / "stack.json").stat().st_mode & 0o077 == 0
+
+
 def test_an_up_that_was_broken_off_is_not_complete(layout: Layout) -> None:
     layout.root.mkdir()
     Plan().write(layout, complete=False)

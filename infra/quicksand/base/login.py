@@ -1,4 +1,4 @@
-"""The settings of a whole stack for OpenID Connect, CORS and HSTS, from the shell or from .env, on every runtime."""
+"""The settings of a whole stack for OpenID Connect, CORS, HSTS and telemetry, from the shell or from .env."""
 
 import os
 import re
@@ -19,7 +19,6 @@ FOR_BROWSERS = {
 }
 BEHIND_PROXY = ("EDGE_TRUSTED_PROXIES", "EDGE_PROXY_HOPS", "EDGE_KEEP_ALIVE_SECONDS")
 EDGE = (HSTS, *BEHIND_PROXY, CORS, *FOR_BROWSERS.values())  # the edge's
-# Every service's. infra/compose/common.yml names the same.
 TOKENS = (
     ISSUER,
     "QS_TOKEN_AUDIENCE",
@@ -32,6 +31,27 @@ TOKENS = (
     "QS_TOKEN_CA_FILE",
     "QS_TOKEN_ACCEPT_KEYS_FILE",
 )
+TELEMETRY = (
+    "OTEL_SDK_DISABLED",
+    "OTEL_RESOURCE_ATTRIBUTES",
+    "OTEL_TRACES_EXPORTER",
+    "OTEL_TRACES_SAMPLER",
+    "OTEL_TRACES_SAMPLER_ARG",
+    "OTEL_LOGS_EXPORTER",
+    "OTEL_EXPORTER_OTLP_ENDPOINT",
+    "OTEL_EXPORTER_OTLP_HEADERS",
+    "OTEL_EXPORTER_OTLP_PROTOCOL",
+    "OTEL_EXPORTER_OTLP_COMPRESSION",
+    "OTEL_EXPORTER_OTLP_TIMEOUT",
+    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
+    "OTEL_EXPORTER_OTLP_TRACES_HEADERS",
+    "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT",
+    "OTEL_EXPORTER_OTLP_LOGS_HEADERS",
+    "SENTRY_DSN",
+    "SENTRY_ENVIRONMENT",
+    "SENTRY_RELEASE",
+)
+EVERY_SERVICE = (*TOKENS, *TELEMETRY)  # infra/compose/common.yml names the same
 ORIGIN = re.compile(r"\*|[a-z][a-z0-9+.-]*://([a-z0-9_.-]+|\[[0-9a-f:]+\])(:[0-9]+)?/?", re.IGNORECASE | re.ASCII)
 DEFAULT_PORT = re.compile(r"(http://.*:80|https://.*:443)/?", re.IGNORECASE)
 

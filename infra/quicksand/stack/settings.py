@@ -34,9 +34,9 @@ def traced(settings: Settings, endpoint: str | None, logs: str | None = None) ->
 
 def with_login(settings: Settings) -> Settings:
     """The same, and the settings from the shell and .env. A service's own take precedence, as under Compose."""
-    tokens, shared = login.given(*login.TOKENS), {"edge": login.given(*login.EDGE)}
+    common, shared = login.given(*login.EVERY_SERVICE), {"edge": login.given(*login.EDGE)}
     for name, service in SERVICES.items():
         declared = service.environment | service.overrides.get("native", {})
-        shared[name] = {variable: value for variable, value in tokens.items() if variable not in declared}
+        shared[name] = {variable: value for variable, value in common.items() if variable not in declared}
         shared[name] |= service.passed("native")
     return {**settings, **{name: {**found, **settings.get(name, {})} for name, found in shared.items() if found}}

@@ -26,6 +26,9 @@ spec:
       containers:
         # It needs no preStop hook: after SIGTERM it reports that it is unready, and serves until the edge has noticed.
         - {{- include "quicksand.container" (dict "root" $ "name" $name "image" (include "quicksand.image" $it) "resources" $service.resources "env" $service.env) | nindent 10 }}
+          {{- with $service.envFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - {name: http, containerPort: 8080}
             - {name: internal, containerPort: 8081}

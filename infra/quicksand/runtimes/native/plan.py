@@ -74,7 +74,11 @@ class Plan:
 
     def write(self, layout: Layout, *, complete: bool) -> None:
         """Remember it for the commands that come later, and whether every job and component was done with."""
-        write_atomically(_file(layout), json.dumps({"plan": asdict(self), "complete": complete}, indent=2) + "\n")
+        file, text = _file(layout), json.dumps({"plan": asdict(self), "complete": complete}, indent=2) + "\n"
+        is_secret = any(name.endswith(("_DSN", "_HEADERS")) for each in self.settings.values() for name in each)
+        if is_secret and file.exists():
+            file.chmod(0o600)
+        write_atomically(file, text, mode=0o600 if is_secret else None)
 
 
 def read(layout: Layout) -> Plan | None:
@@ -88,8 +92,8 @@ def is_complete(layout: Layout) -> bool:
 
 
 def _check(service: str, name: str, value: str) -> None:
-    # coverage.py is configured only through the environment.
-    if not name.startswith(("QS_", "COVERAGE_")) and name not in ("ENVIRONMENT", *login.EDGE):
+    # coverage.py, OpenTelemetry and Sentry have their own variables.
+    if not name.startswith(("QS_", "COVERAGE_", "OTEL_", "SENTRY_")) and name not in ("ENVIRONMENT", *login.EDGE):
         raise StackError(f"{service}.{name} is no setting: their names begin with QS_")
     if service == "edge" and name not in login.EDGE:
         raise StackError(f"edge.{name} is no setting: the edge's are {', '.join(login.EDGE)}")
