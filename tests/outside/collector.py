@@ -1,7 +1,9 @@
-"""An OTLP/HTTP collector in the test's own process: it keeps the spans and log lines that services export to it."""
+"""An OTLP/HTTP collector and Sentry server in the test's own process: it keeps what services export to it."""
 
+import gzip
+import json
 import ssl
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -9,8 +11,12 @@ from threading import Thread
 from types import TracebackType
 from typing import Any, Self
 
+import brotli
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
+
+SENTRY_PATH = "/api/1/envelope/"
+DECODERS: dict[str, Callable[[bytes], bytes]] = {"": bytes, "gzip": gzip.decompress, "br": brotli.decompress}
 
 
 @dataclass(frozen=True)
@@ -41,7 +47,7 @@ class Collector(AbstractContextManager["Collector"]):
     """Listens while it is entered; HTTP 1.0, so that no connection outlives it."""
 
     def __init__(self, port: int = 0, tls: ssl.SSLContext | None = None) -> None:
-        self._bodies: dict[str, list[bytes]] = {"/v1/traces": [], "/v1/logs": []}
+        self._bodies: dict[str, list[bytes]] = {"/v1/traces": [], "/v1/logs": [], SENTRY_PATH: []}
         self._server = ThreadingHTTPServer(("127.0.0.1", port), _keeping(self._bodies))
         if tls:
             self._server.socket = tls.wrap_socket(self._server.socket, server_side=True)
@@ -70,6 +76,16 @@ class Collector(AbstractContextManager["Collector"]):
         bodies = list(self._bodies["/v1/traces"])
         return [span for body in bodies for span in _spans(body) if span.trace_id == trace_id]
 
+    @property
+    def sentry_dsn(self) -> str:
+        """What makes Sentry's SDK send its events here."""
+        return f"http://key@127.0.0.1:{self.port}/1"
+
+    def sentry_events(self) -> list[Any]:
+        """All error events, as far as they have come."""
+        envelopes = [[json.loads(line) for line in body.splitlines()] for body in list(self._bodies[SENTRY_PATH])]
+        return [payload for _, item, payload, *_ in envelopes if item["type"] == "event"]
+
     def lines(self) -> list[Line]:
         """All log lines, as far as they have come."""
         return [line for body in list(self._bodies["/v1/logs"]) for line in _lines(body)]
@@ -78,7 +94,8 @@ class Collector(AbstractContextManager["Collector"]):
 def _keeping(bodies: dict[str, list[bytes]]) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            bodies.get(self.path, []).append(self.rfile.read(int(self.headers["Content-Length"])))
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            bodies.get(self.path, []).append(DECODERS[self.headers.get("Content-Encoding", "")](body))
             self.send_response(200 if self.path in bodies else 404)
             self.send_header("Content-Type", "application/x-protobuf")
             self.send_header("Content-Length", "0")

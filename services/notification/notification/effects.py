@@ -10,6 +10,7 @@ from chassis.data import Changes, age_of
 from chassis.effects import Attempt, Effect, Performer, RetryableError, Unanswered
 from chassis.messaging import emit
 from chassis.resilience import Guard
+from chassis.telemetry import log_failure
 from chassis.values import digits
 from notification.events import MailAccepted, MailRefused, NotificationFailed, NotificationSent
 from notification.mail import DeferredError, Mailer, RejectedError
@@ -69,6 +70,7 @@ class MailSender(Performer[SendMail, Outcome]):
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **effect.model_dump())
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
+            log_failure("an email template failed", error)
             raise RetryableError(str(error), alive=True) from error
         except RejectedError as error:
             return _deferred(error, attempt)

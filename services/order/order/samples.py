@@ -5,7 +5,7 @@ from sqlalchemy import select, text
 from chassis.cache import invalidate
 from chassis.data import Database
 from chassis.runtime import BaseProcessSettings, Part, Shared
-from chassis.telemetry import get_logger
+from chassis.telemetry import log_failure
 from order.models import Product
 from order.products import PRODUCTS, PUT_STOCK
 
@@ -36,7 +36,7 @@ class SampleProducts(Part):
         try:
             await self._database.retrying()(self._add_missing)
         except Exception as error:  # noqa: BLE001  the service works without them, and the next start tries again
-            get_logger().warning("the sample products could not be added", error=f"{type(error).__name__}: {error}")
+            log_failure("the sample products could not be added", error)
 
     async def _add_missing(self) -> None:
         async with self._database.query("primary") as query:

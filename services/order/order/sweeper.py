@@ -10,7 +10,7 @@ from sqlalchemy import ARRAY, Uuid, all_, bindparam, func, literal_column, selec
 
 from chassis.data import Cause, ConnectError, Database
 from chassis.messaging import deadline_span, emit, first_traceparents
-from chassis.telemetry import get_logger
+from chassis.telemetry import log_failure
 from order.events import DeadlinePassed, OrderCancelled
 from order.models import Order
 
@@ -60,9 +60,10 @@ async def _expire_some(database: Database, ids: Sequence[UUID]) -> set[UUID]:
         except ConnectError:
             raise
         except Exception as error:  # noqa: BLE001  no error of one order may keep the others from expiring
-            errors[id_] = str(getattr(error, "orig", error))
-    for id_, reason in islice(errors.items(), 1):
-        get_logger().error("an overdue order cannot be cancelled", subject=id_, error=reason, orders=len(errors))
+            errors[id_] = error
+    for id_, first in islice(errors.items(), 1):
+        reason = str(getattr(first, "orig", first))
+        log_failure("an overdue order cannot be cancelled", first, subject=id_, error=reason, orders=len(errors))
     return expired
 
 

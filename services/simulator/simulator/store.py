@@ -77,7 +77,7 @@ class Store:
             try:
                 results = await self._transact([change for change, _ in batch])
             except Exception as error:  # noqa: BLE001  whatever it is, nothing was kept and all who wait must hear it
-                get_logger().error("nothing could be written", error=str(error), writes=len(batch))
+                get_logger().error("nothing could be written", error=str(error), writes=len(batch), exc_info=error)
                 for waiter in waiters:
                     if not waiter.done():
                         waiter.set_exception(StoreError(str(error)))

@@ -10,7 +10,7 @@ SHOP = (
 # By itself, "order" is mostly a sequence. It counts as a plural, as a quoted name and as a part of a name.
 SEQUENCE = r"(?<!\S)order(?![\w'/-]|\.\w)|\border[ _]by\b"
 FOREIGN_NAMES = (
-    r"\b_provider\b|(?:Tracer|Logger)Provider",  # OpenTelemetry
+    r"\b_provider\b|(?:tracer|logger)[ _]?provider",  # OpenTelemetry
     r"credential_?provider",  # redis-py
     r"itertools import .*product|\bproduct\(|^from email\.utils import|\border=True",  # the standard library
     r"\b(?:prometheus|alertmanager)_notifications?_",

@@ -23,7 +23,7 @@ from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Query
 from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position, replayed
 from chassis.data.reading import Reading, Reads, ServedBy
-from chassis.telemetry import get_logger
+from chassis.telemetry import get_logger, log_failure
 
 
 @dataclass(frozen=True)
@@ -176,7 +176,7 @@ class CacheReader:
                 seconds = round(time.monotonic() - began, 3)
                 get_logger().info("the Bloom filter is filled", cache=self.name, seconds=seconds)
         except Exception as error:  # noqa: BLE001  without the filter, unknown keys cost a query
-            get_logger().warning("the Bloom filter could not be filled", cache=self.name, error=repr(error))
+            log_failure("the Bloom filter could not be filled", error, cache=self.name)
 
     async def _read_keys(self) -> list[str]:
         """All keys, from the primary, because the replica may lack rows that are already announced."""

@@ -17,7 +17,7 @@ from chassis.cron.schedule import Schedule
 from chassis.data import Database, Transaction
 from chassis.messaging.parked.parking import described
 from chassis.runtime.loop import failing_on_foreign_cancellation
-from chassis.telemetry import bound, get_logger
+from chassis.telemetry import bound, get_logger, log_failure
 
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
@@ -107,7 +107,7 @@ class Job:
             async with database.transaction("timers") as transaction:
                 due = await self._run(transaction)
         except Exception as error:  # noqa: BLE001  the service's own code may raise anything
-            get_logger().error("a scheduled job failed, and will be retried", job=self.name, error=described(error))
+            log_failure("a scheduled job failed, and will be retried", error, job=self.name, error=described(error))
             await database.fetch(POSTPONE, {"kind": self.kind, "error": described(error)})
             return False
         if due:

@@ -19,7 +19,8 @@ import asyncpg
 from asyncpg.connect_utils import SessionAttribute
 from sqlalchemy import event
 from sqlalchemy.exc import DisconnectionError
-from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
+from sqlalchemy.ext import asyncio as sqlalchemy_asyncio
+from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from chassis.data.cluster import Cluster, ask
@@ -263,7 +264,8 @@ def role_of(connection: Any) -> Role:
 
 def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
     """An engine whose pool keeps only connections to nodes of the connector's role. `name` is the pool's in metrics."""
-    engine = create_async_engine(
+    # OpenTelemetry's instrumentor replaces this function in its module, which an imported name would not notice.
+    engine = sqlalchemy_asyncio.create_async_engine(
         "postgresql+asyncpg://",
         async_creator=connector.connect,
         pool_size=size,

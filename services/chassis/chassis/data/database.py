@@ -22,8 +22,9 @@ from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
 from chassis.data.connect import Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
-from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess, has_listeners
+from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess
 from chassis.data.driver.compiled import Statement, compiled
+from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, passes
 from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
@@ -33,6 +34,7 @@ from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
 from chassis.data.transaction import Transaction
 from chassis.data.watch import Watch
+from chassis.telemetry.transient import transient_checks
 
 __all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "retrying", "transient", "unavailable"]
 
@@ -266,6 +268,9 @@ def transient(error: BaseException) -> bool:
 def unavailable(error: BaseException) -> bool:
     """Whether the database is unavailable or overloaded, so that waiting helps."""
     return transient(error) or isinstance(error, PoolTimeoutError)
+
+
+transient_checks.extend([unavailable, lock_timed_out])
 
 
 def retrying(seconds: float | None = None, *, when: Callable[[BaseException], bool] = unavailable) -> AsyncRetrying:

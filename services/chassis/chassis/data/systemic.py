@@ -67,7 +67,7 @@ class SystemicFault:
         cause, self._words = cause_of(error), printable(str(_original(error))).partition("\n")[0]
         if cause != self.cause:
             self._show(cause)
-            get_logger().error(f"{self._words}: a systemic fault", activity=self._activity, cause=cause)
+            get_logger().error(f"{self._words}: a systemic fault", activity=self._activity, cause=cause, exc_info=error)
         if self._expiry is not None:
             self._expiry.cancel()
         if seconds is not None:

@@ -19,14 +19,15 @@ from chassis.effects.dependency import Dependency
 from chassis.effects.effect import Attempt
 from chassis.effects.invocation import Invocation, is_blocking
 from chassis.effects.leases import INTERRUPTED, Lane
-from chassis.effects.performer import Performer, Unanswered
+from chassis.effects.performer import Performer, RetryableError, Unanswered
 from chassis.effects.renewals import Renewals
 from chassis.effects.results import Result, Results
 from chassis.effects.timeouts import Timeout
 from chassis.resilience import RefusedError
 from chassis.runtime import crash_points
-from chassis.telemetry import bound, get_logger, tracing
+from chassis.telemetry import bound, get_logger, log_failure, tracing
 from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
+from chassis.telemetry.transient import is_transient
 from chassis.values import printable
 
 UNANSWERED_PER_CALL = 4  # calls that may wait for a late answer without taking a place, for each that may run
@@ -190,7 +191,10 @@ async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
         raise
     except Exception as error:  # noqa: BLE001  after any error the outcome is unknown, and the row is retried
         reason = printable(f"{type(error).__name__}: {error}".rstrip(": "))
-        get_logger().info("an effect must be tried again", attempt=attempt.number, reason=reason)
+        if isinstance(error, RetryableError) or is_transient(error):
+            get_logger().info("an effect must be tried again", attempt=attempt.number, reason=reason)
+        else:
+            log_failure("an effect failed, and will be retried", error, effect=attempt.kind, attempt=attempt.number)
         tracing.annotate({}, error=reason)
         return Result(attempt, later=reason, pause_seconds=getattr(error, "pause_seconds", None))
 

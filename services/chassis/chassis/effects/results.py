@@ -25,11 +25,11 @@ from chassis.effects.effect import Attempt, Token
 from chassis.effects.leases import extend, finish, postpone, release
 from chassis.effects.performer import Performer
 from chassis.effects.requests import Requests
-from chassis.messaging.parked.parking import Parked, described, park
+from chassis.messaging.parked.parking import Outcome, Parked, described, store
 from chassis.runtime import Loop
 from chassis.runtime.loop import failing_on_foreign_cancellation, jittered
 from chassis.runtime.pacing import Linger
-from chassis.telemetry import bound, get_logger, tracing
+from chassis.telemetry import bound, get_logger, log_failure, tracing
 
 RETRY_CAP_SECONDS = 10.0
 HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
@@ -212,7 +212,7 @@ class Results:
         )
         may_pass = transient(error) or systemic(error) or lock_timed_out(error)
         if not may_pass or (is_new and passed_over >= self.max_held):
-            await self._park(attempt, described(error))
+            await self._park(attempt, error)
             self._held.pop(attempt.token, None)
             return
         await self._extend([attempt], HOLD_SECONDS)
@@ -220,7 +220,7 @@ class Results:
         self._held[attempt.token] = result  # now the last to be retried
         if is_new:
             self._failures[attempt.kind] += 1
-            get_logger().warning("an outcome failed, and will be retried", error=described(error), **attempt.log_fields)
+            log_failure("an outcome failed, and will be retried", error, error=described(error), **attempt.log_fields)
         if self._failures[attempt.kind] >= self.max_held and systemic(error):
             self.fault.report(error)
 
@@ -236,15 +236,14 @@ class Results:
             else:
                 await performer.apply_outcome(attempt, result.outcome, transaction)
 
-    async def _park(self, attempt: Attempt, reason: str) -> None:
+    async def _park(self, attempt: Attempt, error: Exception) -> None:
         async for trial in retrying():
             with trial:
                 async with self._database.transaction("parking", attempt.cause) as transaction:
                     if await finish(transaction, [(attempt, "parked")]):
                         body = attempt.payload.encode()
-                        await park(
-                            transaction, Parked(attempt.id, "effect", attempt.kind, attempt.subject, body), reason
-                        )
+                        parked = Parked(attempt.id, "effect", attempt.kind, attempt.subject, body)
+                        await store(transaction, parked, Outcome("dead", described(error), error=error))
 
 
 async def _fence(transaction: Transaction, batch: Sequence[Result], retry_base_seconds: float) -> set[Token]:

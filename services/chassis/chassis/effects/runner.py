@@ -18,7 +18,7 @@ from chassis.effects.renewals import Renewals
 from chassis.effects.requests import HandOver, Requests
 from chassis.effects.results import Results
 from chassis.effects.timeouts import Timeout
-from chassis.telemetry import get_logger
+from chassis.telemetry import log_failure
 
 WAITING_PER_CALL = 4  # effects that may wait in memory, for each that may run
 
@@ -92,4 +92,4 @@ class Runner:
                     await asyncio.wait(running)
                 await self.results.finish(unfinished)
         except Exception as error:  # noqa: BLE001  the process stops anyway
-            get_logger().warning("leases could not be released", error=repr(error))
+            log_failure("leases could not be released", error)

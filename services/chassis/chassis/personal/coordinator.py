@@ -28,7 +28,8 @@ from chassis.personal.participant import take_part
 from chassis.personal.table import StoredErasure
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
-from chassis.telemetry import get_logger
+from chassis.telemetry import get_logger, log_failure
+from chassis.telemetry.transient import is_transient
 
 POLL_SECONDS = 1.0
 PAUSE_SHARE = 0.2  # of the time that a batch has taken so far
@@ -120,7 +121,8 @@ class ErasureCoordinator(Looping):
 
     async def _postpone(self, database: Database, id_: UUID, error: Exception) -> None:
         reason = described(error).partition("\n")[0]  # Postgres' details would quote the row
-        get_logger().error("a round of an erasure failed, and will be retried", subject=id_, error=reason)
+        logged = error if is_transient(error) else RuntimeError(reason).with_traceback(error.__traceback__)
+        log_failure("a round of an erasure failed, and will be retried", logged, subject=id_, error=reason)
         async with database.transaction("erasures") as transaction:
             if erasure := await _due(transaction, id_):
                 _wait(erasure, transaction.now, [f"{self._service}: {reason}"])

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterator
 
 from chassis.runtime import ticks
 from chassis.runtime.pacing import Pacing
-from chassis.telemetry import get_logger
+from chassis.telemetry import log_failure
 
 
 def cancellation_is_ours() -> bool:
@@ -112,7 +112,7 @@ class Loop:
             if isinstance(error, asyncio.CancelledError) and cancellation_is_ours():
                 raise
             self._failures += 1
-            get_logger().warning(f"{self.name} failed, will try again", error=f"{type(error).__name__}: {error}")
+            log_failure(f"{self.name} failed, will try again", error)
             await asyncio.sleep(jittered(self._failures, self.backoff_base_seconds, self.backoff_cap_seconds))
             return 1
         self._failures = 0

@@ -41,7 +41,7 @@ from chassis.schema.tables import PARTITIONS
 from chassis.service import metrics
 from chassis.service.harm import Harm
 from chassis.service.settings import ServiceSettings
-from chassis.telemetry import configure, get_logger, log_export, tracing
+from chassis.telemetry import configure, get_logger, log_export, sentry, tracing
 
 # A rolling update stops an instance as soon as the other one is ready. The edge checks an instance that was away twice
 # a second. If this instance became unready before the edge knows the other one, there would be no instance.
@@ -136,6 +136,7 @@ class Service:
         if self._settings.fault:
             metrics.FAULTS_ACTIVE.labels(self._settings.fault, "this process").set(1)
         configure(self._name, self._settings.log_level, tracing.name_trace)
+        sentry.start(self._settings.environment)
         tracing.start(self._name, self._settings.otlp_endpoint)
         log_export.start(self._name, self._settings.otlp_logs_endpoint)
         with asyncio.Runner(

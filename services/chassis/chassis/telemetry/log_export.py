@@ -4,22 +4,23 @@ Lines are sent in batches, by a thread. A collector that is away or slow loses t
 Standard output has all lines in any case. Without an endpoint the SDK is not imported.
 """
 
-import asyncio
-import threading
+import os
 import time
 from collections.abc import Mapping
+from importlib import import_module
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
 
-from opentelemetry._logs import SeverityNumber
-
+from chassis.telemetry import otel
 from chassis.telemetry.logging import listeners
-from chassis.telemetry.tracing import EXPORT_SECONDS, STOP_SECONDS, TIMEOUT_SECONDS
+from chassis.telemetry.tracing import STOP_SECONDS, TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
-    from opentelemetry.exporter.otlp.proto.http._log_exporter import OTLPLogExporter
-    from opentelemetry.sdk._logs import LoggerProvider
     from requests import Session
 
+_PRIVATE = "" if find_spec("opentelemetry.logs") else "_"  # the modules for logs are public since OpenTelemetry 1.46
+_api = import_module(f"opentelemetry.{_PRIVATE}logs")
+SeverityNumber = _api.SeverityNumber
 PATH = "/v1/logs"
 SEVERITIES = {
     "debug": SeverityNumber.DEBUG,
@@ -31,42 +32,43 @@ SEVERITIES = {
 OWN_PLACE = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has these beside its attributes
 EXPORTERS = {"opentelemetry", "urllib3", "requests"}  # a failed export must not cause another one
 
-_exporting: "LoggerProvider | None" = None
+_exporting: Any = None  # the SDK's `LoggerProvider`
 
 
-def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPLogExporter":
+def exporter(endpoint: str, session: "Session | None" = None) -> Any:
     """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
-    from opentelemetry.exporter.otlp.proto.http._log_exporter import OTLPLogExporter  # noqa: PLC0415  only when on
-
-    return OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS, session=session)
+    module = import_module(f"opentelemetry.exporter.otlp.proto.http.{_PRIVATE}log_exporter")
+    timeout = None if otel.otlp_variable("LOGS", "TIMEOUT") else TIMEOUT_SECONDS
+    return module.OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
 
 def start(service: str, endpoint: str) -> None:
-    """Send the lines to this endpoint from now on, unless it is empty. A line inside a span has its trace's id."""
+    """Send the lines to this endpoint, or else where the `OTEL_` variables say. A line in a span has its trace's id."""
     global _exporting  # noqa: PLW0603  a process has one log
-    if not endpoint:
+    # The service's logger provider reads the variables itself, and gets warnings and errors through `logging`.
+    has_own = hasattr(_api.get_logger_provider(), "add_log_record_processor")
+    if otel.is_disabled() or (has_own and not endpoint):
         return
-    from opentelemetry.sdk._logs import LoggerProvider  # noqa: PLC0415
-    from opentelemetry.sdk._logs.export import BatchLogRecordProcessor  # noqa: PLC0415
-    from opentelemetry.sdk.resources import Resource  # noqa: PLC0415
-
-    _exporting = LoggerProvider(Resource.create({"service.name": service}), shutdown_on_exit=False)
-    _exporting.add_log_record_processor(
-        BatchLogRecordProcessor(exporter(endpoint), schedule_delay_millis=EXPORT_SECONDS * 1000)
-    )
+    # The general endpoint is not enough: many backends for traces, such as Tempo and Jaeger, accept no logs.
+    has_endpoint = bool(os.environ.get("OTEL_EXPORTER_OTLP_LOGS_ENDPOINT"))
+    if not (exporters := [exporter(endpoint)] if endpoint else otel.exporters("LOGS", otlp_by_default=has_endpoint)):
+        return
+    sdk, export = (import_module(f"opentelemetry.sdk.{_PRIVATE}{name}") for name in ("logs", "logs.export"))
+    _exporting = sdk.LoggerProvider(otel.resource(service), shutdown_on_exit=False)
+    delay = otel.delay_millis("OTEL_BLRP_SCHEDULE_DELAY")
+    for each in exporters:
+        _exporting.add_log_record_processor(export.BatchLogRecordProcessor(each, schedule_delay_millis=delay))
     listeners.append(_send)
 
 
 async def stop() -> None:
     """Send the remaining lines. What is not sent within `STOP_SECONDS` is dropped."""
-    global _exporting  # noqa: PLW0603
+    global _exporting
     if _exporting is None:
         return
     listeners.remove(_send)
-    thread = threading.Thread(target=_exporting.shutdown, name="last log lines", daemon=True)
-    _exporting = None
-    thread.start()
-    await asyncio.to_thread(thread.join, STOP_SECONDS)
+    last, _exporting = _exporting, None
+    await otel.finish(last.shutdown, "last log lines", STOP_SECONDS)
 
 
 def _send(fields: Mapping[str, Any], library: str) -> None:

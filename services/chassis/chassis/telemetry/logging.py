@@ -1,21 +1,37 @@
 """Structured logging: one JSON object per line, on standard output.
 
 Code that works on something binds its ids once (`bound(subject=..)`). Every line that is logged inside has them.
+
+Warnings and errors are records of the standard library's `logging`, where error trackers find them. Lower levels are
+frequent, and are printed directly.
 """
 
+import inspect
+import json
 import logging
 import sys
+import traceback
 from collections.abc import Callable
 from contextvars import ContextVar, Token
+from typing import Any
 
 import structlog
 
 from chassis.telemetry.masking import masked
 from chassis.telemetry.problems import count
+from chassis.telemetry.transient import is_transient
 
 _BOUND: ContextVar[dict[str, object]] = ContextVar("log fields")
 
-LIBRARIES_LOUD_AT_INFO = ("aio_pika", "aiormq", "uvicorn", "sqlalchemy", "asyncio", "alembic")
+POOL = "chassis.data.driver.pool"  # SQLAlchemy names the logger of a pool after its class
+LIBRARIES_LOUD_AT_INFO = ("aio_pika", "aiormq", "uvicorn", "sqlalchemy", "asyncio", "alembic", POOL)
+# These log a lost connection as an error, although it is opened again.
+LIBRARIES_THAT_RECONNECT = ("aio_pika", "aiormq", "opentelemetry.exporter")
+LIBRARIES_THAT_CLEAN_UP = ("asyncio", "sqlalchemy", POOL)  # likewise, but they also report bugs
+RECORD_LEVELS = {"warning": logging.WARNING, "error": logging.ERROR, "critical": logging.CRITICAL}
+# `extra` must not overwrite these, or need not repeat them.
+RECORD_ATTRIBUTES = {*vars(logging.makeLogRecord({})), "message", "asctime", "event", "level", "time", "exception"}
+WRAPPERS = ("structlog", "chassis.telemetry.logging", "chassis.telemetry.failures")  # never the origin of a record
 
 # Each is called with the fields of every line, and the name of the library that wrote it, if one did.
 listeners: list[Callable[[structlog.typing.EventDict, str], None]] = [count]
@@ -45,21 +61,68 @@ def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> struc
     return {**_BOUND.get({}), **fields}
 
 
-def _mask(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
-    return {name: value if name == "_record" else masked(value) for name, value in fields.items()}
-
-
-def _tell_listeners(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
-    record: logging.LogRecord | None = fields.get("_record")
+def _complete(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
+    """Render the exception, mask all fields, and call the listeners."""
+    fields = structlog.processors.format_exc_info(None, "", fields)
+    record: logging.LogRecord | None = fields.pop("_record", None)
+    fields = {name: masked(value) for name, value in fields.items() if name != "_from_structlog"}
     for listener in listeners:
         listener(fields, record.name.partition(".")[0] if record else "")
     return fields
+
+
+_render = structlog.processors.JSONRenderer(default=str)
+
+
+def _emit(_: object, method: str, fields: structlog.typing.EventDict) -> str | bytes:
+    """The last processor: returns the line to print, or passes it to `logging` if it is a warning or worse."""
+    exc_info = fields.get("exc_info")
+    fields = _complete(None, method, fields)
+    line = _render(None, method, fields)
+    if level := RECORD_LEVELS.get(fields["level"]):
+        _log_record(level, fields, exc_info, line)
+        raise structlog.DropEvent
+    return line
+
+
+def _log_record(level: int, fields: structlog.typing.EventDict, exc_info: Any, line: str | bytes) -> None:
+    """Log it with the logger of the calling module. Only the exception object itself is not masked."""
+    frames = traceback.walk_stack(inspect.currentframe())
+    frame, number = next(each for each in frames if not each[0].f_globals.get("__name__", "").startswith(WRAPPERS))
+    logger, code = logging.getLogger(frame.f_globals.get("__name__")), frame.f_code
+    if not logger.isEnabledFor(level):
+        return
+    if isinstance(exc_info, BaseException):
+        exc_info = (type(exc_info), exc_info, exc_info.__traceback__)
+    elif not isinstance(exc_info, tuple):
+        exc_info = sys.exc_info() if exc_info else None
+    message = str(fields.get("event"))
+    record = logger.makeRecord(logger.name, level, code.co_filename, number, message, (), exc_info, code.co_name)
+    record.exc_text = fields.get("exception")  # formatters print this, instead of rendering the exception again
+    extra = {name: value for name, value in json.loads(line).items() if name not in RECORD_ATTRIBUTES}
+    vars(record).update(extra, _line=line)
+    logger.handle(record)
+
+
+class _Formatter(structlog.stdlib.ProcessorFormatter):
+    def format(self, record: logging.LogRecord) -> str:
+        return getattr(record, "_line", None) or super().format(record)
+
+
+def _lower_outages(record: logging.LogRecord) -> bool:
+    """Make a warning of a library's error that only reports an outage. All later handlers see that level, too."""
+    error = record.exc_info[1] if record.exc_info else None
+    is_outage = record.name.startswith(LIBRARIES_THAT_CLEAN_UP) and error is not None and is_transient(error)
+    if record.levelno == logging.ERROR and (is_outage or record.name.startswith(LIBRARIES_THAT_RECONNECT)):
+        record.levelno, record.levelname = logging.WARNING, "WARNING"
+    return True
 
 
 def configure(service: str, level: str, *more: structlog.typing.Processor) -> None:
     """Send all logs, including the standard library's, to standard output as JSON lines. `Service.run` calls this.
 
     Each line has `time`, `level`, `service`, `event` and the bound fields. `more` are further structlog processors.
+    The root logger keeps its handlers, except those that write to standard output or standard error.
     """
     shared: list[structlog.typing.Processor] = [
         merge_bound,
@@ -67,27 +130,30 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
         *more,
         structlog.processors.TimeStamper(fmt="iso", utc=True, key="time"),
         lambda _, __, fields: {**fields, "service": service},
-        structlog.processors.format_exc_info,
-        _mask,
-        _tell_listeners,
     ]
-    render = structlog.processors.JSONRenderer(default=str)
     structlog.configure(
-        processors=[*shared, render],
+        processors=[*shared, _emit],
         wrapper_class=structlog.make_filtering_bound_logger(level),
         logger_factory=structlog.PrintLoggerFactory(sys.stdout),
         cache_logger_on_first_use=True,
     )
-    handler = logging.StreamHandler(sys.stdout)
-    drop_meta = structlog.stdlib.ProcessorFormatter.remove_processors_meta
-    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=[drop_meta, render]))
-    logging.basicConfig(handlers=[handler], level=level.upper(), force=True)
+    handler, root = logging.StreamHandler(sys.stdout), logging.getLogger()
+    handler.setFormatter(_Formatter(foreign_pre_chain=shared, processors=[_complete, _render]))
+    handler.addFilter(_lower_outages)
+    root.handlers = [handler, *(each for each in root.handlers if not _prints(each))]
+    root.setLevel(level.upper())
     for library in LIBRARIES_LOUD_AT_INFO:
         logging.getLogger(library).setLevel(logging.WARNING)
 
 
+def _prints(handler: logging.Handler) -> bool:
+    return isinstance(handler.formatter, _Formatter) or getattr(handler, "stream", None) in (sys.stdout, sys.stderr)
+
+
 def get_logger() -> structlog.typing.FilteringBoundLogger:
     """Return a structlog logger. In an event handler, its lines have the subject, event id and correlation id.
+
+    Its warnings and errors go through `logging`, with the logger of the calling module.
 
     ```python
     get_logger().info("the slot is taken", slot=booking.slot)

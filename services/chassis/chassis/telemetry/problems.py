@@ -10,8 +10,9 @@ from typing import Any
 from chassis.telemetry.metrics import OTHER, PROBLEMS_TOTAL
 
 LEVELS = {"warning", "error", "critical"}
-MAX_KINDS = 30  # in a process; further ones are counted as `other`
+MAX_KINDS = 30  # in a process; further ones are counted as `other`. Bugs have as many more, for `doctor`
 CLASS = re.compile(r"^(?:\w+\.)*([A-Z]\w*(?:Error|Exception))\b", re.MULTILINE)  # in a repr, or in a traceback
+RAISED = re.compile(r"^(?:[\w<>]+\.)*(\w+)(?::|$)", re.MULTILINE)  # any class, at the beginning of a line
 
 _kinds: set[tuple[str, str]] = set()
 
@@ -20,8 +21,15 @@ def count(fields: Mapping[str, Any], library: str) -> None:
     """Count a log line, if it is a warning or worse. A library's words vary, so its name stands for them."""
     if fields["level"] not in LEVELS:
         return
-    classes = CLASS.findall(str(fields.get("error") or fields.get("exception") or ""))
-    kind = (library or str(fields.get("event")), classes[-1] if classes else "")
-    if len(_kinds) < MAX_KINDS:
+    kind = (library or str(fields.get("event")), _error_class(fields))
+    if len(_kinds) < MAX_KINDS * (1 if fields["level"] == "warning" else 2):
         _kinds.add(kind)
     PROBLEMS_TOTAL.labels(*(kind if kind in _kinds else (OTHER, ""))).inc()
+
+
+def _error_class(fields: Mapping[str, Any]) -> str:
+    text = str(fields.get("error") or fields.get("exception") or "")
+    _, traceback, last = text.rpartition("Traceback (most recent call last):\n")
+    if (traceback or "raised_at" in fields) and (raised := RAISED.search(last)):
+        return raised[1]
+    return classes[-1] if (classes := CLASS.findall(text)) else ""

@@ -4,27 +4,29 @@ Work that waits keeps its trace context as a W3C `traceparent`: in the outbox ro
 header, and in the effect row. An event has the context of the transaction that emitted it, so that its spans have the
 same parent however often it is published and delivered. `chassis.messaging.spans` defines the spans of events.
 
-Tracing is off unless `QS_OTLP_ENDPOINT` is set. Then each call here costs one comparison, and the SDK is not imported.
+Tracing is on if `QS_OTLP_ENDPOINT` or the standard `OTEL_` variables name an exporter, or if the service has set a
+global tracer provider. Otherwise each call here costs one comparison, and the SDK is not imported.
 """
 
-import asyncio
-import threading
 from collections.abc import Mapping
 from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any
 
+from opentelemetry import trace
 from opentelemetry.context import Context
 from opentelemetry.trace import NonRecordingSpan, SpanKind, StatusCode, Tracer, get_current_span, use_span
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
+from chassis.telemetry import otel
+from chassis.telemetry.logging import get_logger
+
 if TYPE_CHECKING:
     from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
-    from opentelemetry.sdk.trace import TracerProvider
+    from opentelemetry.sdk.trace import SpanProcessor
     from requests import Session
 
 HEADER = "traceparent"
 PATH = "/v1/traces"
-EXPORT_SECONDS = 1.0  # between exports; a killed process loses the spans since the last one
 TIMEOUT_SECONDS = 5.0  # for one export, which runs in a thread of its own
 STOP_SECONDS = 2.0  # for the last export when the process stops
 
@@ -33,39 +35,59 @@ Attributes = Mapping[str, str | int]
 _PROPAGATOR = TraceContextTextMapPropagator()
 NOTHING: AbstractContextManager[Any] = nullcontext()
 _tracer: Tracer | None = None
-_provider: "TracerProvider | None" = None
+_own_tracer_provider: trace.TracerProvider | None = None  # the global one, unless the service has set that
+_processors: "list[SpanProcessor]" = []
 
 
 def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPSpanExporter":
     """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
     from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  only when on
 
-    return OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=TIMEOUT_SECONDS, session=session)
+    timeout = None if otel.otlp_variable("TRACES", "TIMEOUT") else TIMEOUT_SECONDS
+    return OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
 
 def start(service: str, endpoint: str) -> None:
-    """Start tracing to this endpoint, unless it is empty. The SDK's `OTEL_` variables apply, too."""
-    global _tracer, _provider  # noqa: PLW0603  a process has one tracer, and all modules use it
-    if not endpoint:
+    """Trace with the global tracer provider, and set one if there is none.
+
+    Spans are exported to `endpoint`. If that is empty, they go where the service's tracer provider sends them, or else
+    where the `OTEL_` variables say.
+    """
+    global _tracer  # noqa: PLW0603  a process has one tracer, and all modules use it
+    if otel.is_disabled():
         return
-    from opentelemetry.sdk.resources import Resource  # noqa: PLC0415
+    found = trace.get_tracer_provider()
+    if endpoint:
+        _export(service, [exporter(endpoint)])
+    elif found is _own_tracer_provider or isinstance(found, trace.ProxyTracerProvider):
+        if not (exporters := otel.exporters("TRACES", otlp_by_default=bool(otel.otlp_variable("TRACES", "ENDPOINT")))):
+            return
+        _export(service, exporters)
+    _tracer = trace.get_tracer("chassis")
+
+
+def _export(service: str, exporters: list[Any]) -> None:
+    global _own_tracer_provider  # noqa: PLW0603
     from opentelemetry.sdk.trace import TracerProvider  # noqa: PLC0415
     from opentelemetry.sdk.trace.export import BatchSpanProcessor  # noqa: PLC0415
 
-    _provider = TracerProvider(resource=Resource.create({"service.name": service}), shutdown_on_exit=False)
-    _provider.add_span_processor(BatchSpanProcessor(exporter(endpoint), schedule_delay_millis=EXPORT_SECONDS * 1000))
-    _tracer = _provider.get_tracer("chassis")
+    if isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
+        _own_tracer_provider = TracerProvider(resource=otel.resource(service), shutdown_on_exit=False)
+        trace.set_tracer_provider(_own_tracer_provider)
+    if not (add := getattr(trace.get_tracer_provider(), "add_span_processor", None)):
+        get_logger().warning("QS_OTLP_ENDPOINT has no effect: configure the export in the service's tracer provider")
+        return
+    for each in exporters:
+        _processors.append(BatchSpanProcessor(each, schedule_delay_millis=otel.delay_millis("OTEL_BSP_SCHEDULE_DELAY")))
+        add(_processors[-1])
 
 
 async def stop() -> None:
-    """Export the remaining spans. What is not exported within `STOP_SECONDS` is dropped."""
-    global _tracer, _provider  # noqa: PLW0603
-    if _provider is None:
-        return
-    thread = threading.Thread(target=_provider.shutdown, name="last spans", daemon=True)
-    _tracer = _provider = None
-    thread.start()
-    await asyncio.to_thread(thread.join, STOP_SECONDS)
+    """Export the remaining spans, for at most `STOP_SECONDS`. The service's tracer provider does so at exit."""
+    global _tracer  # noqa: PLW0603
+    _tracer = None
+    while _processors:
+        await otel.finish(_processors.pop().shutdown, "last spans", STOP_SECONDS)
 
 
 def tracer() -> Tracer | None:

@@ -24,7 +24,7 @@ from chassis.data.orm.rows import find
 from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
-from chassis.telemetry import bound, get_logger, tracing
+from chassis.telemetry import bound, get_logger, log_failure, tracing
 from chassis.timers.scheduling import Schedule, Timer
 
 BATCH = 100
@@ -140,7 +140,7 @@ class Firing:
             reason, self._failing = described(error), True
             limits = {"least": self.min_backoff_seconds, "most": self.max_backoff_seconds}
             postponed = await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
-            get_logger().error("a timer failed, and will be retried", row=key[0], timer=key[1], error=reason)
+            log_failure("a timer failed, and will be retried", error, row=key[0], timer=key[1], error=reason)
             failures += len(postponed)  # a locked timer keeps its place, and would cut every batch short
             if failures == MAX_FAILURES:
                 raise TooManyFailuresError

@@ -7,38 +7,26 @@ driver. A session can join the same connection and transaction, and both raise t
 import asyncio
 import time
 from collections.abc import Mapping, Sequence
-from operator import attrgetter, methodcaller
+from operator import methodcaller
 from typing import Any
 from weakref import WeakSet
 
 from sqlalchemy import Connection, Engine, Row, text
-from sqlalchemy.engine.events import ConnectionEvents
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
-from sqlalchemy.orm import Session, SessionEvents
 from sqlalchemy.util import greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
 from chassis.data.driver.catalog import CATALOG, CATALOG_SECONDS, Catalog
 from chassis.data.driver.compiled import Statement, compiled, rows_of
 from chassis.data.driver.internals import GuardedConnection, call_driver
+from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import ClosedError
 
 SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
-# Each is true while a listener of that event is registered for all sessions.
-SESSION_LISTENERS = [
-    getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
-]
-CONNECTION_LISTENERS = attrgetter(*(name for name in vars(ConnectionEvents) if not name.startswith(("_", "dispatch"))))
 PROBE = text("SELECT 1")
 
 failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each on which a statement has failed
-
-
-def has_listeners(engine: AsyncEngine) -> bool:
-    """Whether code of the service listens to sessions or connections. One `checkout` listener is the chassis' own."""
-    on_pool = len(engine.pool.dispatch.checkout) > 1
-    return on_pool or any(SESSION_LISTENERS) or any(CONNECTION_LISTENERS(engine.sync_engine.dispatch))
 
 
 class SessionAccess:

@@ -4,7 +4,7 @@ Its subject is quarantined in this service: later events of the subject are kept
 affected. The state of its first row says whether it is retried (`retries`), or waits for a person.
 """
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import Literal
 from uuid import UUID
 
@@ -14,7 +14,7 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import ParkError, Transaction
 from chassis.messaging import metrics
 from chassis.messaging.events import MalformedEventError
-from chassis.telemetry import get_logger
+from chassis.telemetry import get_logger, log_failure
 from chassis.values import printable
 
 PARK = text("""
@@ -51,6 +51,7 @@ class Outcome:
     state: Literal["retrying", "waiting", "dead"]
     description: str
     error_class: str = ""
+    error: Exception | None = field(default=None, compare=False)  # for the log
 
     @property
     def reason(self) -> str:
@@ -84,12 +85,13 @@ def report(parked: Parked, outcome: Outcome) -> None:
     """Log it, and count it if it waits for a person."""
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
     if outcome.state == "retrying":
-        get_logger().warning("an event failed, and will be retried", error=outcome.description, **fields)
+        error = outcome.error or RuntimeError(outcome.description)
+        log_failure("an event failed, and will be retried", error, error=outcome.description, **fields)
     elif outcome.state == "waiting":
         get_logger().info(f"an event {BEHIND}", **fields)
     else:
         metrics.parked(parked.source, parked.type)
-        get_logger().error("parked", reason=outcome.description, **fields)
+        get_logger().error("parked", reason=outcome.description, exc_info=outcome.error, **fields)
 
 
 def described(error: Exception) -> str:
@@ -102,4 +104,5 @@ def described(error: Exception) -> str:
 def outcome_of(error: Exception) -> Outcome:
     """An event that has failed with this error is retried, unless that cannot help."""
     description = described(error)
-    return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, description.partition(":")[0])
+    error_class = description.partition(":")[0]
+    return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, error_class, error)

@@ -27,7 +27,7 @@ from chassis.messaging.partitions import ownership
 from chassis.messaging.partitions.ownership import HEARTBEAT_SECONDS, LEASE_SECONDS, Held, Lease, View
 from chassis.messaging.partitions.pause import is_backfill
 from chassis.runtime import Loop
-from chassis.telemetry import get_logger
+from chassis.telemetry import get_logger, log_failure
 
 EXPECTING_SECONDS = 0.1  # between looks while another instance is about to hand a partition over
 NOTICE_SECONDS = 1.5 * HEARTBEAT_SECONDS  # from announcing the stop to handing over: until then the others expect it
@@ -94,7 +94,7 @@ class Sharing:
         try:
             await ownership.leave(self._database, self._name)
         except Exception as error:  # noqa: BLE001  the process stops anyway, and the leases expire
-            get_logger().warning("could not give the partitions back", error=repr(error))
+            log_failure("could not give the partitions back", error)
 
     async def _beat(self) -> None:
         """Prolong the membership. An instance that has lost the broker for long leaves its partitions to others."""

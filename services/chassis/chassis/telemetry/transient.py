@@ -1,0 +1,32 @@
+"""Tells an outage from a bug. That chooses only the level of a log line, and never whether work is retried."""
+
+import re
+from collections.abc import Callable
+from http import HTTPStatus
+
+# Client libraries have no common base class for an unavailable server, but they name their classes alike.
+OUTAGE = re.compile(r"Timeout|Connect|Disconnect|Transport|Unavailable|RateLimit|Refused|Retryable|AMQP|ChannelInvalid")
+FILE_ERRORS = (FileNotFoundError, FileExistsError, IsADirectoryError, NotADirectoryError, PermissionError)
+
+# Each recognizes further transient errors. The packages above this one add theirs.
+transient_checks: list[Callable[[BaseException], bool]] = []
+
+
+def is_transient(error: BaseException) -> bool:
+    """Whether the error is to be expected while another system is down, slow or overloaded."""
+    if isinstance(error, BaseExceptionGroup):
+        return all(map(is_transient, error.exceptions))
+    if not isinstance(error, Exception) or any(check(error) for check in transient_checks):
+        return True
+    if status := _http_status(error):
+        return status >= HTTPStatus.INTERNAL_SERVER_ERROR or status in {408, 425, 429}
+    if isinstance(error, OSError):
+        return not isinstance(error, FILE_ERRORS)
+    return any(OUTAGE.search(kind.__name__) for kind in type(error).__mro__)
+
+
+def _http_status(error: Exception) -> int | None:
+    """The status that made an HTTP client raise. It reads no property, which could raise in turn."""
+    found = {**getattr(vars(error).get("response"), "__dict__", {}), **vars(error)}
+    statuses = (found.get(name) for name in ("status_code", "status", "http_status"))
+    return next((status for status in statuses if isinstance(status, int) and status in range(400, 600)), None)
