@@ -263,7 +263,7 @@ def _options(replicas: int | None, settings: Settings) -> Row:
     if replicas is not None:
         services = _merged(services, {name: {"replicas": replicas} for name in SERVICES})
     edge = login.given(*login.EDGE) | dict(settings.get("edge", {}))
-    return {"services": services, "service": {"env": login.given(*login.TOKENS)}, "edge": {"env": edge}}
+    return {"services": services, "service": {"env": login.given(*login.EVERY_SERVICE)}, "edge": {"env": edge}}
 
 
 def _addresses(base: int) -> Row:
