@@ -18,6 +18,7 @@ timers       optional: durable timers
 cron         optional: scheduled jobs
 personal     optional: erasure of personal data
 webhooks     optional: signed webhooks from other systems
+sidecar      optional: events from an existing application's transactions
 overload     optional: rate limit, load shedding
 resilience   optional: timeouts, retries, circuit breakers, bulkheads
 

@@ -25,7 +25,7 @@ LAYERS = (
     {"schema", "reads"},
     {"messaging"},
     {"effects", "http", "timers"},
-    {"backfill", "cache", "cron", "personal", "service", "testing", "webhooks"},
+    {"backfill", "cache", "cron", "personal", "service", "sidecar", "testing", "webhooks"},
     {"overload", "cli", "fixtures"},
     {"check"},
     {"__main__"},

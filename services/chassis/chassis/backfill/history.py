@@ -13,17 +13,22 @@ from chassis.data import Database
 from chassis.data.ids import first_id
 from chassis.messaging.consuming.processing import BATCH
 from chassis.messaging.events import Contract
+from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
 # Only `seq` has a subject's sequence, and it has no index. A held cursor sorts once, and keeps no snapshot and no lock.
 # Unpublished events are included, because the relay flags an event after its subscribers may have handled it.
-DECLARE = """
+# But an invalid event holds its subject back, as in the relay.
+DECLARE = f"""
     DECLARE history SCROLL CURSOR WITH HOLD FOR
     SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
            correlation_id, causation_id, traceparent, created_at
-    FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) ORDER BY seq
-"""
+    FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) AND (seq >= CAST((
+        SELECT jsonb_object_agg(subject, seq ORDER BY seq DESC) FROM outbox  -- each subject's first
+        WHERE published_at IS NULL AND data ? '{invalid.FIELD}') -> CAST(subject AS text) AS bigint)) IS NOT TRUE
+    ORDER BY seq
+"""  # noqa: S608  a constant
 # The partitions tell what was dropped. The setting does not: it may have been raised since.
 # An inbox may have events of the day before its first migration.
 COMPLETE_SINCE = text("""

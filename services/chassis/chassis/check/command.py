@@ -9,7 +9,7 @@ import uvloop
 
 from chassis.check import broker, database, issuer
 from chassis.check.findings import Finding, lines
-from chassis.service import ServiceSettings
+from chassis.service import ServiceSettings, SidecarSettings
 
 
 def run(service: str, definitions: str | None = None) -> int:
@@ -25,7 +25,11 @@ def run(service: str, definitions: str | None = None) -> int:
 
 async def _findings(service: str, settings: ServiceSettings, definitions: str) -> list[Finding]:
     contract = importlib.import_module(f"{service}.events").CONTRACT
-    checks = [database.check(service, settings.database), broker.check(settings.broker, contract, definitions)]
+    if isinstance(settings, SidecarSettings):
+        postgres = database.check_sidecar(service, settings.database, settings.application_role)
+    else:
+        postgres = database.check(service, settings.database)
+    checks = [postgres, broker.check(settings.broker, contract, definitions)]
     if group := getattr(settings, "redis", None):
         from chassis.check import redis  # noqa: PLC0415  its client is an extra, which not every service has
 

@@ -1,14 +1,15 @@
 """What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
 
 import asyncio
-import re
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, TypeAlias
 
 import asyncpg
 
+from chassis.check import psql, sidecar
 from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.check.psql import TIME_LIMITS
 from chassis.data import DatabaseSettings
 from chassis.data.cluster import STATE, Cluster
 from chassis.data.connect import DENIALS, Connector, Node, role_of
@@ -16,30 +17,28 @@ from chassis.data.consistency import written
 from chassis.data.database import POOLS
 from chassis.data.driver.pool import PLANNER
 from chassis.data.errors import DRIVER_ERRORS
-from chassis.schema import branches, chassis_migrations, drift, migrations
+from chassis.schema import branches, chassis_migrations, drift, migrations, namespace
 
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
-# A frozen process must not keep its locks, and nobody waits long for those of others.
-TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
-# Each row is something that the two roles lack. $1 is the owner.
+# Each row is something that the two roles lack. $1 is the owner, and $2 the schema.
 LACKS = """
     WITH owner AS (SELECT oid, rolcanlogin FROM pg_roles WHERE rolname = $1),
-    public AS (SELECT oid FROM pg_namespace WHERE nspname = 'public'),
+    home AS (SELECT oid FROM pg_namespace WHERE nspname = $2),
     needed (kind, what, rights) AS (VALUES
         ('r', 'tables', '{SELECT,INSERT,UPDATE,DELETE}'::text[]), ('S', 'sequences', '{USAGE}'))
     SELECT format('the role %s, which migrates, does not exist or cannot log in', $1)
     WHERE NOT EXISTS (SELECT FROM owner WHERE rolcanlogin)
     UNION ALL
-    SELECT format('%s may not connect, or not create tables in schema public', $1) FROM owner, public
+    SELECT format('%s may not connect, or not create tables in schema %s', $1, $2) FROM owner, home
     WHERE NOT (has_database_privilege(owner.oid, current_database(), 'CONNECT')
-               AND has_schema_privilege(owner.oid, public.oid, 'CREATE'))
+               AND has_schema_privilege(owner.oid, home.oid, 'CREATE'))
     UNION ALL
     SELECT format('every role may connect to %s', datname) FROM pg_database, owner
     WHERE datname = current_database() AND datdba = owner.oid AND has_database_privilege('public', datname, 'CONNECT')
     UNION ALL
-    SELECT format('%s may not use schema public', current_user)
-    WHERE NOT EXISTS (SELECT FROM public WHERE has_schema_privilege(oid, 'USAGE'))
+    SELECT format('%s may not use schema %s', current_user, $2)
+    WHERE NOT EXISTS (SELECT FROM home WHERE has_schema_privilege(oid, 'USAGE'))
     UNION ALL
     SELECT format('%s gets no rights on the %s that migrations will make', current_user, what) FROM needed, owner
     WHERE NOT pg_has_role(owner.oid, 'USAGE') AND NOT rights <@ ARRAY(
@@ -48,15 +47,15 @@ LACKS = """
     UNION ALL
     SELECT format('%s lacks %s on %s', current_user, string_agg(DISTINCT one, ', '), min(relname::text))
            || CASE WHEN count(DISTINCT relname) > 1 THEN ' and others' ELSE '' END
-    FROM pg_class, public, needed, unnest(rights) one
-    WHERE relnamespace = public.oid AND NOT relispartition AND replace(relkind::text, 'p', 'r') = kind
+    FROM pg_class, home, needed, unnest(rights) one
+    WHERE relnamespace = home.oid AND NOT relispartition AND replace(relkind::text, 'p', 'r') = kind
       AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype IN ('e', 'i') AND refobjid <> objid)
       AND NOT CASE WHEN relkind = 'S' THEN has_sequence_privilege(pg_class.oid, 'USAGE')
                    ELSE has_table_privilege(pg_class.oid, replace(one, 'USAGE', 'SELECT')) END
     HAVING count(*) > 0
     UNION ALL
-    SELECT format('%s may not call %s', current_user, string_agg(proname, ', ')) FROM pg_proc, public, owner
-    WHERE pronamespace = public.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
+    SELECT format('%s may not call %s', current_user, string_agg(proname, ', ')) FROM pg_proc, home, owner
+    WHERE pronamespace = home.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
     HAVING count(*) > 0
 """
 # The same for a role that only reads.
@@ -105,6 +104,12 @@ async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
     """Every node must let the service in, and one must be the primary."""
     connector = _connector(settings)
     return await _run([_Check(service, settings, connector, node) for node in settings.nodes])
+
+
+async def check_sidecar(service: str, settings: DatabaseSettings, application_role: str) -> list[Finding]:
+    """The same in an application's database."""
+    connector = _connector(settings)
+    return await _run([_SidecarCheck(service, settings, connector, node, application_role) for node in settings.nodes])
 
 
 async def check_reader(service: str, settings: DatabaseSettings, password_file: str) -> list[Finding]:
@@ -185,8 +190,7 @@ class _Check:
             advice = "raise the limit, or lower QS_DATABASE_POOL_SIZE"
             sentence = f"{self._server} allows {limit} connections, and an instance opens up to {needed}: {advice}"
             yield Finding(ok=False, sentence=sentence)
-        lacks = [row[0] for row in await session.fetch(LACKS, self._settings.owner_of(self._service))]
-        lacks += await self._unset(session)
+        lacks = await self._lacks(session)
         for lack in lacks:
             yield self._made_by_sql(lack)
         installed = [row[0] for row in await session.fetch(migrations.EXTENSIONS.text)]
@@ -194,6 +198,10 @@ class _Check:
             yield self._made_by_sql(f"{self._settings.name} lacks the extension {' and '.join(missing)}")
         elif not lacks:
             yield await self._schema(session)
+
+    async def _lacks(self, session: Session) -> list[str]:
+        rows = await session.fetch(LACKS, self._settings.owner_of(self._service), namespace.schema_of(self._service))
+        return [*(row[0] for row in rows), *await self._unset(session)]
 
     async def _positions(self, session: Session) -> Finding | None:
         """Asks for the timeline and the WAL position, as the service does after it connects and after each command."""
@@ -236,9 +244,9 @@ class _Check:
         return [f"{self._settings.user} has {', '.join(f'{name} = {now[name]}' for name in wrong)}"] if wrong else []
 
     async def _schema(self, session: Session) -> Finding:
-        applied = await _applied(session, migrations.APPLIED.text)
-        of_chassis = dict(await _applied(session, chassis_migrations.APPLIED.text))
-        files = dict(await _applied(session, branches.FILES.text))
+        applied = await _applied(session, namespace.of_service(migrations.APPLIED, self._service).text)
+        of_chassis = dict(await _applied(session, namespace.of_service(chassis_migrations.APPLIED, self._service).text))
+        files = dict(await _applied(session, namespace.of_service(branches.FILES, self._service).text))
         catalog = dict(await _applied(session, drift.CATALOG.text))
         try:
             migrations.refuse_other_branch(self._service, dict(applied), files)
@@ -255,6 +263,24 @@ class _Check:
 
     def _repair(self) -> str:
         return repair(self._service, self._settings)
+
+
+class _SidecarCheck(_Check):
+    def __init__(self, service: str, settings: DatabaseSettings, connector: Connector, node: Node, role: str) -> None:
+        super().__init__(service, settings, connector, node)
+        self._application_role = role
+
+    async def _lacks(self, session: Session) -> list[str]:
+        return [*await sidecar.lacks(session, self._service, self._application_role), *await super()._lacks(session)]
+
+    async def _positions(self, session: Session) -> Finding | None:
+        finding = await super()._positions(session)
+        if finding and finding.repair:  # the stand-ins would put `public` first in the search path
+            return Finding(ok=False, sentence=f"{self._server} does not report WAL positions: set wal_level = logical")
+        return finding
+
+    def _repair(self) -> str:
+        return psql.command(self._service, [], sidecar.script(self._service, self._settings, self._application_role))
 
 
 class _ReaderCheck(_Check):
@@ -275,46 +301,46 @@ class _ReaderCheck(_Check):
     def _repair(self) -> str:
         """It follows the service's own, which makes the database and the owner."""
         settings = self._settings
-        owner, reader, database = map(_name, (settings.owner_of(self._service), settings.user, settings.name))
+        owner, reader, database = map(psql.name, (settings.owner_of(self._service), settings.user, settings.name))
         statements = [
-            *_login(settings.user, self._file),
-            _member_of(settings.owner_of(self._service)),
+            *psql.login(settings.user, self._file),
+            psql.member_of(settings.owner_of(self._service)),
             f"\\connect {database}",
             f"GRANT CONNECT ON DATABASE {database} TO {reader};",
             f"GRANT USAGE ON SCHEMA public TO {reader};",
             f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT SELECT ON TABLES TO {reader};",
             f"GRANT SELECT ON ALL TABLES IN SCHEMA public TO {reader};",
-            _unless(
+            psql.unless(
                 f"to_regnamespace('{NO_WAL}') IS NULL",
                 f"ALTER ROLE {reader} IN DATABASE {database} {SEARCH_PATH}",
             ),
         ]
-        return _psql(self._service, [self._file], statements)
+        return psql.command(self._service, [self._file], statements)
 
 
 def repair(service: str, settings: DatabaseSettings) -> str:
     """A call of psql that makes the roles, the database, the rights and the extensions, as far as they are missing."""
     roles = {"owner": settings.owner_of(service), "app": settings.user}
     files = {kind: f"postgres/{service}_{kind}" for kind in roles}
-    owner, app, database = map(_name, (roles["owner"], roles["app"], settings.name))
+    owner, app, database = map(psql.name, (roles["owner"], roles["app"], settings.name))
     statements = []
     for kind, role in roles.items():
         statements += [
-            *_login(role, files[kind]),
-            *(f"ALTER ROLE {_name(role)} SET {name} = '{value}';" for name, value in TIME_LIMITS.items()),
+            *psql.login(role, files[kind]),
+            *(f"ALTER ROLE {psql.name(role)} SET {name} = '{value}';" for name, value in TIME_LIMITS.items()),
         ]
     statements += [
         *(f"ALTER ROLE {app} SET {name} = '{value}';" for name, value in PLANNER.items()),
-        _member_of(roles["owner"]),
-        _unless(
-            f"EXISTS (SELECT FROM pg_database WHERE datname = {_text(settings.name)})",
+        psql.member_of(roles["owner"]),
+        psql.unless(
+            f"EXISTS (SELECT FROM pg_database WHERE datname = {psql.text(settings.name)})",
             f"CREATE DATABASE {database} OWNER {owner}",
         ),
         f"\\connect {database}",
         f"GRANT CONNECT ON DATABASE {database} TO {owner}, {app};",
         # A database of another owner may have other users, who would be locked out.
-        _unless(
-            f"{DATABASE_OWNER} <> {_text(roles['owner'])}",
+        psql.unless(
+            f"{DATABASE_OWNER} <> {psql.text(roles['owner'])}",
             f"REVOKE ALL ON DATABASE {database} FROM PUBLIC",
         ),
         f"GRANT USAGE, CREATE ON SCHEMA public TO {owner};",
@@ -331,13 +357,13 @@ def repair(service: str, settings: DatabaseSettings) -> str:
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
     for extension in migrations.missing_extensions(settings, installed=()):
-        statements.append(f"CREATE EXTENSION IF NOT EXISTS {_name(extension)} CASCADE;  -- may need a superuser")
-    return _psql(service, files.values(), statements)
+        statements.append(f"CREATE EXTENSION IF NOT EXISTS {psql.name(extension)} CASCADE;  -- may need a superuser")
+    return psql.command(service, files.values(), statements)
 
 
 def _without_positions(service: str, settings: DatabaseSettings) -> str:
     """A call of psql that gives both roles the stand-ins for the WAL functions."""
-    database, roles = _name(settings.name), (settings.owner_of(service), settings.user)
+    database, roles = psql.name(settings.name), (settings.owner_of(service), settings.user)
     statements = [
         f"\\connect {database}",
         f"SELECT 'CREATE SCHEMA {NO_WAL}' WHERE to_regnamespace('{NO_WAL}') IS NULL \\gexec",
@@ -347,53 +373,6 @@ def _without_positions(service: str, settings: DatabaseSettings) -> str:
         ),
         f"GRANT USAGE ON SCHEMA {NO_WAL} TO PUBLIC;",
         f"GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA {NO_WAL} TO PUBLIC;",
-        *(f"ALTER ROLE {_name(role)} IN DATABASE {database} {SEARCH_PATH};" for role in roles),
+        *(f"ALTER ROLE {psql.name(role)} IN DATABASE {database} {SEARCH_PATH};" for role in roles),
     ]
-    return _psql(service, [], statements)
-
-
-def _login(role: str, file: str) -> list[str]:
-    return [
-        _unless(f"EXISTS (SELECT FROM pg_roles WHERE rolname = {_text(role)})", f"CREATE ROLE {_name(role)}"),
-        f"""\\set password `head -n 1 "$SECRETS/{file}" | tr -d '\\r\\n'`""",
-        f"ALTER ROLE {_name(role)} LOGIN PASSWORD :'password';",
-    ]
-
-
-def _member_of(role: str) -> str:
-    return _unless(f"pg_has_role({_text(role)}, 'USAGE')", f"GRANT {_name(role)} TO CURRENT_USER")
-
-
-def _psql(service: str, files: Iterable[str], statements: list[str]) -> str:
-    own = "POSTGRES_ADMIN_" + re.sub("[^A-Z0-9]", "_", service.upper())
-    url = f"${{{own}:-${{POSTGRES_ADMIN:?}}}}"
-    return "\n".join(
-        [
-            "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
-            f"# If this service has a separate Postgres server, set {own} to such a URL there.",
-            f"""SECRETS="${{SECRETS:?}}" psql "{url}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
-            # Without it, a file that is missing would take a role's password away.
-            *(_needs_file(f"$SECRETS/{file}") for file in files),
-            *statements,
-            "SQL",
-        ]
-    )
-
-
-def _needs_file(path: str) -> str:
-    return (
-        f'\\set there `test -s "{path}" && echo true || echo false`\n'
-        f"SELECT 'DO $$ BEGIN RAISE ''no password in {path}''; END $$' WHERE NOT :there \\gexec"
-    )
-
-
-def _unless(condition: str, statement: str) -> str:
-    return f"SELECT {_text(statement)} WHERE NOT ({condition}) \\gexec"
-
-
-def _name(name: str) -> str:
-    return '"' + name.replace('"', '""') + '"'
-
-
-def _text(text: str) -> str:
-    return "'" + text.replace("'", "''") + "'"
+    return psql.command(service, [], statements)

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from sqlalchemy import Connection, text
 
 from chassis.schema import versions
+from chassis.schema.namespace import PUBLIC, relocated
 
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS chassis_migrations (
@@ -62,15 +63,15 @@ def needs_downtime(applied: Applied) -> str | None:
     return next((each.name for each in pending(applied) if each.compatible_from not in {None, *applied}), None)
 
 
-def applied_in(connection: Connection) -> Applied:
+def applied_in(connection: Connection, schema: str = PUBLIC) -> Applied:
     """The database's migrations. Creates their table if it is missing."""
     connection.execute(text(APPLIED_TABLE))
-    return {row.name: row.compatible_from for row in connection.execute(APPLIED)}
+    return {row.name: row.compatible_from for row in connection.execute(text(relocated(APPLIED.text, schema)))}
 
 
-def apply(connection: Connection) -> None:
+def apply(connection: Connection, schema: str = PUBLIC) -> None:
     """Apply the pending migrations in the caller's transaction."""
-    for migration in pending(applied_in(connection)):
+    for migration in pending(applied_in(connection, schema)):
         for statement in migration.statements:
-            connection.exec_driver_sql(statement)
+            connection.exec_driver_sql(relocated(statement, schema))
         connection.execute(RECORD, {"name": migration.name, "compatible_from": migration.compatible_from})

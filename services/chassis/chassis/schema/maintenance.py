@@ -3,7 +3,7 @@
 import math
 import time
 
-from sqlalchemy import text
+from sqlalchemy import TextClause, text
 
 from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
@@ -68,6 +68,7 @@ class Maintenance(Looping):
         self._answered = -math.inf
         self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
+        self.before_outbox: TextClause | None = None  # selects the number and age of events that have yet to reach it
         self.loops = [
             Loop("sample", self._sample, SAMPLE_SECONDS),
             Loop("maintenance", self._maintain, MAINTENANCE_SECONDS),
@@ -88,9 +89,12 @@ class Maintenance(Looping):
 
     async def _sample(self) -> None:
         [sample] = await self._database.poll(SAMPLE, ages=lambda rows: rows[0].outbox_pending > 0)
-        metrics.OUTBOX_PENDING.set(sample.outbox_pending)
-        metrics.OUTBOX_AGE.set(sample.outbox_age)
-        metrics.OUTBOX_BACKLOG_AGE.set(sample.backlog_age)
+        waiting, seconds = (
+            (await self._database.fetch(self.before_outbox))[0] if self.before_outbox is not None else (0, 0)
+        )
+        metrics.OUTBOX_PENDING.set(sample.outbox_pending + waiting)
+        metrics.OUTBOX_AGE.set(max(sample.outbox_age, seconds))
+        metrics.OUTBOX_BACKLOG_AGE.set(max(sample.backlog_age, seconds))
         metrics.OUTBOX_BLOCKED.set(sample.outbox_blocked)
         metrics.PARKED.set(sample.parked)
         metrics.RETRYING.set(sample.retrying)

@@ -32,13 +32,15 @@ from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import branches, chassis_migrations, drift, first_format
+from chassis.schema import branches, chassis_migrations, drift, first_format, sidecar
+from chassis.schema.namespace import is_sidecar, of_service, schema_of
 from chassis.telemetry import get_logger
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
 CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
 LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; then it is repeated
+JOIN = "If it belongs to another application, use quicksand new-sidecar"
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS applied_migrations (
         position integer GENERATED ALWAYS AS IDENTITY,
@@ -54,6 +56,7 @@ WRITE_DOWN = text("""
     ON CONFLICT (revision) DO NOTHING
 """)
 
+CURRENT_SCHEMA = text("SELECT current_user, current_schema()")
 EXTENSIONS = text("SELECT extname FROM pg_extension")
 TABLES = text("""
     SELECT relname FROM pg_class
@@ -89,8 +92,8 @@ class NoDatabaseError(NotYetError):
 
     dependency = "database"
 
-    def __init__(self, error: Exception, secret: str) -> None:
-        super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'")
+    def __init__(self, error: Exception, secret: str, advice: str = "") -> None:
+        super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'{advice}")
 
 
 class NoExtensionError(NotYetError):
@@ -205,7 +208,8 @@ def _run(service: str, database: Database, work: Callable[[Any], str | None]) ->
             f" {advice}, and repeat it"
         ) from None
     except (NoNodeError, AccessDeniedError) as error:
-        raise NoDatabaseError(error, "owner_password") from None
+        advice = f", or {_provide(service)}" if is_sidecar(service) else ""
+        raise NoDatabaseError(error, "owner_password", advice) from None
 
 
 async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str | None:
@@ -221,7 +225,9 @@ async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str
 
 def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> str | None:
     def compare() -> str | None:
-        applied, catalog = (dict(connection.execute(each).all()) for each in (APPLIED, drift.CATALOG))
+        applied, catalog = (
+            dict(connection.execute(each).all()) for each in (of_service(APPLIED, service), drift.CATALOG)
+        )
         return find_drift(service, applied, catalog)
 
     left = _migrate_in(connection, service, while_serving=while_serving)
@@ -236,6 +242,28 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
 
 
 def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | None:
+    if not is_sidecar(service):
+        return _apply_missing(connection, service, while_serving=while_serving)
+    _require_own_schema(service, *connection.execute(CURRENT_SCHEMA).one())
+    if not (left := _apply_missing(connection, service, while_serving=while_serving)):
+        sidecar.declare_types(connection, service)
+    return left
+
+
+def _require_own_schema(service: str, role: str, current: str | None) -> None:
+    """With another search path, a sidecar would take the application's tables for its own."""
+    if current != schema_of(service):
+        raise UnreadableError(
+            f"schema {schema_of(service)} is missing, or not first in the search_path of {role}: {_provide(service)}"
+        )
+
+
+def _provide(service: str) -> str:
+    return f"run the output of quicksand sidecar-sql {service} on the application's server"
+
+
+def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str | None:
+    schema = schema_of(service)
     # Two migration jobs at once: the second waits, then finds nothing to do.
     connection.execute(text("SELECT pg_advisory_xact_lock(hashtext('migrations'))"))
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
@@ -243,16 +271,16 @@ def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | 
     connection.execute(text(APPLIED_TABLE))
     scripts = _scripts(service)
     code = _revisions(scripts)
-    applied = [(row.revision, row.compatible_from) for row in connection.execute(APPLIED)]
-    of_chassis = chassis_migrations.applied_in(connection)
+    applied = [(row.revision, row.compatible_from) for row in connection.execute(of_service(APPLIED, service))]
+    of_chassis = chassis_migrations.applied_in(connection, schema)
     _refuse_newer_chassis(service, of_chassis)
-    files = dict(connection.execute(branches.FILES).all())
+    files = dict(connection.execute(of_service(branches.FILES, service)).all())
     refuse_other_branch(service, dict(applied), files)
     if while_serving and applied and (left := chassis_migrations.needs_downtime(of_chassis)):
         return f"chassis/{left}"
     if list(code)[-1] in dict(applied):
         _refuse_unless_compatible(service, list(code)[-1], applied)
-        chassis_migrations.apply(connection)
+        chassis_migrations.apply(connection, schema)
         return None
     migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: _missing(scripts, heads)})
     found = migrations.get_current_heads()
@@ -266,7 +294,7 @@ def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | 
         migrations.run_migrations()
     for revision, compatible_from in code.items():
         connection.execute(WRITE_DOWN, {"revision": revision, "compatible_from": compatible_from})
-    chassis_migrations.apply(connection)
+    chassis_migrations.apply(connection, schema)
     branches.record(connection, (each for each in scripts.walk_revisions() if each.revision not in dict(applied)))
     return None
 
@@ -338,12 +366,12 @@ def _refuse_unknown(service: str, connection: Any, found: tuple[str, ...], known
     if not known.issuperset(found):
         raise NotMigratedError(
             f"the database of '{service}' is at migration {', '.join(found)}, which this code does not know:"
-            f" nothing was changed; start the version of the {service} service that made it"
+            f" nothing was changed; start the version of the {service} service that made it. {JOIN}"
         )
-    if not found and (tables := connection.scalars(TABLES).all()):
+    if not found and (tables := connection.scalars(of_service(TABLES, service)).all()):
         raise NotMigratedError(
             f"the database of '{service}' has tables that no migration has made, such as {tables[0]}:"
-            " nothing was changed; give the service an empty database"
+            f" nothing was changed; give the service an empty database. {JOIN}"
         )
 
 
@@ -374,6 +402,9 @@ async def check_migrated(database: Database, service: str) -> None:
     """
     try:
         async with asyncio.timeout(CHECK_SECONDS):
+            if is_sidecar(service):
+                [(role, current)] = await _applied(database, service, CURRENT_SCHEMA)
+                _require_own_schema(service, role, current)
             applied = await _applied(database, service, APPLIED)
             of_chassis = dict(await _applied(database, service, chassis_migrations.APPLIED))
             files = dict(await _applied(database, service, branches.FILES))
@@ -409,7 +440,7 @@ def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_
 async def _applied(database: Database, service: str, statement: TextClause) -> list[tuple[str, Any]]:
     async with database.query("primary") as session:
         try:
-            return [(row[0], row[1]) for row in await session.execute(statement)]
+            return [(row[0], row[1]) for row in await session.execute(of_service(statement, service))]
         except ProgrammingError as error:
             if getattr(error.orig, "sqlstate", None) == UNDEFINED_TABLE:
                 return []

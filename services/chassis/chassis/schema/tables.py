@@ -10,6 +10,7 @@ from alembic import op
 from chassis.data.cluster import TIMELINE
 from chassis.schema.days import DAYS_AHEAD
 from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
+from chassis.schema.namespace import PUBLIC, relocated
 
 PARTITIONS = 4  # at first; quicksand partitions changes their number
 # The least retention, from publishing and from handling. The function `drop_day` has the same numbers.
@@ -160,8 +161,13 @@ CREATE INDEX invalidations_age ON invalidations (created_at);
 
 def create_chassis_tables() -> None:
     """Create the outbox, the inbox and the chassis' other tables. Call it once, in a service's first migration."""
+    create_in(PUBLIC)
+
+
+def create_in(schema: str) -> None:
+    """`schema` must be first in the search path."""
     for statement in (*TABLES.split(";\n"), *DAY_FUNCTIONS):
         if statement.strip():
-            op.execute(statement)
+            op.execute(relocated(statement, schema))
     op.execute(f"SELECT make_day(parent, CAST(current_date + n AS date)) FROM {DAYS}")  # noqa: S608  a constant of this module
     op.execute(RESTORE)

@@ -76,3 +76,9 @@ class ServiceSettings(BaseProcessSettings):
         if value and not value.startswith(("http://", "https://")):
             raise ValueError(f"'{value}' is not a URL such as http://tempo:4318")
         return value
+
+
+class SidecarSettings(ServiceSettings):
+    """The base of a sidecar's `Settings`. Its `database` is the application's. See docs/how-to/sidecars.md."""
+
+    application_role: str = Field(min_length=1, description="the application's database role, which calls `emit_event`")

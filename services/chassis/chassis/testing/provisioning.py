@@ -4,18 +4,24 @@ The roles have production's names, because migrations name them in grants and po
 them, so they are never altered. Each database gets two login roles instead, whose sessions act as those roles.
 """
 
+import importlib
+import re
 import secrets
 import warnings
 from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import asyncpg
 from pydantic import SecretStr
 
 from chassis.data import DatabaseSettings
+from chassis.schema import sidecar_grants
+from chassis.schema.namespace import is_sidecar, sidecar_schema
 
 KINDS = ("owner", "app")
+PSQL_COMMAND = re.compile(r"^\\(un)?restrict .*", re.MULTILINE)  # in the output of pg_dump
 PASSWORD = secrets.token_hex()  # one per process, so that an open pool can connect to a database that was created again
 # As infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
 PRIVILEGES = """
@@ -30,6 +36,13 @@ PRIVILEGES = """
     ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public GRANT USAGE ON SEQUENCES TO "{service}_app";
     ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
     ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public GRANT EXECUTE ON FUNCTIONS TO "{service}_app";
+"""
+SCHEMAS = "SELECT DISTINCT quote_ident(schemaname) FROM pg_stat_user_tables"
+# Only in tests: the fixture `owner_database` fills the tables of a sidecar's application.
+FOR_SETUP = """
+    GRANT USAGE ON SCHEMA {schema} TO "{service}_owner";
+    GRANT SELECT, INSERT, UPDATE, DELETE, TRUNCATE ON ALL TABLES IN SCHEMA {schema} TO "{service}_owner";
+    GRANT USAGE ON ALL SEQUENCES IN SCHEMA {schema} TO "{service}_owner";
 """
 
 
@@ -60,6 +73,8 @@ async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[
 
     Without `roles`, both logins are `admin`. So they are, with a warning, if `admin` may not create roles.
     """
+    if is_sidecar(service):
+        return await _provision_sidecar(admin, service, extensions)
     for extension in extensions:
         await _create_extension(admin, service, extension)
     if not roles:
@@ -85,6 +100,45 @@ async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[
         ) from None
 
 
+async def create_application_tables(admin: DatabaseSettings, service: str) -> None:
+    """Run a sidecar's `application.sql`. Raises `ProvisioningError`."""
+    file = Path(importlib.import_module(service).__path__[0]).with_name("application.sql")
+    try:
+        sql = PSQL_COMMAND.sub("", file.read_text(encoding="utf-8-sig"))
+        async with connected(admin) as connection:
+            await connection.execute(f"{sql}\n; SELECT")  # the driver rejects a script of comments alone
+    except (FileNotFoundError, UnicodeError, asyncpg.PostgresError) as error:
+        advice = "write the application's tables into it, with pg_dump --schema-only --no-owner --no-privileges"
+        raise ProvisioningError(f"{file} cannot be run ({error}): {advice}") from None
+
+
+async def _provision_sidecar(admin: DatabaseSettings, service: str, extensions: Iterable[str]) -> Logins:
+    """A sidecar always has its roles, because their search paths separate its tables from the application's."""
+    await create_application_tables(admin, service)
+    schema = sidecar_schema(service)
+    try:
+        logins = await _create_roles(admin, service, f"{service}_emitter")
+        async with connected(admin) as connection:
+            usual = (await connection.fetchval("SHOW search_path")).split(", ")
+            others = [each for each in usual if each not in ("public", '"$user"')]
+            await connection.execute(f"""
+                {"".join(sidecar_grants.statements(service, f'"{service}_owner"', f'"{service}_app"'))}
+                ALTER DATABASE "{admin.name}" SET search_path = {", ".join([schema, "public", *others])};
+                ALTER ROLE "{logins.owner.user}" SET search_path = {", ".join([schema, *others])};
+            """)
+            for [theirs] in await connection.fetch(SCHEMAS):
+                await connection.execute(FOR_SETUP.format(schema=theirs, service=service))
+    except asyncpg.InsufficientPrivilegeError:
+        raise ProvisioningError(
+            f"{service} needs its roles: name a user with CREATEROLE in TEST_DATABASE_URL"
+        ) from None
+    except (asyncpg.UndefinedTableError, asyncpg.InvalidSchemaNameError) as error:
+        raise ProvisioningError(f"{error.message}: add it to services/{service}/application.sql") from None
+    for extension in extensions:
+        await _create_extension(admin, service, extension)
+    return logins
+
+
 async def drop(admin: DatabaseSettings) -> None:
     """Drop the database and its login roles."""
     async with connected(admin, "postgres") as server:
@@ -105,11 +159,11 @@ async def _create_extension(admin: DatabaseSettings, service: str, extension: st
             raise ProvisioningError(f"{service} needs the extension {extension} ({error.message}): {advice}") from None
 
 
-async def _create_roles(admin: DatabaseSettings, service: str) -> Logins:
+async def _create_roles(admin: DatabaseSettings, service: str, *others: str) -> Logins:
     roles, logins = [f"{service}_{kind}" for kind in KINDS], _login_names(admin)
     async with connected(admin, "postgres") as server, server.transaction():
         await server.execute("SELECT pg_advisory_xact_lock(hashtext('test roles'))")  # parallel runs share the roles
-        for role in (*roles, *logins, "verifier"):
+        for role in (*roles, *logins, *others, "verifier"):
             if not await _exists(server, role):
                 await server.execute(f'CREATE ROLE "{role}"')
         for role, login in zip(roles, logins, strict=True):

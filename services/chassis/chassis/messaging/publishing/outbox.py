@@ -119,6 +119,13 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             " store the content elsewhere, and emit a reference to it"
         )
     session.state(Declared).require(event)
+    append(session, aggregate, event.type, event.subject, data, event=event)
+
+
+def append(
+    session: Changes, aggregate: Aggregate, type_: str, subject: UUID, data: str, *, event: Event | None
+) -> None:
+    """As `emit`, for data that is JSON already. Nothing is checked."""
     emissions = session.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1
@@ -126,7 +133,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
     def validate() -> None:
         if not session.has(aggregate):
             raise LookupError(
-                f"{type(aggregate).__name__} {event.subject} has emitted an event, but this transaction does not write"
+                f"{type(aggregate).__name__} {subject} has emitted an event, but this transaction does not write"
                 " the row: get it with `locked`, or add it with `create`"
             )
         if not instance_state(aggregate).deleted and aggregate.version < version:  # `refresh` and `expire` discard it
@@ -139,8 +146,8 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
         Emission(
             id=uuid7(),
             shard=partition,
-            type=event.type,
-            subject=event.subject,
+            type=type_,
+            subject=subject,
             sequence=version,
             data=data,
             correlation_id=session.cause.correlation_id,

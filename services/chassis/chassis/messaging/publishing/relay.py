@@ -35,6 +35,7 @@ from chassis.messaging.events import Contract
 from chassis.messaging.partitions.ownership import Held
 from chassis.messaging.publishing.barrier import BARRIER_SECONDS, pass_barrier
 from chassis.messaging.publishing.handover import Handover
+from chassis.messaging.publishing.invalid import MayBeInvalid, hold_back
 from chassis.messaging.publishing.locks import LOCK_CLASS
 from chassis.messaging.publishing.message import OutboxRow
 from chassis.messaging.publishing.outbox import take_stored
@@ -276,7 +277,10 @@ class Relay:
     async def _send(self, rows: Sequence[OutboxRow], stale: Collection[UUID] = ()) -> Pass:
         if rows:
             crash_points.reach("relay.after_fetch")
-        done = await self._sender.send(rows, self.confirm_seconds, stale)
+        valid, invalid = hold_back(rows) if MayBeInvalid in self._database.shared else (rows, {})
+        done = await self._sender.send(valid, self.confirm_seconds, stale)
+        if not (done.broken or done.cut_short):  # else a valid event may be first, and `outbox drop` would delete it
+            done.refused = invalid | done.refused
         if done.confirmed:
             crash_points.reach("relay.after_confirm")
         self.handover.remove((row.id for row in done.confirmed), confirmed=True)

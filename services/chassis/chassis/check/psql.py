@@ -1,0 +1,62 @@
+"""The parts of a repair script for psql. Password files are named by their paths below `SECRETS`."""
+
+import re
+from collections.abc import Iterable
+
+# A frozen process must not keep its locks, and nobody waits long for those of others.
+TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
+
+
+def login(role: str, file: str) -> list[str]:
+    return [create_role(role), *password(role, file)]
+
+
+def create_role(role: str) -> str:
+    return unless(f"EXISTS (SELECT FROM pg_roles WHERE rolname = {text(role)})", f"CREATE ROLE {name(role)}")
+
+
+def password(role: str, file: str) -> list[str]:
+    return [
+        f"""\\set password `head -n 1 "$SECRETS/{file}" | tr -d '\\r\\n'`""",
+        f"ALTER ROLE {name(role)} LOGIN PASSWORD :'password';",
+    ]
+
+
+def member_of(role: str) -> str:
+    return unless(f"pg_has_role({text(role)}, 'USAGE')", f"GRANT {name(role)} TO CURRENT_USER")
+
+
+def command(service: str, files: Iterable[str], statements: list[str]) -> str:
+    own = "POSTGRES_ADMIN_" + re.sub("[^A-Z0-9]", "_", service.upper())
+    url = f"${{{own}:-${{POSTGRES_ADMIN:?}}}}"
+    return "\n".join(
+        [
+            "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
+            f"# If this service has a separate Postgres server, set {own} to such a URL there.",
+            f"""SECRETS="${{SECRETS:?}}" psql "{url}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
+            # Without it, a file that is missing would take a role's password away.
+            *map(needs_file, files),
+            *statements,
+            "SQL",
+        ]
+    )
+
+
+def needs_file(file: str) -> str:
+    path = f"$SECRETS/{file}"
+    return (
+        f'\\set there `test -s "{path}" && echo true || echo false`\n'
+        f"SELECT 'DO $$ BEGIN RAISE ''no password in {path}''; END $$' WHERE NOT :there \\gexec"
+    )
+
+
+def unless(condition: str, statement: str) -> str:
+    return f"SELECT {text(statement)} WHERE NOT ({condition}) \\gexec"
+
+
+def name(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def text(text: str) -> str:
+    return "'" + text.replace("'", "''") + "'"

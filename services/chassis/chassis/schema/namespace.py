@@ -1,0 +1,40 @@
+"""The Postgres schema of a service's tables: `public`, or a dedicated one in an application's database."""
+
+import importlib
+import re
+from collections.abc import Mapping
+
+from sqlalchemy import TextClause, text
+
+PUBLIC = "public"
+NAMES_PUBLIC = re.compile(r"(?<=search_path = )public\b|(?<=FROM )public(?=\.)|(?<=CAST\(')public(?=')")
+
+
+def is_sidecar(service: str) -> bool:
+    try:
+        return getattr(importlib.import_module(f"{service}.migrations"), "SIDECAR", False) is True
+    except ModuleNotFoundError:  # reading the migrations reports that
+        return False
+
+
+def sidecar_schema(service: str) -> str:
+    """With a suffix, because a schema with the name of the application's role would be first in its search path."""
+    return f"{service}_sidecar"
+
+
+def schema_of(service: str) -> str:
+    return sidecar_schema(service) if is_sidecar(service) else PUBLIC
+
+
+def application_tables(service: str) -> Mapping[str, str]:
+    """The privileges that a sidecar's handlers need, by qualified table."""
+    return getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_TABLES", {})
+
+
+def relocated(sql: str, schema: str) -> str:
+    """The chassis' own SQL for this schema. Released migrations name `public`, and cannot be edited."""
+    return NAMES_PUBLIC.sub(schema, sql)
+
+
+def of_service(statement: TextClause, service: str) -> TextClause:
+    return text(relocated(statement.text, schema_of(service)))

@@ -1,0 +1,47 @@
+"""The SQL that gives a sidecar's roles their schema and privileges, in a deployment and in tests.
+
+It only adds. It revokes nothing from the application, and changes the owner of nothing.
+"""
+
+import re
+from collections.abc import Iterator
+
+from chassis.schema.namespace import application_tables, sidecar_schema
+
+RIGHTS = {"TABLES": "SELECT, INSERT, UPDATE, DELETE", "SEQUENCES": "USAGE", "FUNCTIONS": "EXECUTE"}
+TABLE = re.compile(r'(\w+|"[\w -]+")\.(\w+|"[\w -]+")')
+# A `serial` column needs this for an INSERT.
+SEQUENCES = """DO $$ DECLARE name text; BEGIN
+    FOR name IN SELECT CAST(objid AS regclass) FROM pg_depend JOIN pg_sequence ON seqrelid = objid
+                WHERE refobjid = CAST('{table}' AS regclass) AND deptype = 'a'
+    LOOP EXECUTE format('GRANT USAGE ON SEQUENCE %s TO {app}', name); END LOOP;
+END $$;"""
+
+
+def needed(service: str) -> Iterator[tuple[str, str]]:
+    """Each table of the application with each privilege on it. Raises `SystemExit` for a malformed declaration."""
+    for table, privileges in application_tables(service).items():
+        listed = str(privileges).upper().replace(",", " ").split()
+        if not TABLE.fullmatch(table) or not {*listed} <= {*RIGHTS["TABLES"].split(", ")}:
+            raise SystemExit(
+                f"APPLICATION_TABLES in {service}/migrations/__init__.py has {table!r}: {privileges!r}. Name the schema"
+                f' and some of {RIGHTS["TABLES"]}, as in "public.items": "SELECT, UPDATE"'
+            )
+        yield from ((table, privilege) for privilege in listed)
+
+
+def statements(service: str, owner: str, app: str) -> Iterator[str]:
+    """The roles' names are quoted."""
+    schema = sidecar_schema(service)
+    yield f"CREATE SCHEMA IF NOT EXISTS {schema} AUTHORIZATION {owner};"
+    yield f'GRANT USAGE ON SCHEMA {schema} TO {app}, "{service}_emitter";'
+    for things, rights in RIGHTS.items():
+        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} GRANT {rights} ON {things} TO {app};"
+        yield f"GRANT {rights} ON ALL {things} IN SCHEMA {schema} TO {app};"
+    yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;"
+    for theirs in sorted({table.partition(".")[0] for table, _ in needed(service)}):
+        yield f"GRANT USAGE ON SCHEMA {theirs} TO {app};"
+    for table, privilege in needed(service):
+        yield f"GRANT {privilege} ON {table} TO {app};"
+        if privilege == "INSERT":
+            yield SEQUENCES.format(table=table, app=app)

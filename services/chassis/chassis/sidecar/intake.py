@@ -1,0 +1,118 @@
+"""Moves the application's events from `chassis_intake` into the outbox, where the relay treats them like any others.
+
+It polls, because `NOTIFY` would make all of the application's commits take one global lock.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from pydantic import ValidationError
+from pydantic_core import from_json
+from sqlalchemy import Row, text
+
+from chassis.data import Cause, Database
+from chassis.messaging import Contract, Event, Partitions
+from chassis.messaging.payloads import dump, parse
+from chassis.messaging.publishing import invalid
+from chassis.messaging.publishing.outbox import append
+from chassis.runtime import Loop, Looping, Shared, Stage
+from chassis.schema.maintenance import Maintenance
+from chassis.sidecar.subjects import Subject
+
+POLL_SECONDS = 0.1
+RECHECK_SECONDS = 15.0
+BATCH_BYTES = 2**20  # a batch ends with the event that exceeds this
+MAX_REASON_LENGTH = 300
+
+FIRST = text("SELECT position FROM chassis_intake ORDER BY position LIMIT 1")
+BACKLOG = text("SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0) FROM chassis_intake")
+# One instance at a time, so that batches commit in sequence.
+LOCK = text("SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema()))")
+# No cursor: a lower position may still commit.
+TAKE = text("""
+    WITH taken AS (
+        DELETE FROM chassis_intake WHERE position = ANY(ARRAY(
+            SELECT position FROM (
+                SELECT position, sum(octet_length(data)) OVER (ORDER BY position) - octet_length(data) AS before
+                FROM chassis_intake ORDER BY position LIMIT :batch) AS first
+            WHERE before < :bytes))
+        RETURNING position, type, subject, key, data)
+    SELECT * FROM taken ORDER BY position
+""")
+INVALID_IDS = text("SELECT id FROM outbox WHERE published_at IS NULL AND data ? :field")
+INVALID = text("""
+    SELECT id, type, subject, CAST(data - CAST(:field AS text) AS text) AS data FROM outbox
+    WHERE id = ANY(CAST(:ids AS uuid[]))
+""")
+# The comparison keeps a change that an operator or an erasure has made meanwhile.
+RELEASE = text("""
+    WITH released AS (
+        UPDATE outbox SET data = CAST(CAST(:data AS text) AS jsonb)
+        WHERE id = :id AND data - CAST(:field AS text) = CAST(CAST(:checked AS text) AS jsonb) RETURNING subject)
+    UPDATE outbox_blocked SET next_attempt_at = now() WHERE subject IN (TABLE released)
+""")
+
+
+class Intake(Looping):
+    """The part that publishes what the application has committed with the SQL function `emit_event`.
+
+    Each payload is parsed with its class in the `Contract`, and only that class' fields are published. An invalid one
+    blocks its subject, until the class accepts it, or an operator corrects or drops it.
+    """
+
+    stage = Stage.TRAFFIC
+    batch = 200
+    recheck_batch = 20  # each may have 1 MiB
+
+    def join(self, shared: Shared) -> None:
+        self._database = shared.get(Database)
+        self._partitions = shared.get(Partitions)
+        self._classes = {event.type: event for event in shared.get(Contract).publishes}
+        self._database.shared[invalid.MayBeInvalid] = invalid.MayBeInvalid()
+        shared.get(Maintenance).before_outbox = BACKLOG
+        self.loops = [Loop("intake", self.move, POLL_SECONDS), Loop("invalid events", self.recheck, RECHECK_SECONDS)]
+
+    async def move(self) -> bool:
+        """Move one batch, in one transaction. Returns whether it was full."""
+        if not await self._database.fetch(FIRST, reset=False):
+            return False
+        async with self._database.transaction("intake", serializable=False) as transaction:
+            [[is_ours]] = await transaction.access.fetch(LOCK, {})
+            if not is_ours:
+                return False
+            rows = await transaction.access.fetch(TAKE, {"batch": self.batch, "bytes": BATCH_BYTES})
+            await transaction.lock(Subject, {row.subject for row in rows})
+            for row in rows:
+                subject = await transaction.locked(Subject, row.subject) or transaction.create(self._subject(row))
+                event, data = _checked(self._classes, row)
+                transaction.cause = Cause.new()
+                append(transaction, subject, row.type, row.subject, data, event=event)
+        return len(rows) == self.batch or sum(len(row.data.encode()) for row in rows) >= BATCH_BYTES
+
+    async def recheck(self) -> None:
+        """Release the invalid events that have become valid, through a new contract or a corrected payload."""
+        field = {"field": invalid.FIELD}
+        ids = [row.id for row in await self._database.poll(INVALID_IDS, field)]
+        for start in range(0, len(ids), self.recheck_batch):
+            for row in await self._database.fetch(INVALID, {"ids": ids[start : start + self.recheck_batch], **field}):
+                event, data = _checked(self._classes, row)
+                if event is not None:
+                    await self._database.fetch(RELEASE, {"id": row.id, "data": data, "checked": row.data, **field})
+
+    def _subject(self, row: Row[Any]) -> Subject:
+        partition = self._partitions.choose(row.subject, row.key)
+        return Subject(id=row.subject, partition=partition, entity=row.type.partition(".")[0], key=row.key)
+
+
+def _checked(classes: Mapping[str, type[Event]], row: Row[Any]) -> tuple[Event | None, str]:
+    """The event, or `None` if it is invalid, and its data for the outbox."""
+    if row.type not in classes:
+        return None, invalid.marked(row.data, "its type is not in CONTRACT.publishes")
+    try:
+        event = parse(classes[row.type], {**from_json(row.data), "subject": row.subject})
+        return event, dump(event)
+    except ValidationError as error:
+        reason = "; ".join(f"{'.'.join(map(str, each['loc'])) or 'data'}: {each['msg']}" for each in error.errors())
+    except Exception as error:  # noqa: BLE001  a validator may raise anything, and must not stop the other subjects
+        reason = f"parsing it raises {type(error).__name__}"
+    return None, invalid.marked(row.data, reason[:MAX_REASON_LENGTH])

@@ -1,0 +1,48 @@
+"""The table `chassis_subjects`: which of the application's rows each subject stands for."""
+
+from uuid import UUID
+
+from sqlalchemy import text
+from sqlalchemy.orm import Mapped
+
+from chassis.data import Aggregate, Changes, Transaction
+
+CREATE = text("""
+    WITH created AS (
+        INSERT INTO chassis_subjects (id, partition, version, entity, key)
+        VALUES (subject_of(:entity, :key), :partition, 0, :entity, :key) ON CONFLICT DO NOTHING)
+    SELECT subject_of(:entity, :key)
+""")
+
+
+class Subject(Aggregate):
+    """The aggregate of a sidecar's `Consumer`: one row for each `entity` and `key` of the application's events.
+
+    The application never locks it. A handler that emits for it continues the sequence of the application's events.
+    """
+
+    __tablename__ = "chassis_subjects"
+
+    entity: Mapped[str]
+    key: Mapped[str]
+
+
+async def key_of(changes: Changes, entity: str, subject: UUID) -> str | None:
+    """Return the key that the application has passed to `emit_event` for this subject, as text.
+
+    `entity` is the first word of that event's type. Returns `None` if the subject belongs to another entity, or was
+    created by another service.
+    """
+    row = await changes.locked(Subject, subject)
+    return row.key if row and row.entity == entity else None
+
+
+async def subject_for(transaction: Transaction, entity: str, key: int | str | UUID) -> Subject:
+    """Lock and return the `Subject` of one of the application's rows, and create it if it has had no event yet.
+
+    A handler needs it to `emit` for that row, and a unit test to address an event to it.
+    """
+    parameters = {"entity": entity, "key": str(key), "partition": transaction.cause.partition}
+    row = await transaction.locked(Subject, await transaction.scalar(CREATE, parameters))
+    assert row is not None, "subjects are never deleted"
+    return row
