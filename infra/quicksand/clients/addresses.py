@@ -4,21 +4,26 @@ The variables have the names that `quicksand env` prints, so that any other kind
 set them. On servers of the user's own, the services' settings say where the databases and the broker are.
 """
 
+import dataclasses
 import os
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Self, TypeVar
 
 from quicksand import runtimes
 from quicksand.base import addresses, own_servers, passwords, text
 from quicksand.base.errors import StackError
+from quicksand.base.services import SIDECARS
 from quicksand.base.simulators import SIMULATORS
-from quicksand.stack import simulated
+from quicksand.stack import Settings, simulated
 
 if TYPE_CHECKING:
+    from chassis.data import DatabaseSettings
     from quicksand.clients.servers import Servers
+
+AddressesT = TypeVar("AddressesT", bound="Addresses")
 
 VARIABLES = {
     "edge": "EDGE_URL",
@@ -51,6 +56,11 @@ class Addresses:
     pushgateway: str = ""
     own: "Servers | None" = None
     replaced: frozenset[str] = frozenset()  # simulators that the services no longer use
+    sidecars: "Mapping[str, DatabaseSettings]" = dataclasses.field(default_factory=dict)
+
+    def external_database(self, service: str) -> "DatabaseSettings | None":
+        """How the observer connects, unless the database is on the stack's Postgres."""
+        return self.sidecars.get(service) or (self.own.databases[service] if self.own else None)
 
     @property
     def simulators_in_use(self) -> set[str]:
@@ -70,12 +80,13 @@ class Addresses:
         if stack is not None:
             given = {}
         if own_servers.in_use(given):
-            return cls._on_own_servers(given)
+            return _with_sidecars(cls._on_own_servers(given), given, {})
         values, simulators = _named(given) | _secrets(given), _named(given, SIMULATED)
         replaced = simulated.declared_replaced(given)
+        settings: Settings = {}
         if not ({*VARIABLES, *SECRETS} <= {*values, "pushgateway"} and {*SIMULATED} <= {*simulators}):
             running = runtimes.running(stack or given.get("STACK"))
-            known = _named(running.addresses)
+            known, settings = _named(running.addresses), running.settings if SIDECARS else {}
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
             its = _named(running.addresses, SIMULATED)
             simulators = dict.fromkeys(SIMULATED, "") | its | simulators
@@ -83,7 +94,8 @@ class Addresses:
             replaced |= {name for name in simulated.replaced(running.environments) if simulators[name] == its.get(name)}
             if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
                 raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
-        return cls(**values, simulators=simulators, own=None, replaced=replaced)
+        found = cls(**values, simulators=simulators, own=None, replaced=replaced, sidecars={})
+        return _with_sidecars(found, given, settings)
 
     @classmethod
     def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
@@ -98,7 +110,15 @@ class Addresses:
         servers = {"amqp": f"{own.broker.host}:{own.broker.port}", "postgres_primary": "", "postgres_replica": ""}
         simulators = dict.fromkeys(SIMULATED, "") | _named(told, SIMULATED)
         values = dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets
-        return cls(**values, simulators=simulators, own=own, replaced=simulated.declared_replaced(told))
+        return cls(**values, simulators=simulators, own=own, replaced=simulated.declared_replaced(told), sidecars={})
+
+
+def _with_sidecars(found: AddressesT, given: Mapping[str, str], settings: Settings) -> AddressesT:
+    if not SIDECARS:
+        return found
+    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  see there
+
+    return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings))
 
 
 def _published(stack: str | None) -> dict[str, str]:

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
@@ -14,7 +14,7 @@ from asyncpg.connect_utils import SessionAttribute
 from asyncpg.transaction import Transaction
 
 from quicksand.base.errors import StackError
-from quicksand.base.services import SERVICES
+from quicksand.base.services import SERVICES, SIDECARS
 from quicksand.clients.addresses import Addresses
 
 DATABASES = {name: service.database for name, service in SERVICES.items()}
@@ -89,7 +89,7 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
     while True:
         async with AsyncExitStack() as stack:
             try:
-                databases = await (_any if addresses.own else _pair)(stack, addresses)
+                databases = await _all(stack, addresses)
             except _SwitchingError:
                 if time.monotonic() > deadline:
                     raise
@@ -99,12 +99,19 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
         await asyncio.sleep(RETRY_SECONDS)
 
 
-async def _pair(stack: AsyncExitStack, addresses: Addresses) -> Databases:
-    if not DATABASES:
+async def _all(stack: AsyncExitStack, addresses: Addresses) -> Databases:
+    external = [service for service in DATABASES if addresses.external_database(service)]
+    ours = await _pair(stack, addresses, [service for service in DATABASES if service not in external])
+    theirs = await _any(stack, addresses, external)
+    return Databases(ours.primary | theirs.primary, ours.replica | theirs.replica, theirs.others)
+
+
+async def _pair(stack: AsyncExitStack, addresses: Addresses, services: list[str]) -> Databases:
+    if not services:
         return Databases({}, {})
     nodes: dict[str, Node] = {}
     for address in (addresses.postgres_primary, addresses.postgres_replica):
-        node = {service: await _open(stack, addresses, address, service) for service in DATABASES}
+        node = {service: await _open(stack, addresses, address, service) for service in services}
         nodes["replica" if any(map(is_replica, node.values())) else "primary"] = node
     if len(nodes) < 2:
         (role,) = nodes
@@ -115,12 +122,12 @@ async def _pair(stack: AsyncExitStack, addresses: Addresses) -> Databases:
     return Databases(nodes["primary"], nodes["replica"])
 
 
-async def _any(stack: AsyncExitStack, addresses: Addresses) -> Databases:
+async def _any(stack: AsyncExitStack, addresses: Addresses, services: Iterable[str]) -> Databases:
     """Of any number of nodes, the first primary and the first replica. Each service may have nodes of its own."""
     primary: Node = {}
     replica: Node = {}
     others = []
-    for service in DATABASES:
+    for service in services:
         for address in nodes_of(addresses, service):
             connection = await _open(stack, addresses, address, service)
             if (replica if is_replica(connection) else primary).setdefault(service, connection) is not connection:
@@ -132,8 +139,8 @@ async def _any(stack: AsyncExitStack, addresses: Addresses) -> Databases:
 
 def nodes_of(addresses: Addresses, service: str) -> list[str]:
     """Where a service's database is, as `host:port`."""
-    if addresses.own:
-        return [f"{host}:{port}" for host, port in addresses.own.databases[service].nodes]
+    if external := addresses.external_database(service):
+        return [f"{host}:{port}" for host, port in external.nodes]
     return [addresses.postgres_primary, addresses.postgres_replica]
 
 
@@ -144,7 +151,7 @@ def has_several_clusters(addresses: Addresses) -> bool:
 
 def name_of(addresses: Addresses, service: str) -> str:
     """What its database is called."""
-    return addresses.own.databases[service].name if addresses.own else DATABASES[service]
+    return external.name if (external := addresses.external_database(service)) else DATABASES[service]
 
 
 def is_replica(connection: Connection) -> bool:
@@ -156,7 +163,7 @@ async def log_in(
 ) -> Connection:
     """A connection to a service's database on this node. Raises what the driver does, or the chassis' `TlsError`."""
     host, _, port = address.rpartition(":")
-    own = addresses.own.databases[service] if addresses.own else None
+    own = addresses.external_database(service)
     with own.explaining_tls(f"database {address}") if own else nullcontext():
         connection: Connection = await asyncpg.connect(
             host=host,
@@ -188,7 +195,10 @@ async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, servi
         connection = await log_in(addresses, address, service, SETTINGS)
     except (OSError, TimeoutError, asyncpg.PostgresError) as error:
         reason = str(error) or type(error).__name__
-        complaint = f"cannot read database {name_of(addresses, service)} at {address}: {reason}; {addresses.advice}"
+        advice = addresses.advice
+        if service in SIDECARS:
+            advice = f"if that server is up, run the output of quicksand sidecar-sql {service} on it"
+        complaint = f"cannot read database {name_of(addresses, service)} at {address}: {reason}; {advice}"
         raise (_SwitchingError if isinstance(error, ENDED) else StackError)(complaint) from None
     stack.push_async_callback(connection.close)
     return connection

@@ -16,7 +16,7 @@ from chassis.runtime import CheckedSettings, SettingsGroup
 from chassis.runtime.settings import PREFIX, sentence
 from quicksand.base import own_servers
 from quicksand.base.errors import StackError
-from quicksand.base.services import DECLARED, SERVICES
+from quicksand.base.services import DECLARED, IN_CONTAINER, SERVICES, SIDECARS
 
 GroupT = TypeVar("GroupT", bound=SettingsGroup)
 
@@ -44,6 +44,7 @@ class Servers:
                 password=variables.get("VERIFIER_PASSWORD") or verifier_password,
             )
             for service, variables in told.items()
+            if service not in SIDECARS
         }
         roles = {service: variables.get("QS_DATABASE_USER") or f"{service}_app" for service, variables in told.items()}
         shared = next(iter(told.values()), None) or own_servers.variables(given=given)  # all have the same broker
@@ -58,6 +59,20 @@ class Servers:
     def management_tls(self, url: str) -> ssl.SSLContext | None:
         """The management API is trusted as the broker is, and gets the same client certificate."""
         return self.broker.tls_context() if url.startswith("https://") else None
+
+
+def sidecar_databases(
+    given: Mapping[str, str], verifier_password: str, settings: Mapping[str, Mapping[str, str]]
+) -> dict[str, DatabaseSettings]:
+    """How the observer reaches each sidecar's schema. `settings` are those of `up`. Raises `StackError`."""
+    found = {}
+    for name, sidecar in SIDECARS.items():
+        variables = {**sidecar.database_variables(given.get(IN_CONTAINER, "native")), **settings.get(name, {})}
+        if own_servers.in_use(given):
+            variables |= own_servers.variables(name, given)
+        login = {"user": f"{name}_verifier", "password": verifier_password}
+        found[name] = _group(DatabaseSettings, "database", {"QS_DATABASE_NAME": sidecar.database} | variables, **login)
+    return found
 
 
 def _group(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:

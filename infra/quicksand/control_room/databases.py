@@ -2,17 +2,21 @@
 
 import asyncio
 import math
+import os
 import time
 from collections import defaultdict, deque
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 import asyncpg
 
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.control_room.places import Places
 from quicksand.control_room.seen import Node
+
+if TYPE_CHECKING:
+    from chassis.data import DatabaseSettings
 
 ROLE = "verifier"
 ANSWER_SECONDS = 1.0
@@ -87,11 +91,37 @@ class Server:
         self._connections.clear()
 
 
+class ApplicationServer(Server):
+    """The server of a sidecar's database: any of its nodes."""
+
+    def __init__(self, sidecar: str, settings: "DatabaseSettings") -> None:
+        super().__init__(f"the database of {sidecar}", settings.hosts, settings.password.get_secret_value())
+        self._settings = settings
+
+    async def _connect(self, service: str) -> Connection:
+        connection = self._connections[service] = await asyncpg.connect(
+            host=[host for host, _ in self._settings.nodes],
+            port=[port for _, port in self._settings.nodes],
+            user=self._settings.user,
+            password=self._password,
+            database=self._settings.name,
+            ssl=self._settings.tls_context() or False,
+        )
+        return connection
+
+
+def _application_servers(password: str) -> dict[str, Server]:
+    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  see there
+
+    return {name: ApplicationServer(name, each) for name, each in sidecar_databases(os.environ, password, {}).items()}
+
+
 class Databases:
     def __init__(self, places: Places, failures: Failures) -> None:
         self._failures = failures
         password = places.password(ROLE)
         self._servers = [Server(name, address, password) for name, address in places.nodes.items()]
+        self._of_sidecars = _application_servers(password) if SIDECARS else {}
         self._ranked = self._servers  # whom to ask first
         self._away: set[str] = set()
         self._leader = ""
@@ -122,6 +152,8 @@ class Databases:
 
         A node that times out is skipped until the next `look`, or each query would wait for it.
         """
+        if service in self._of_sidecars:
+            return await self._of_sidecars[service].ask(service, query, *arguments)
         *preferred, last = [server for server in self._ranked if server.name not in self._away] or self._ranked[:1]
         for server in preferred:
             try:
@@ -132,7 +164,7 @@ class Databases:
         return await last.ask(service, query, *arguments)
 
     def close(self) -> None:
-        for server in self._servers:
+        for server in (*self._servers, *self._of_sidecars.values()):
             server.close()
         self._leader = ""
 
@@ -153,10 +185,10 @@ class Databases:
     async def _state(self, server: Server) -> tuple[Node, float]:
         activity = f"Checking {server.name}"
         try:
-            if not SERVICES:  # `verifier` may connect to the services' databases only
+            if not HOSTED:  # `verifier` may connect to the services' databases only
                 await server.accept()
                 return Node(server.name, "ready", leads=None), 0.0
-            [row] = await server.ask(next(iter(SERVICES)), STATE)
+            [row] = await server.ask(next(iter(HOSTED)), STATE)
         except (AwayError, ValueError) as error:
             self._failures.report(activity, error, grace_seconds=math.inf)  # the map shows it
             self._commits.pop(server.name, None)

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import AsyncIterator, Iterator
+from contextlib import ExitStack
 
 import aiohttp
 import pytest
@@ -10,6 +11,7 @@ from quicksand.base.project import PROJECT
 from quicksand.clients.client import Client
 from quicksand.clients.tokens import Tokens
 from quicksand.clients.user import User
+from quicksand.dev.applications import scratch_applications
 from quicksand.dev.stacks import verified_stack
 from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.temporary import temporary_postgres
@@ -27,14 +29,14 @@ def stack() -> Iterator[NativeStack]:
     """A running `Stack` with all servers and services, on the native runtime.
 
     After the last test, `quicksand verify` must pass, and the stack is deleted with its data. `KEEP_STACK=1` leaves it
-    running for the next run. `TEST_STACK` sets its name.
+    running for the next run. `TEST_STACK` sets its name. A sidecar gets a scratch database.
     """
 
     def up(stack: NativeStack, _: object) -> None:
         stack.prepare()
-        stack.up(patroni=False)
+        stack.up(patroni=False, settings=servers.enter_context(scratch_applications(stack)))
 
-    with verified_stack(f"{PROJECT.name}-tests", up) as stack:
+    with ExitStack() as servers, verified_stack(f"{PROJECT.name}-tests", up) as stack:
         yield stack
 
 

@@ -174,6 +174,10 @@ class Locked(Fault):
 
     def check(self, stack: Stack) -> None:
         refuse_unknown(self.service)
+        if SERVICES[self.service].sidecar:
+            raise StackError(
+                f"{self.service} is a sidecar, and no drill locks an application's database: choose another"
+            )
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:

@@ -9,7 +9,7 @@ from pydantic import Field, field_validator
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.project import PROJECT
-from quicksand.base.services import SERVICES
+from quicksand.base.services import SERVICES, SIDECARS
 from quicksand.drill.faults import Declared
 from quicksand.load.script import script
 from quicksand.stack import StackError
@@ -38,6 +38,8 @@ class Roles(Declared):
     @field_validator("entry", "subscriber")
     @classmethod
     def _refuse_unknown(cls, service: str | None) -> str | None:
+        if service in SIDECARS:
+            raise ValueError(f"{service} is a sidecar, and no drill changes an application's database: choose another")
         if service is not None and service not in SERVICES:
             choices = f": choose one of {', '.join(SERVICES)}" if SERVICES else ""
             raise ValueError(f"there is no service '{service}'{choices}")
@@ -93,6 +95,7 @@ def subscriptions() -> list[Subscription]:
     found = [
         Subscription(row["vhost"], row["routing_key"].removeprefix(f"{FIRST}."), service)
         for service in SERVICES
+        if service not in SIDECARS
         for row in definitions.get("bindings", ())
         if row["destination"] == f"{service}.{FIRST}" and row["routing_key"].startswith(f"{FIRST}.")
     ]
@@ -106,5 +109,6 @@ def _entry() -> str:
         path = script().starts[0].partition(" ")[2]
     except StackError:  # a drill with load reports this; `fault` and the list need no script
         path = ""
-    owners = (name for name, one in SERVICES.items() if any(f"{path}/".startswith(f"{own}/") for own in one.paths))
-    return next(owners, next(iter(SERVICES), ""))
+    hosted = {name: one for name, one in SERVICES.items() if name not in SIDECARS}
+    owners = (name for name, one in hosted.items() if any(f"{path}/".startswith(f"{own}/") for own in one.paths))
+    return next(owners, next(iter(hosted), ""))

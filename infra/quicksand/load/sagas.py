@@ -18,14 +18,14 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.base.project import PROJECT
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED
 from quicksand.clients.broker import declared
 from quicksand.load.plan import Plan
 from quicksand.load.record import Saga
 from quicksand.load.script import FILE, script
 from quicksand.stack import Stack, StackError
 
-DATABASES = tuple(service.database for service in SERVICES.values())
+DATABASES = tuple(service.database for service in HOSTED.values())
 OUTAGES = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 POLL_SECONDS = 0.25
 CLOCKS_SECONDS = 5.0  # what the database's clock may be behind ours
@@ -144,7 +144,7 @@ class Sagas(Reading):
         subscribers = declared()
         for service, (subject, id_, type_, at, published) in await self._ask(EVENTS, began):
             events[subject].append((at, type_))
-            listeners = (name for name in subscribers[service].get(type_, ()) if name in SERVICES)
+            listeners = (name for name in subscribers[service].get(type_, ()) if name in HOSTED)
             steps[subject] += [at if published else None, *(handled.get((name, id_)) for name in listeners)]
         return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()}
 
@@ -152,7 +152,7 @@ class Sagas(Reading):
         """The rows of all databases, each with its service."""
         return [
             (name, row)
-            for name, service in SERVICES.items()
+            for name, service in HOSTED.items()
             for row in await self._connections[service.database].fetch(query, list(subjects))
         ]
 

@@ -6,20 +6,23 @@ Exits 1 if a partition has no consumer, 2 if the partitions cannot be read or ch
 import asyncio
 import sys
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 import asyncpg
+from pydantic import SecretStr
 
 from quicksand import runtimes
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
-from quicksand.base.services import EXTERNAL
+from quicksand.base.services import EXTERNAL, SIDECARS
 from quicksand.base.waiting import attempts
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.database import Node
+from quicksand.clients.primary import primary
 from quicksand.ops.doctor.project import PLACE, declarations
-from quicksand.stack import partitions
+from quicksand.stack import Stack, partitions
 from quicksand.topology import apply
 from quicksand.topology.drift import differences
 from quicksand.topology.files import is_marker, read_definitions
@@ -101,8 +104,23 @@ def change(name: str | None, count: int) -> None:
     management = Management(stack.url("rabbitmq"), apply.USER, stack.secret(apply.USER))
     queues = _declare(management, count)
     partitions.add(stack, count)
+    if SIDECARS:
+        asyncio.run(_in_sidecars(stack, partitions.ADD.format(last=count - 1)))
     _wait_for_consumers(management, queues)
     partitions.use(stack, count)
+    if SIDECARS:
+        asyncio.run(_in_sidecars(stack, partitions.USE.format(last=count - 1)))
+
+
+async def _in_sidecars(stack: Stack, statement: str) -> None:
+    """As each sidecar's own role: the stack has no administrator on that server."""
+    addresses, logins = Addresses.load(stack.name), {}
+    for name, settings in addresses.sidecars.items():
+        role = f"{name}_app"
+        logins[name] = settings.model_copy(update={"user": role, "password": SecretStr(stack.secret(role))})
+    async with primary(replace(addresses, sidecars=logins)) as node:
+        for name in logins:
+            await node[name].execute(statement)
 
 
 def _declare(management: Management, count: int) -> set[str]:

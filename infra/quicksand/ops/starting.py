@@ -8,7 +8,7 @@ from functools import partial
 
 from quicksand.base import addresses, login
 from quicksand.base.ports import parse_base, split_instance
-from quicksand.base.services import ROOM, SERVICES
+from quicksand.base.services import HOSTED, ROOM, SERVICES, SIDECARS
 from quicksand.contracts import deployed
 from quicksand.ops import faults
 from quicksand.runtimes.kubernetes import target
@@ -56,6 +56,8 @@ def _start(
             "the native runtime is for development, and ENVIRONMENT=production: give --runtime compose, or take it out"
             " of the shell and .env"
         )
+    if SIDECARS and runtime not in PLACES:
+        raise StackError(f"the sidecar {min(SIDECARS)} does not run with RUNTIME={runtime}: use native or compose")
     report(f"{runtime}: {why}")
     if base_port is None and "EDGE_PORT" not in os.environ:
         base_port = remembered.base_port(name)
@@ -134,7 +136,7 @@ def _without_database(stack: Stack) -> list[str]:
     with suppress(StackError):
         if stack.runtime in PLACES:
             databases = stack.sql("SELECT datname FROM pg_database").splitlines()
-            return [name for name, service in SERVICES.items() if service.database not in databases]
+            return [name for name, service in HOSTED.items() if service.database not in databases]
     return []
 
 

@@ -1,6 +1,6 @@
 """The table `partitions` of each service's database: a service consumes the queues of its rows."""
 
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED
 from quicksand.stack.stack import Stack
 
 ADD = """
@@ -12,18 +12,18 @@ USE = "UPDATE partitions SET active = number <= {last}"
 
 def add(stack: Stack, count: int) -> None:
     """Let all services consume so many partitions at least. Raises `StackError`."""
-    for service in SERVICES.values():
+    for service in HOSTED.values():
         stack.sql(ADD.format(last=count - 1), service.database)
 
 
 def use(stack: Stack, count: int) -> None:
     """Let new subjects use the first `count` partitions. Raises `StackError`."""
-    for service in SERVICES.values():
+    for service in HOSTED.values():
         stack.sql(USE.format(last=count - 1), service.database)
 
 
 def level(stack: Stack) -> None:
     """Let a new service consume the partitions that were added before it. Raises `StackError`."""
-    counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in SERVICES.values()}
+    counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in HOSTED.values()}
     if len(counts) > 1:
         add(stack, max(counts))

@@ -27,11 +27,13 @@ from quicksand.base.keys import SEEN_SECONDS
 from quicksand.base.locks import try_lock
 from quicksand.base.passwords import FILES
 from quicksand.base.passwords import read as read_password
-from quicksand.base.services import ROOM
+from quicksand.base.services import ROOM, SIDECARS
 from quicksand.stack.stack import Stack
 
 TOKENS = "tokens"
 KINDS = (TOKENS, *dict.fromkeys(place.partition("/")[0] for place in FILES.values()))  # postgres, rabbitmq, ..
+# These roles are on an application's server, which the stack does not administer.
+EXTERNAL = {FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
 Lines = Mapping[str, list[str]]  # by the file's place: the password, and those that it replaces
 
 
@@ -46,7 +48,7 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
             read_password(directory, user)
         found = {place: read(directory / place) for place in FILES.values()}
         wanted = {*kinds, *(_kind(place) for place, lines in found.items() if len(lines) > 1)}
-        old = {place: lines for place, lines in found.items() if _kind(place) in wanted}
+        old = {place: lines for place, lines in found.items() if _kind(place) in wanted and place not in EXTERNAL}
         replace = partial(_replace, stack, directory, old) if old else stack.tell_services
         if TOKENS in kinds:
             stack.rotate_key(replace)

@@ -16,6 +16,7 @@ from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass, field, replace
 
 from quicksand.base.project import PROJECT
+from quicksand.base.services import SIDECARS
 from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, declared
 from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
@@ -49,6 +50,7 @@ RETRIED = f"""
            AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
     ) AS subjects
 """  # noqa: S608  a constant
+INTAKE = "SELECT count(*) FROM chassis_intake"
 PUBLISHED = "SELECT type, count(*) FROM outbox WHERE id >= $1 GROUP BY type"
 RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE id >= $1 GROUP BY type"  # noqa: S608  a constant
 
@@ -87,6 +89,7 @@ async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -
     since, subscribers = await kept_since(primary), declared()
     retried = await from_each(primary, RETRIED, list(explained))
     polls = project.invariants().polls
+    intakes = await from_each({name: primary[name] for name in SIDECARS}, INTAKE)
     opened = await from_each(primary, OPEN, polls)
     due = await from_each(await with_timers(primary), DUE, polls)
     count_pending = project.invariants().pending
@@ -104,6 +107,7 @@ async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -
     waiting = {
         f"pending {PROJECT.subjects}": pending,
         f"{PROJECT.subjects} whose events are retried": sum(row["count"] for [row] in retried.values()),
+        **{f"events of {name}'s application": row["count"] for name, [row] in intakes.items()},
         "events in outboxes": sum(row["outbox"] for [row] in opened.values()),
         "open effects": sum(row["effects"] for [row] in opened.values()),
         "due timers": sum(row["count"] for [row] in due.values()),

@@ -13,7 +13,7 @@ AGAIN_SECONDS = 0.2  # Postgres' wal_writer_delay
 
 TABLES = """
     SELECT relname FROM pg_class
-    WHERE relnamespace = CAST('public' AS regnamespace) AND relkind IN ('r', 'p') AND NOT relispartition
+    WHERE relnamespace = CAST(current_schema() AS regnamespace) AND relkind IN ('r', 'p') AND NOT relispartition
       AND relname NOT IN ('heartbeat', 'members')  -- change every second, also at rest
     ORDER BY relname
 """

@@ -14,13 +14,14 @@ from quicksand.base import login, toml_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services.names import conflict
-from quicksand.base.services.schema import EDGE_FIELDS, EXTERNAL_FIELDS, FIELDS
+from quicksand.base.services.schema import EDGE_FIELDS, EXTERNAL_FIELDS, FIELDS, SIDECAR_FIELDS
 from quicksand.base.simulators import SIMULATORS
 
 DECLARATION = "service.toml"
 # What `{host}` stands for, by runtime: the machine on which the stack was started.
 # Of clusters, only Docker Desktop's and kind on it know this name.
 HOSTS = {"native": "127.0.0.1"} | dict.fromkeys(("compose", "swarm", "kubernetes"), "host.docker.internal")
+IN_CONTAINER = "SIDECARS_RUNTIME"  # set for the tools' containers, which reach a sidecar's server as the sidecar does
 
 
 class Address(NamedTuple):
@@ -50,6 +51,7 @@ class Service:
     vhost: str
     external: bool = False  # somebody else runs it: it has only a vhost, a broker user and queues
     database: str = ""
+    sidecar: bool = False  # its database is an existing application's, on a server outside of the stack
     extensions: list[str] = field(default_factory=list)  # of Postgres, created by the superuser before the migrations
     test_with_roles: bool = False  # its tests migrate and run with production's privileges
     paths: list[str] = field(default_factory=list)
@@ -72,6 +74,11 @@ class Service:
         if self.extensions:
             declared["QS_DATABASE_EXTENSIONS"] = ",".join(self.extensions)
         return {name: value.format(host=HOSTS[runtime], **addresses) for name, value in declared.items()}
+
+    def database_variables(self, runtime: str) -> dict[str, str]:
+        """Those that say where a sidecar's database is, for its migration job and the tools. Else empty."""
+        variables = self.variables(runtime, **ADDRESSES) if self.sidecar else {}
+        return {name: value for name, value in variables.items() if name.startswith("QS_DATABASE_")}
 
     def passed(self, runtime: str) -> dict[str, str]:
         """The variables of `pass_env` that the shell or .env sets, and its own environment does not."""
@@ -109,7 +116,7 @@ def _service(file: Path) -> Service:
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
     declared = {"pass_env": [], "extensions": [], "test_with_roles": False, **declared}
-    toml_file.check(file, declared, FIELDS)
+    toml_file.check(file, declared, SIDECAR_FIELDS if "sidecar" in declared else FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
     service = Service(name=name, overrides=overrides, **_edge(file, edge, declared["paths"]), **declared)
@@ -131,6 +138,10 @@ def _edge(file: Path, table: object, paths: list[str]) -> dict[str, Any]:
 def _refuse_environment(file: Path, service: Service) -> None:
     if unknown := sorted(service.overrides.keys() - HOSTS.keys()):
         raise DeclarationError(f"{file}: [environment.{unknown[0]}] is no runtime: choose one of {', '.join(HOSTS)}")
+    if service.sidecar and "QS_DATABASE_HOSTS" not in service.environment:
+        raise DeclarationError(
+            f'{file}: a sidecar needs its server in [environment]: QS_DATABASE_HOSTS = "{{host}}:5432"'
+        )
     for variables in (service.environment, *service.overrides.values()):
         for name, value in variables.items():
             if not re.fullmatch(r"[\w.-]+", name, re.ASCII):
@@ -153,5 +164,7 @@ def _refuse_shared(what: str, values: Iterable[object]) -> None:
 DECLARED: Mapping[str, Service] = read(CHECKOUT / "services")
 SERVICES: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if not one.external}  # the stack's own
 EXTERNAL: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if one.external}
+SIDECARS: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if one.sidecar}
+HOSTED: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if not one.sidecar}  # on our Postgres
 ROOM_NAMES = frozenset({"room", "control-room"})
 ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"  # its component, container and port

@@ -11,13 +11,14 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.frontends import FRONTENDS
 from quicksand.base.passwords import FILES, POSTGRES_ROLES, RABBITMQ_USERS, of_service
 from quicksand.base.project import PROJECT
-from quicksand.base.services import ADDRESSES, ROOM, SERVICES, Service
+from quicksand.base.services import ADDRESSES, HOSTED, IN_CONTAINER, ROOM, SERVICES, SIDECARS, Service
 from quicksand.base.services.names import redis_user
 from quicksand.base.shared_secrets import SHARED_SECRETS, SharedSecret
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
 NETWORKS = ("edge", "broker", "data", "tracing")  # of every service
+HOST_GATEWAY = '    extra_hosts: ["host.docker.internal:host-gateway"]\n'
 ROUTES = "a change recreates the edge, which loads the new routes"
 GENERATED = """\
 # Generated from services/*/service.toml by `quicksand generate`: the migrations, and each container's secrets.
@@ -74,7 +75,7 @@ def regions() -> dict[str, dict[str, str]]:
     """The generated parts of the Compose files that are otherwise written by hand, by path and name."""
     own = sorted(file.relative_to(CHECKOUT).as_posix() for file in CHECKOUT.glob(compose_files.OWN))
     image = f"    image: ${{COMPOSE_PROJECT_NAME}}-{ROOM}\n"
-    owners = [f"{name}_owner" for name in SERVICES][:1]  # the control room's drills lock a table of the first service
+    owners = [f"{name}_owner" for name in HOSTED][:1]  # the control room's drills lock a table of the first service
     secrets = {_secret(user): f"${{SECRETS}}/{file}" for user, file in FILES.items()}
     secrets |= {shared.source: shared.in_compose for shared in SHARED_SECRETS}
     return {
@@ -205,6 +206,7 @@ def _watched(name: str) -> str:
 def _holders() -> str:
     redis = {"redis": "redis", "redis_exporter": "redis_exporter"}
     broker = {user: f"{user}_password" for user in RABBITMQ_USERS}
+    to_sidecars = f"    environment: {{{IN_CONTAINER}: compose}}\n{HOST_GATEWAY}" if SIDECARS else ""
     return "".join(
         [
             "  postgres-1:\n    secrets: &postgres\n",
@@ -216,7 +218,8 @@ def _holders() -> str:
             f"  secrets:\n{_frontends('../..', '/sources')}    secrets:\n",  # it checks that they are readable
             "      - {source: grafana-admin, target: grafana_admin}\n",
             _mounted({user: user for user in FILES} | broker),
-            "  tools:\n    secrets:\n",
+            f"  {ROOM}:\n{to_sidecars}" if SIDECARS else "",
+            f"  tools:\n{to_sidecars}    secrets:\n",
             "      - {source: signing-key, target: tokens/signing_key.json}\n",
             _mounted({user: FILES[user] for user in ("verifier", "monitor")}),
             *(_mounted({user: f"{name}/{file}" for file, user in of_service(name).items()}) for name in SERVICES),
@@ -232,13 +235,15 @@ def _simulator(one: Simulator) -> str:
 
 
 def _migration(name: str) -> str:
+    variables = SERVICES[name].database_variables("compose")
+    server = f"    environment: {json.dumps(variables)}\n{HOST_GATEWAY}" if variables else ""
     return f"""\
   migrate-{name}:
     extends: {{file: common.yml, service: migration}}
     image: ${{COMPOSE_PROJECT_NAME}}-{name}
     command: [python, -m, chassis, migrate, {name}]
     depends_on: *database
-    secrets: [{{source: {_secret(f"{name}_owner")}, target: owner_password}}]
+{server}    secrets: [{{source: {_secret(f"{name}_owner")}, target: owner_password}}]
 """
 
 
@@ -247,7 +252,7 @@ def _service(one: Service) -> str:
     needed = [f"migrate-{name}: *done", "topology: *done", *map(_started, one.depends_on)]
     variables = [f"{variable}: {json.dumps(value)}" for variable, value in _variables(one).items()]
     passwords = {user: file for file, user in of_service(name).items()}
-    host = '    extra_hosts: ["host.docker.internal:host-gateway"]\n' if one.calls_host else ""
+    host = HOST_GATEWAY if one.calls_host else ""
     return f"""\
   {name}:
     <<: *service

@@ -7,7 +7,7 @@ from pathlib import PurePath
 from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.passwords import FILES
-from quicksand.base.services import SERVICES, Service
+from quicksand.base.services import HOSTED, SERVICES, Service
 from quicksand.cli.environment import source_directories
 from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing
 from quicksand.dev.generate.regions import fill, own_settings
@@ -27,7 +27,7 @@ def files() -> dict[str, str]:
             retry_rules=[*retries.rules(routes)], openapi_bytes=len(openapi.files()[f"{openapi.PAGES}/openapi.json"])
         ),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
-        "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, SERVICES.values()))},
+        "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, HOSTED.values()))},
     }
     for path, regions in sizing.regions(sizing.size()).items():
         parts.setdefault(path, {}).update(regions)
@@ -40,7 +40,7 @@ def files() -> dict[str, str]:
         "infra/compose/generated.yml": compose.whole(),
         "infra/compose/watch.yml": compose.watch(),
         "infra/compose/own-servers.yml": compose.own_servers(filled[compose.TOOLS]),
-        "infra/postgres/services.sql": "".join([DATABASES, *map(_database, SERVICES.values())]),
+        "infra/postgres/services.sql": "".join([DATABASES, *map(_database, HOSTED.values())]),
         **{f"{SECRETS}/{place}": f"dev-only-{place.replace('/', '-').replace('_', '-')}\n" for place in FILES.values()},
     }
     compose.refuse_unknown_dependencies(

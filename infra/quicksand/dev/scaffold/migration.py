@@ -24,7 +24,7 @@ from alembic.operations import ops
 
 from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
-from chassis.schema import chassis_migrations, migrations, tables
+from chassis.schema import chassis_migrations, migrations, namespace, sidecar, tables
 from chassis.testing import databases
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -37,7 +37,7 @@ from quicksand.dev.scaffold.differences import DIALECT, Differences, Intent
 from quicksand.runtimes.native.temporary import temporary_postgres
 
 NOT_IMPORTED = ("app", "__main__", "migrations")  # they run something, or have no model
-CHASSIS_SQL = tables.TABLES + "".join(migration.sql for migration in chassis_migrations.known())
+CHASSIS_SQL = "".join([tables.TABLES, *sidecar.STATEMENTS, *(each.sql for each in chassis_migrations.known())])
 CHASSIS_TABLES = {
     *re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?(\w+)", CHASSIS_SQL),
     *("alembic_version", "applied_migrations", "chassis_migrations"),
@@ -70,10 +70,13 @@ def models_of(service: str) -> sa.MetaData:
         if module.name.split(".")[1] not in NOT_IMPORTED:
             importlib.import_module(module.name)
     own = registry_of(importlib.import_module(service).__path__[0]).metadata
-    if not (others := other_bases.tables(service)):
+    is_sidecar = namespace.is_sidecar(service)
+    if not (others := other_bases.tables(service)) and not is_sidecar:
         return own
     merged = sa.MetaData()
     for table in {**others, **own.tables}.values():
+        if is_sidecar and table.schema:  # the application's
+            continue
         for key in table.foreign_keys:
             try:
                 _ = key.column  # after the merge it would resolve, but the service's first flush would fail

@@ -10,7 +10,7 @@ from quicksand import runtimes
 from quicksand.base.parser import Parser
 from quicksand.base.ports import free_base
 from quicksand.base.project import PROJECT
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED
 from quicksand.ops.backup import restore
 from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import ask
@@ -128,7 +128,7 @@ def _restore(arguments: argparse.Namespace) -> None:
     copy = implementation("native" if stack.runtime == "native" else "compose")(name, base_port=free_base())
     restore.beside(stack, copy, target, _say)
     _say(f"'{name}' has the databases as they were {when}, after {time.monotonic() - began:.0f} s")
-    database = next((one.database for one in SERVICES.values()), "postgres")
+    database = next((one.database for one in HOSTED.values()), "postgres")
     command = "quicksand" if copy.runtime == stack.runtime else f"RUNTIME={copy.runtime} quicksand"
     _say(f"  look:    {command} admin --stack {name} primary -d {database} -c '\\dt'")
     _say(f"  delete:  {command} down --stack {name} --volumes")

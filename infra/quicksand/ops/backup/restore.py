@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.clients.broker import declared
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import RestoreLock, ask, attached
@@ -101,7 +101,7 @@ def migrated_since(stack: Stack, moment: datetime) -> list[str]:
     tables = ("applied_migrations", "chassis_migrations")  # an older database lacks the second
     queries = [MIGRATED_SINCE.format(moment=moment.isoformat(), table=table) for table in tables]
     found = []
-    for name, service in SERVICES.items():
+    for name, service in HOSTED.items():
         with suppress(StackError):
             if any(stack.sql(query, service.database).strip() == "t" for query in queries):
                 found.append(name)
@@ -137,6 +137,8 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 raise StackError(
                     f"{error}; the services are stopped, and the databases may be partly replaced: {RESUME}"
                 ) from None
+            for name in SIDECARS:
+                report(f"warning: {name} is a sidecar, whose database is not restored: it may get replies twice")
             if migrate:
                 _migrate(stack, signals, report)
             _open(reopen, "the databases are restored", signals, report)
@@ -162,7 +164,7 @@ def _recover_closed(
 def _migrate(stack: Stack, signals: Signals, report: Report) -> None:
     """A failure is only a warning: that service may need no migration, and the others must start in any case."""
     report("migrating the databases")
-    for service in SERVICES:
+    for service in HOSTED:
         try:
             signals.complete(stack.migrate, service)
         except (StackError, OSError) as error:
@@ -209,9 +211,11 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
 
 
 def _unpublishing() -> Iterator[str]:
-    yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in SERVICES.values())
+    yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in HOSTED.values())
     for publisher, listeners in declared().items():
-        for subscriber, service in SERVICES.items():
+        if publisher in SIDECARS:
+            continue
+        for subscriber, service in HOSTED.items():
             if types := sorted(type_ for type_, names in listeners.items() if subscriber in names):
                 ours = SERVICES[publisher].database
                 yield UNPUBLISH.format(ours=ours, theirs=service.database, types=",".join(types))
@@ -232,11 +236,16 @@ def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: Restore
             lock.take(node)
 
 
+def _is_outdated(queue: str) -> bool:
+    """A sidecar's database is not restored: it needs its waiting events. Without its marker, it republishes its own."""
+    return is_marker(queue) == (queue.partition(".")[0] in SIDECARS)
+
+
 def _forget(stack: Stack) -> None:
     for vhost in (service.vhost for service in SERVICES.values()):
         rows = stack.control("rabbitmq", "list_queues", "--vhost", vhost, "--formatter", "json", "name", "messages")
         for row in json.loads(rows):
-            if row["messages"] != 0 and not is_marker(row["name"]):
+            if row["messages"] != 0 and _is_outdated(row["name"]):
                 stack.control("rabbitmq", "purge_queue", "--vhost", vhost, row["name"])
     with suppress(StackError):  # one that does not run comes back empty
         stack.control("redis", "FLUSHALL")

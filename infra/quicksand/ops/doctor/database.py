@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator
 import asyncpg
 
 from quicksand.base.project import PROJECT
+from quicksand.base.services import SIDECARS
 from quicksand.clients.database import PARKED_ROWS, Connection
 from quicksand.ops.doctor.findings import Finding, broken
 
@@ -12,7 +13,7 @@ REFUSED = "SystemicFault"
 ROLE = """
     SELECT rolcanlogin AND coalesce(rolvaliduntil > now(), true) AS logs_in,
            has_database_privilege(role.oid, db.oid, 'CONNECT')
-               AND has_schema_privilege(role.oid, 'public', 'USAGE') AS enters,
+               AND has_schema_privilege(role.oid, coalesce(current_schema(), 'public'), 'USAGE') AS enters,
            least(nullif(rolconnlimit, -1), nullif(datconnlimit, -1),
                  current_setting('max_connections')::int) AS connections,
            current_setting('default_transaction_read_only')::bool OR EXISTS (
@@ -25,7 +26,7 @@ ROLE = """
 LACKING = """
     SELECT string_agg(privilege, ', ') || ' on ' || relname
     FROM pg_class, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
-    WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition
+    WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition
       AND NOT has_table_privilege($1::name, oid, privilege)
     GROUP BY relname ORDER BY relname
 """
@@ -36,13 +37,20 @@ HOLDERS = """
         UNION SELECT pid FROM pg_locks WHERE granted AND locktype = 'relation' AND mode = 'AccessExclusiveLock'
     ) AND pg_blocking_pids(pid) = '{}'
 """
+# In an application's database, only the locks count for which the sidecar waits.
+BLOCKERS = """
+    SELECT pid, usename, application_name FROM pg_stat_activity WHERE usename <> $1 AND pid IN (
+        SELECT unnest(pg_blocking_pids(pid)) FROM pg_locks JOIN pg_stat_activity USING (pid)
+        WHERE usename = $1 AND waitstart < now() - interval '1 second')
+"""
 # Services do not wait long for a row, so its holder may block nobody just now. The transaction's age is counted in
 # later transactions, because this role cannot see when another session's has begun.
 ROW_HOLDERS = """
     SELECT pid, usename, application_name, string_agg(DISTINCT relname, ', ') AS tables
     FROM pg_stat_activity JOIN pg_locks USING (pid) JOIN pg_class ON pg_class.oid = relation
     WHERE datname = current_database() AND usename <> $1 AND age(backend_xid) > 500
-      AND mode IN ('RowShareLock', 'RowExclusiveLock') AND relkind = 'r' AND relnamespace = 'public'::regnamespace
+      AND mode IN ('RowShareLock', 'RowExclusiveLock') AND relkind = 'r' AND relname <> 'chassis_intake'
+      AND relnamespace = current_schema()::regnamespace
     GROUP BY pid, usename, application_name
 """
 # A retry after a short conflict is no finding.
@@ -62,7 +70,8 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
         yield broken(service, f"its database role {name} is gone, has expired or may not log in", REFUSED)
         return
     if not role["enters"]:
-        yield broken(service, f"{name} lacks CONNECT on its database, or USAGE on the schema public", REFUSED)
+        schema = "its schema" if service in SIDECARS else "the schema public"
+        yield broken(service, f"{name} lacks CONNECT on its database, or USAGE on {schema}", REFUSED)
     if role["read_only"]:
         yield broken(service, "its database is read-only: default_transaction_read_only is on", REFUSED)
     if lacking := [row[0] for row in await connection.fetch(LACKING, name)]:
@@ -71,7 +80,7 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
     if role["connections"] < needed:
         words = f"{name} may open {role['connections']} connections, and its pools need {needed}"
         yield broken(service, words, "ConnectionLimitLow")
-    for holder in await connection.fetch(HOLDERS, name):
+    for holder in await connection.fetch(BLOCKERS if service in SIDECARS else HOLDERS, name):
         yield broken(service, f"{_session(holder)} holds a lock in its database", "PoolExhausted")
     for holder in await connection.fetch(ROW_HOLDERS, name):
         yield broken(service, f"{_session(holder)} keeps rows of {holder['tables']} locked", "RowLocked")

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from quicksand.base import extras
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import container_stack, containers, images
@@ -128,12 +128,14 @@ class Change:
 
         The queues come first, because events are due to a new service from its first migration on.
         """
-        if {f"{service}_owner" for service in SERVICES} - {*self.stack.sql(MAY_LOG_IN).split()}:
+        if {f"{service}_owner" for service in HOSTED} - {*self.stack.sql(MAY_LOG_IN).split()}:
             self._while_serving("topology")
             self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
+        elif SIDECARS:  # our Postgres cannot tell whether one is new
+            self._while_serving("topology")
 
     def _create_extensions(self) -> None:
-        if any(service.extensions for service in SERVICES.values()):
+        if any(service.extensions for service in HOSTED.values()):
             options = ("-Xq", "-v", "ON_ERROR_STOP=1", "-v", "keep_passwords=1")
             self.stack.execute("psql", *options, "-f", "/etc/quicksand/services.sql")
 

@@ -51,6 +51,9 @@ def migrate(layout: Layout, plan: Plan, service: str, *, while_serving: bool = F
     """
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
+    if SERVICES[service].sidecar:
+        own = environment(layout, plan, service)
+        variables |= {name: value for name, value in own.items() if name.startswith("QS_DATABASE_")}
     options = ["--while-serving"] if while_serving else []
     command: list[str | Path] = [PYTHON, "-m", "chassis", "migrate", service, *options]
     return jobs.run(layout, f"migrate-{service}", command, env=variables, timeout_seconds=JOB_SECONDS).strip()
