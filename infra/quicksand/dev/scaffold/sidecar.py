@@ -57,7 +57,8 @@ def main() -> None:
         answers.refuse_name(name)
         events = _events(arguments.emits)
         given = {"name": name, "emits": events, "port_offset": answers.free_ports(), **server(name, arguments.database)}
-        commands.add(name, partial(template.fill, source=TEMPLATE, answers=given), dry_run=arguments.dry_run, page="sidecars")
+        write = partial(template.fill, source=TEMPLATE, answers=given)
+        commands.add(name, write, dry_run=arguments.dry_run, page="sidecars")
     except StackError as error:
         sys.exit(str(error))
     if not arguments.dry_run:

@@ -1,0 +1,5 @@
+from django.urls import path
+
+from loans import views
+
+urlpatterns = [path("borrow", views.borrow)]

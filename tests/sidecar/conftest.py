@@ -1,0 +1,120 @@
+"""A project and a Django application, joined by the steps of docs/tutorials/existing-application.md."""
+
+import os
+import re
+import shutil
+import socket
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from containers.live.conftest import have_images
+from outside.checkout import run
+from outside.project import made
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.ports import free_base
+from quicksand.base.waiting import until
+from quicksand.runtimes.docker import images
+from quicksand.runtimes.native import postgres
+from sidecar.server import Server, running
+
+HERE = Path(__file__).parent
+TUTORIAL = (CHECKOUT / "docs" / "tutorials" / "existing-application.md").read_text()
+BLOCK = re.compile(r"(?:`([^`\n]+)`:\n\n)?^```(\w+)\n(.*?)^```", re.MULTILINE | re.DOTALL)
+BRIDGE = ("docker", "network", "inspect", "bridge", "--format", "{{(index .IPAM.Config 0).Gateway}}")
+
+
+@dataclass
+class Joined:
+    project: Path
+    application: Path
+    server: Server
+    variables: dict[str, str]
+    schema_before: str = ""
+    printed: str = ""  # by the tutorial's last commands
+
+    def shell(self, script: str, status: int = 0) -> str:
+        return run(self.project, "bash", "-euo", "pipefail", "-c", script, status=status, variables=self.variables)
+
+    def schema(self) -> str:
+        dump = self.server.run("pg_dump", "--schema-only", "--exclude-schema=library_sidecar", self.server.url())
+        return re.sub(r"\\(un)?restrict .*", "", dump)
+
+    @contextmanager
+    def process(self, *arguments: str) -> Iterator[subprocess.Popen]:
+        """The application's Python. It is killed after the block."""
+        command = [self.application / ".venv" / "bin" / "python", *arguments]
+        with subprocess.Popen(command, cwd=self.application, env=os.environ | self.variables) as process:
+            try:
+                yield process
+            finally:
+                process.kill()
+
+
+def _free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]
+
+
+def _listens(port: int) -> bool:
+    with socket.socket() as client:
+        return not client.connect_ex(("127.0.0.1", port))
+
+
+def _install(joined: Joined) -> None:
+    directory, uv = joined.application, (sys.executable, "-m", "uv")
+    shutil.copytree(HERE / "application", directory)
+    run(directory, *uv, "venv", "--python", sys.executable)
+    run(directory, *uv, "pip", "install", "--python", ".venv", "--require-hashes", "-r", "requirements.txt")
+    for words in (("makemigrations", "loans"), ("migrate",)):
+        run(directory, ".venv/bin/python", "-m", "django", *words, variables=joined.variables)
+
+
+def _patch(file: Path, diff: str) -> None:
+    before, after = ([line[1:] for line in diff.splitlines() if not line.startswith(sign)] for sign in "+-")
+    assert file.read_text().splitlines() == before
+    assert len(re.findall(r"^[+-]", diff, re.MULTILINE)) <= 10
+    file.write_text("\n".join(after))
+
+
+@pytest.fixture(scope="module", params=["native", "compose"])
+def joined(request, tmp_path_factory) -> Iterator[Joined]:
+    directory, name = tmp_path_factory.mktemp("sidecar"), f"{os.environ.get('TEST_STACK', 'tests')}-library"
+    project, addresses, port = made(directory / name, empty=True), "127.0.0.1", _free_port()
+    with ExitStack() as stack:
+        if request.param == "compose":
+            have_images()
+            addresses += f",{run(directory, *BRIDGE).strip()}"
+            stack.callback(images.remove_built, name)
+        server = stack.enter_context(running(_free_port(), addresses))
+        variables = {
+            "PATH": f"{project}/.venv/bin:{postgres.binaries()}:{os.environ['PATH']}",
+            "PYTHONDONTWRITEBYTECODE": "",
+            "RUNTIME": request.param,
+            "STACK": name,
+            "TEST_STACK": f"{name}-tests",
+            "BASE_PORT": str(free_base()),
+            "DATABASE_URL": server.url(),
+            "ADMIN_URL": server.url("administrator"),
+            "APP_URL": f"http://127.0.0.1:{port}",
+            "DJANGO_SETTINGS_MODULE": "loans.settings",
+        }
+        joined = Joined(project, directory / "application", server, variables)
+        _install(joined)
+        joined.schema_before = joined.schema()
+        stack.callback(joined.shell, "quicksand down --volumes")
+        for file, language, content in BLOCK.findall(TUTORIAL):
+            if language == "sh":
+                joined.printed = joined.shell(content)
+            elif language == "python":
+                (project / file).write_text(content)
+            else:
+                _patch(joined.application / file, content)
+                stack.enter_context(joined.process("-m", "django", "runserver", "--noreload", str(port)))
+                assert until(lambda: _listens(port), 60)
+        yield joined
