@@ -2,6 +2,7 @@ import os
 
 import pytest
 
+from explore.delivery import build
 from outside.checkout import copied, python
 from outside.project import made
 
@@ -17,3 +18,8 @@ def starter(tmp_path_factory):
 def shop(tmp_path_factory):
     with copied(tmp_path_factory.mktemp("shop")) as checkout:
         yield checkout
+
+
+@pytest.fixture(scope="session")
+def delivery(tmp_path_factory):
+    return build(tmp_path_factory.mktemp("projects") / "delivery")

@@ -1,44 +1,33 @@
-"""2,000 histories of each project as it is, or EXPLORE_HISTORIES (at least 100). `-s` prints the measurements."""
+"""The single faults and 300 further histories of each project as it is. `-s` prints the benchmark."""
 
 import json
 import os
+import re
 from pathlib import Path
 
 import pytest
 
 from outside.checkout import python
+from outside.project import quicksand
 
 pytestmark = pytest.mark.timeout(3600)
 
-HISTORIES = int(os.environ.get("EXPLORE_HISTORIES", "2000"))
-MAX_GROWTH_MB = 10  # after the caches of the first 300 histories
+FURTHER = os.environ.get("EXPLORE_HISTORIES", "300")
+MAX_GROWTH_MB = 80  # after the single faults: the planned pairs, and the histories from which others branch off
 
 
-def measure(project, *seeds):
-    return json.loads(python(project, str(Path(__file__).with_name("measure.py")), *map(str, seeds)).splitlines()[0])
+@pytest.mark.parametrize("name", ["starter", "shop", "delivery"])
+def test_there_is_no_false_alarm(request, name):
+    printed = python(request.getfixturevalue(name), str(Path(__file__).with_name("measure.py")), FURTHER)
+    measured = json.loads(printed.splitlines()[0])
+    said = measured.pop("report")
+    print(name, measured, said, sep="\n")
+    assert said.startswith("PASSED")
+    assert "WARNING" not in said
+    assert measured["end"]["megabytes"] - measured["single faults"]["megabytes"] <= MAX_GROWTH_MB
 
 
-@pytest.fixture(scope="module", params=["starter", "shop"])
-def project(request):
-    return request.getfixturevalue(request.param)
-
-
-@pytest.fixture(scope="module")
-def measured(project):
-    found = measure(project, 0, HISTORIES, 1)
-    print({name: value for name, value in found.items() if name != "digests"})
-    return found
-
-
-def test_there_is_no_false_alarm(measured):
-    assert measured["violations"] == {}
-
-
-def test_memory_stays_flat(measured):
-    assert measured["megabytes"][-1] - measured["megabytes"][:3][-1] <= MAX_GROWTH_MB
-
-
-def test_a_tenth_of_the_seeds_replay_identically_in_a_new_process(project, measured):
-    """In reverse order, so that no history has the same predecessor. Ids, times and rows are compared, too."""
-    again = measure(project, HISTORIES // 10 - 1, -1, -1)["digests"]
-    assert again == {str(seed): measured["digests"][str(seed)] for seed in range(HISTORIES // 10)}
+def test_several_workers_give_the_result_of_one(starter):
+    search = ("explore", "--seed", "1", "--further", "60", "--workers")
+    one, three = (re.sub(r"\d+ s\b", "", quicksand(starter, *search, workers)) for workers in "13")
+    assert one == three

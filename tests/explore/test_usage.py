@@ -33,6 +33,22 @@ RACING_JOB = """
 async def close(due, transaction):
     await transaction.execute(text("UPDATE bookings SET status = 'expired' WHERE status = 'pending'"))
 """
+IDLE_JOBS = """
+@cron.job("minutely", "* * * * *")
+async def idle(due, transaction): ...
+
+@cron.job("monthly", "@monthly")
+async def mark(due, transaction):
+    await transaction.execute(text("UPDATE bookings SET customer = to_char(now(), 'MM-DD HH24:MI')"))
+"""
+MONTH_TEST = """
+from quicksand.explore import Act, replay
+
+async def test_month(system):
+    await replay(system, Act("book", "#1", slot="a", hours="1.00"), Act("wait", "#2"))
+    assert "customer ann → 01-31 23:00" in system.story
+    assert len(system.world.journal) < 100
+"""
 YEAR_TEST = """
 from quicksand.explore import Act, replay
 
@@ -88,7 +104,7 @@ def test_one_saga_test_from_a_cold_start(project):
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP], ids=["ctrl-c", "hangup"])
 def test_a_terminal_shows_progress_and_a_signal_leaves_no_server(project, number):
     terminal, its_end = pty.openpty()
-    command = ["env", "--default-signal=HUP", ".venv/bin/quicksand", "explore", "--seconds", "600"]
+    command = ["env", "--default-signal=HUP", ".venv/bin/quicksand", "explore", "--seconds", "600", "--workers", "2"]
     with subprocess.Popen(
         command, cwd=project, stdout=subprocess.PIPE, stderr=its_end, start_new_session=True
     ) as search:
@@ -111,13 +127,31 @@ def test_scheduled_jobs_follow_the_virtual_time(project):
     app.write_text(CRON + app.read_text().replace("    timers,", "    timers, cron,"))
     (project / "tests" / "test_cron.py").write_text(CRON_TEST)
     assert "1 passed" in python(project, "-m", "pytest", "tests/test_cron.py")
-    assert "PASSED" in quicksand(project, "explore", "--seed", "0", "--histories", "10")
+    assert "INCONCLUSIVE: no violation" in quicksand(project, "explore", "--histories", "10", status=2)
+
+
+def test_an_idle_month_takes_few_steps(project):
+    app = project / "services" / "booking" / "booking" / "app.py"
+    app.write_text(CRON.partition("@")[0] + IDLE_JOBS + app.read_text().replace("    timers,", "    timers, cron,"))
+    with (project / "loadtest" / "scenarios" / "actions.py").open("a") as actions:
+        actions.write("@action()\nasync def wait(system):\n    await system.advance(days=31)\n")
+    (project / "tests" / "test_month.py").write_text(MONTH_TEST)
+    assert "1 passed" in python(project, "-m", "pytest", "tests/test_month.py")
+
+
+def test_a_project_without_the_setting_is_only_warned(project):
+    settings, script = project / "quicksand.toml", project / "loadtest" / "scenarios" / "journeys.py"
+    settings.write_text(settings.read_text().partition("[explore]")[0])
+    script.write_text(script.read_text().replace('"booking.confirmed", ', ""))
+    said = quicksand(project, "explore", "--histories", "3", "--workers", "2")
+    assert "WARNING: the search is inconclusive" in said
+    assert "WARNING: A booking comes to rest in a state that is not final" in said
 
 
 def test_a_nightly_job_meets_a_pending_saga(project):
     app = project / "services" / "booking" / "booking" / "app.py"
     app.write_text(CRON.partition("@")[0] + RACING_JOB + app.read_text().replace("    timers,", "    timers, cron,"))
-    said = quicksand(project, "explore", "--seed", "0", "--histories", "40", status=1)
+    said = quicksand(project, "explore", "--seed", "0", "--further", "0", status=1)
     assert "hours are held for a booking that is not confirmed" in said
 
 
@@ -136,8 +170,8 @@ def test_a_new_service_with_an_effect_has_a_fake(project):
     events = ("--listens-to", "booking.confirmed", "--emits", "key.issued")
     quicksand(project, "new-service", "door", *events, "--effect", "locksmith")
     python(project, "-m", "ruff", "check")
-    search = ("explore", "--seed", "0", "--histories", "15")
-    assert re.search(r"^Key: [2-9] of", quicksand(project, *search), re.MULTILINE)
+    search = ("explore", "--seed", "0", "--histories", "15", "--workers", "2")
+    assert re.search(r"^Key: [2-9] of", quicksand(project, *search, status=2), re.MULTILINE)
 
     (project / "services" / "door" / "door" / "fakes.py").unlink()
     assert quicksand(project, *search, status=2).startswith("door has called LocksmithClient.send, which has no fake")

@@ -1,6 +1,6 @@
 """The search, with the shop's services. `make test-explore` runs it at full length."""
 
-import secrets
+import time
 from datetime import timedelta
 from itertools import count
 
@@ -16,7 +16,8 @@ from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
 from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, explore, replay, report
 from quicksand.explore.actions import Workload
-from quicksand.explore.history import Player
+from quicksand.explore.history import Plan
+from quicksand.explore.player import Player
 from quicksand.explore.search import Search
 from quicksand.explore.shrinking import Shrinker
 from shop.actions import place, prepare
@@ -30,8 +31,14 @@ async def searched(host, only):
 
 
 @pytest.mark.parametrize("histories", [5, pytest.param(30, marks=pytest.mark.slow)])
-async def test_any_interleaving_ends_well(system, histories):
-    await explore(system, histories=histories, seed=histories)
+async def test_any_interleaving_ends_well(system_host, histories):
+    plans = [Plan(seed=histories + number) for number in range(histories)]
+    assert [each.violation async for each in Player(system_host, actions.load()).play(plans)] == [None] * histories
+
+
+async def test_an_inconclusive_search_fails_a_test_of_a_strict_project(system):
+    with pytest.raises(AssertionError, match="INCONCLUSIVE: no violation in 1 history"):
+        await explore(system, histories=1)
 
 
 async def test_a_failure_is_shrunk_to_its_cause(system_host, monkeypatch):
@@ -60,7 +67,8 @@ async def test_nondeterminism_is_reported_as_such(system_host):
         await system.settle()
 
     said = await searched(system_host, differ)
-    assert said.startswith("FAILED: payment is not deterministic")
+    assert said.startswith("FAILED: order is not deterministic")
+    assert "The first difference is in step 1: POST /orders" in said
     assert "outcome: ChargeDeclined" in said.partition("Then, in one run:")[2]
 
 
@@ -92,7 +100,7 @@ def test_a_wrong_declaration_gets_a_sentence(options, sentence):
 async def test_a_random_code_in_a_path_is_no_nondeterminism(system_host):
     @action()
     async def look(system):
-        await system.user("ann").get(f"/products/ticket?code={secrets.token_hex()}")
+        await system.user("ann").get(f"/products/ticket?code={time.monotonic_ns()}")
 
     assert (await searched(system_host, look)).startswith("PASSED")
 

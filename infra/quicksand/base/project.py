@@ -25,7 +25,7 @@ FIELDS = {
 }
 # `logs --SUBJECT` and `chaos --SUBJECTS` must not be one of these.
 OPTIONS = {"faults", "follow", "help", "id", "lines", "rate", "runtime", "seed", "stack", "subject"}
-TABLES = ("receiver", "slos")  # whoever reads one validates it
+TABLES = ("explore", "receiver", "slos")  # whoever reads one validates it
 KEYS = (*FIELDS, *TABLES, "extras")  # quicksand.base.extras reads the last
 
 

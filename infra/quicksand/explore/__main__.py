@@ -1,4 +1,4 @@
-"""The command line: exit status 0 without a violation, 1 with one, 2 if the search could not run or was interrupted."""
+"""The command line: exit status 0 without a violation, 1 with one, 2 if the search could not run or did not finish."""
 
 import argparse
 import asyncio
@@ -14,10 +14,10 @@ from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.cli.hints import BESIDE_CONTAINER
 from quicksand.clients.command import CANNOT, Parser
-from quicksand.explore import actions, report
+from quicksand.explore import actions, report, workers
 from quicksand.explore.actions import Workload
-from quicksand.explore.history import Player
-from quicksand.explore.search import Search
+from quicksand.explore.player import Player
+from quicksand.explore.search import Play, Search
 from quicksand.runtimes.native import postgres
 from quicksand.runtimes.native.temporary import temporary_postgres
 from quicksand.system.host import hosted
@@ -29,8 +29,9 @@ def main() -> None:
     parser = _parser()
     arguments = parser.parse_args()
     seed = secrets.randbelow(10**6) if arguments.seed is None else arguments.seed
-    seconds = arguments.seconds or (math.inf if arguments.histories else SECONDS)
-    search = Search(seed, seconds, arguments.histories or math.inf, _show_progress)
+    further = math.inf if arguments.further is None else arguments.further
+    seconds = arguments.seconds or (math.inf if arguments.histories or further < math.inf else SECONDS)
+    search = Search(seed, seconds, arguments.histories or math.inf, further, _show_progress)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, partial(_interrupt, search))
     if signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # as under nohup
@@ -41,7 +42,9 @@ def main() -> None:
             return
         _status("starting the services")
         with _postgres() as address:
-            asyncio.run(_run(search, workload, address))
+            count = arguments.workers or asyncio.run(workers.affordable(address))
+            with workers.forked(count, address, workload) if count > 1 else nullcontext() as pool:
+                asyncio.run(_run(search, workload, address, pool.play if pool else None))
     except KeyboardInterrupt:
         search.shrunk = search.shrunk or search.found
     except StackError as error:
@@ -49,7 +52,8 @@ def main() -> None:
         parser.exit(CANNOT, f"{error}\n")
     _status("")
     print(report.text(search, parser.prog))
-    sys.exit(1 if not search.ok else CANNOT if search.interrupted else 0)
+    unfinished = search.interrupted or (search.strict and not search.is_conclusive)
+    sys.exit(1 if not search.ok else CANNOT if unfinished else 0)
 
 
 def _postgres() -> AbstractContextManager[str]:
@@ -63,9 +67,9 @@ def _postgres() -> AbstractContextManager[str]:
     return temporary_postgres()
 
 
-async def _run(search: Search, workload: Workload, address: str) -> None:
+async def _run(search: Search, workload: Workload, address: str, play: Play | None) -> None:
     async with hosted(address) as host:
-        await search.run(Player(host, workload))
+        await search.run(Player(host, workload), play)
 
 
 def _interrupt(search: Search, *_: object) -> None:
@@ -79,8 +83,8 @@ def _show_progress(search: Search) -> None:
     if search.shrunk:
         _status(f"history {search.histories:,} fails; shrinking it: {len(search.shrunk.entries)} steps")
     else:
-        counts = f"{search.histories:,} histories, {search.steps:,} steps, {len(search.reached)} transitions"
-        _status(f"exploring for {search.seconds:.0f} s: {counts}")
+        counts = f"{search.histories:,} histories, {search.tried['single faults']:,} of {search.singles:,} faults"
+        _status(f"exploring {search.phase}, {search.seconds:.0f} s: {counts}")
 
 
 def _status(line: str) -> None:
@@ -100,10 +104,14 @@ def _parser() -> Parser:
     parser.add_argument(
         "--seconds",
         type=durations.positive_seconds,
-        help=f"how long to search ({SECONDS}, unless --histories is given)",
+        help=f"how long to search ({SECONDS}, unless --histories or --further is given)",
     )
     parser.add_argument("--histories", type=partial(_whole, 1), metavar="N", help="stop after so many histories")
-    parser.add_argument("--seed", type=partial(_whole, 0), metavar="N", help="the first history's seed (random)")
+    parser.add_argument(
+        "--further", type=partial(_whole, 0), metavar="N", help="stop after all single faults and N more histories"
+    )
+    parser.add_argument("--seed", type=partial(_whole, 0), metavar="N", help="of the further histories (random)")
+    parser.add_argument("--workers", type=partial(_whole, 1), metavar="N", help="processes (one for each CPU)")
     return parser
 
 

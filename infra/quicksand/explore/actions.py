@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from quicksand.base.errors import StackError
-from quicksand.base.project import PROJECT
+from quicksand.base.project import FILE, PROJECT
+from quicksand.load.script import script
 from quicksand.system import System
 
 PLACE = f"loadtest/{PROJECT.package}/actions.py"
@@ -81,18 +82,43 @@ class Workload:
     actions: Mapping[str, Action]
     prepare: Callable[[System], Awaitable[None]] | None = None  # before each history
     checks: Sequence[Check] = ()  # after each, when all time has passed
+    starts: Sequence[str] = ()  # the load script's START
+    ends: Sequence[str] = ()  # and its ENDS
+    strict: bool = False  # whether the built-in checks and an inconclusive search fail
+
+    def is_helper(self, name: str) -> bool:
+        """Whether this action stands alone, while other actions have follow-ups."""
+        followed = {each.after.name for each in self.actions.values() if each.after}
+        return bool(followed) and name not in followed and not self.actions[name].after
 
 
 def load() -> Workload:
-    """Raises `StackError` if the project has no such module."""
+    """Raises `StackError` if the project has no such module, or if its settings are wrong."""
     if (module := PROJECT.module("actions")) is None:
         raise StackError(f"{PLACE} is missing: name there what clients can do, as docs/reference/explore.md shows")
     functions = {name: each for name, each in vars(module).items() if inspect.isfunction(each)}
+    strict = _is_strict()
+    try:
+        journeys = script() if PROJECT.module("journeys") else None
+    except StackError:
+        if strict:
+            raise
+        journeys = None  # it is needed only for a warning
     return Workload(
         actions={each.name: each for each in vars(module).values() if isinstance(each, Action)},
         prepare=functions.get("prepare"),
         checks=[each for name, each in functions.items() if name.startswith("check_")],
+        starts=journeys.starts if journeys else (),
+        ends=journeys.ends if journeys else (),
+        strict=strict,
     )
+
+
+def _is_strict() -> bool:
+    table = dict(PROJECT.tables["explore"])
+    if not isinstance(strict := table.pop("strict", False), bool) or table:
+        raise StackError(f"{FILE}: [explore] has only one setting: write strict = true or strict = false")
+    return strict
 
 
 def _is_literal(value: object) -> bool:

@@ -1,9 +1,11 @@
 """The clients' steps: an action, and the retry of its request."""
 
 from collections import Counter
+from collections.abc import Iterator
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass
+from itertools import count
 from typing import Any
 
 from quicksand.base.errors import StackError
@@ -12,6 +14,11 @@ from quicksand.system import ResponseError, System, ViolationError, requests
 from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
 from quicksand.system.requests import Request
+from quicksand.system.state import Rows, State
+from quicksand.system.steps import Step
+
+MAX_TRIES = 2  # of one action in one saga
+BOOKKEEPING = ("version", "updated_at")  # columns that an idempotent PUT changes, too
 
 
 class Act:
@@ -19,6 +26,12 @@ class Act:
 
     def __init__(self, action: str, saga: str, /, **values: Any) -> None:
         self.action, self.saga, self.values = action, saga, values
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Act) and vars(self) == vars(other)
+
+    def __hash__(self) -> int:
+        return hash((self.action, self.saga))
 
     def __str__(self) -> str:
         values = "".join(f", {name}={value!r}" for name, value in self.values.items())
@@ -36,16 +49,42 @@ class Resend:
         return f"Resend({self.action!r}, {self.saga!r})"
 
 
+AnyStep = Step | Act | Resend
+
+
 class Clients:
     """What the clients of one history know. The keys are an action's name and a saga."""
 
     def __init__(self, system: System, workload: Workload) -> None:
         self._system = system
+        self.workload = workload
         self.actions = workload.actions
         self.results: dict[tuple[str, str], Any] = {}
         self.commands: dict[tuple[str, str], tuple[Request, Any]] = {}
         self.tries: Counter[tuple[str, str]] = Counter()
         self.rejections: dict[str, str] = {}  # the last one of each action
+        self.warnings: dict[str, ViolationError] = {}  # by invariant
+
+    def report(self, violation: ViolationError) -> None:
+        """Raise a built-in check's violation if the project is strict, and else keep it as a warning."""
+        if self.workload.strict:
+            raise violation
+        self.warnings.setdefault(violation.invariant, violation)
+
+    def possible(self) -> Iterator[tuple[Action, str]]:
+        """The actions that are possible now, each with its saga."""
+        for action in self.actions.values():
+            for saga in self.sagas if action.after else [self.next_saga]:
+                if self.tries[action.name, saga] < MAX_TRIES and self.can(action, saga):
+                    yield action, saga
+
+    @property
+    def sagas(self) -> list[str]:
+        return [*dict.fromkeys(saga for _, saga in self.tries)]
+
+    @property
+    def next_saga(self) -> str:
+        return next(saga for number in count(1) if (saga := f"#{number}") not in self.sagas)
 
     def can(self, action: Action, saga: str) -> bool:
         if action.after and (action.after.name, saga) not in self.results:
@@ -97,15 +136,27 @@ class Clients:
                 entries[0].notes.insert(0, Note("with", f" {name}={value!r}"))
 
     async def _resend(self, step: Resend) -> bool:
-        if (command := self.commands.pop((step.action, step.saga), None)) is None:
+        if (command := self.commands.get((step.action, step.saga))) is None:
             return False
-        request, first = command
+        (request, first), world = command, self._system.world
+        service = world.host.owner(request.path)
+        before, invariant = world.states[service], f"A retried request of {step.action} takes effect twice"
+        advice = "make the route @idempotent, or give the action retried=False"
         with suppress(ResponseError):
-            second = await requests.send(self._system.world, request, again=True)
+            second = await requests.send(world, request, again=True)
             if isinstance(first, dict) and isinstance(second, dict) and first.get("id") != second.get("id"):
-                advice = "the responses differ in `id`: make the route @idempotent, or give the action retried=False"
-                raise ViolationError(f"A retried request of {step.action} takes effect twice", [advice])
+                raise ViolationError(invariant, [f"the responses differ in `id`: {advice}"])
+        after, has_key = world.states[service], "idempotency-key" in map(str.lower, request.headers)
+        changes = [f"changes {table}" for table in after.tables if _content(before, table) != _content(after, table)]
+        changes += [f"emits {event.type}" for event in after.published]
+        changes += [f"requests {effect.kind}" for effect in after.effects if effect not in before.effects]
+        if has_key and changes:
+            self.report(ViolationError(invariant, [f"the retry {', '.join(changes)}: {advice}"]))
         return True
 
     def _arguments(self, action: Action, saga: str) -> list[Any]:
         return [self._system, self.results[action.after.name, saga]] if action.after else [self._system]
+
+
+def _content(state: State, table: str) -> Rows:
+    return {key: row | dict.fromkeys(BOOKKEEPING) for key, row in state.tables[table].items()}

@@ -1,13 +1,15 @@
 """The result of a search, as text."""
 
-from collections import defaultdict
+import math
 from collections.abc import Iterator
 
-from chassis.data import Verdict
+from quicksand.base.project import FILE
+from quicksand.explore.divergence import Divergence
 from quicksand.explore.history import History
-from quicksand.explore.search import Divergence, Search
-from quicksand.system import story, transitions
+from quicksand.explore.search import Search
+from quicksand.system import ViolationError, story
 
+SWITCH = f"To make this a failure, write strict = true below [explore] in {FILE}."
 MAX_DETAILS = 5
 
 
@@ -15,13 +17,13 @@ def text(search: Search, command: str = "quicksand explore") -> str:
     if search.divergence:
         lines = [*_nondeterminism(search.divergence, search.found), ""]
     elif search.shrunk and search.found:
-        effort = f"Found in history {search.histories:,}, after {search.seconds:.0f} s."
-        size = f"Shrunk from {len(search.found.entries)} steps to {len(search.shrunk.story)}"
-        lines = [*failure(search.shrunk), "", *_test(search.shrunk, search.seed), ""]
+        effort = f"Found in history {search.histories:,}, among the {search.phase}, after {search.seconds:.0f} s."
+        size = f"Shrunk from {len(search.found.story)} steps to {len(search.shrunk.story)}"
+        lines = [*failure(search.shrunk), "", *_test(search.shrunk, search.histories), ""]
         lines.append(f"{effort} {size}{', until the interrupt' if search.interrupted else ''}.")
     else:
         return "\n".join(_passed(search))
-    return "\n".join([*lines, f"To repeat it: {command} --seed {search.seed}"])
+    return "\n".join([*lines, f"To repeat it: {command} --seed {search.seed} --histories {search.histories}"])
 
 
 def failure(history: History) -> Iterator[str]:
@@ -33,7 +35,12 @@ def failure(history: History) -> Iterator[str]:
         yield from ("", *story.steps(history.story), "", *story.diagram(history.story))
 
 
-def _test(history: History, seed: int) -> Iterator[str]:
+def warning(violation: ViolationError) -> Iterator[str]:
+    yield f"WARNING: {violation.invariant}"
+    yield from (f"         {line}" for line in (*violation.details[:MAX_DETAILS], SWITCH))
+
+
+def _test(history: History, number: int) -> Iterator[str]:
     names = sorted({"replay", *(type(step).__name__ for step in history.steps)})
     yield from (
         "A regression test, for a file in tests/:",
@@ -42,7 +49,7 @@ def _test(history: History, seed: int) -> Iterator[str]:
         "",
         "",
     )
-    yield from (f"async def test_history_{seed}(system):", "    await replay(", "        system,")
+    yield from (f"async def test_history_{number}(system):", "    await replay(", "        system,")
     for code in map(str, history.steps):
         formatted = code if '"' in code or "\\" in code else code.replace("'", '"')
         yield f"        {formatted},"
@@ -51,7 +58,13 @@ def _test(history: History, seed: int) -> Iterator[str]:
 
 def _nondeterminism(divergence: Divergence, failed: History | None) -> Iterator[str]:
     entry = divergence.first or divergence.second
-    yield f"FAILED: {entry.service if entry else 'A check'} is not deterministic: the same steps gave two results"
+    number = min(divergence.values, default=len(divergence.common) + 1)
+    origin = [*divergence.common, entry][number - 1]
+    yield f"FAILED: {origin.service if origin else 'A check'} is not deterministic: the same steps gave two results"
+    if origin:
+        yield f"        The first difference is in step {number}: {origin.text}"
+    for step, places in [*divergence.values.items()][:MAX_DETAILS]:
+        yield f"        Step {step} writes different values to {', '.join(places)}"
     yield from ("", *story.steps(divergence.common))
     for title, one in (
         (("Then, in one run:", divergence.first), ("And in the other:", divergence.second)) if entry else ()
@@ -61,23 +74,31 @@ def _nondeterminism(divergence: Divergence, failed: History | None) -> Iterator[
     if failed and failed.violation:
         yield from ("", f"One run has also failed: {failed.violation}")
     yield ""
-    yield "Look for state outside the database, a query without ORDER BY, or a decision by `secrets`, `uuid4` or"
+    yield "Look for state outside the database, a query without ORDER BY, or a decision by an unseeded source or"
     yield "`time.monotonic`. Another instance, or a retry, would decide differently in production, too."
 
 
 def _passed(search: Search) -> Iterator[str]:
-    counts = f"{search.histories:,} {'history' if search.histories == 1 else 'histories'}"
-    effort = f"{search.steps:,} steps, {search.seconds:.0f} s, from seed {search.first_seed}"
-    yield f"{'INTERRUPTED' if search.interrupted else 'PASSED'}: no violation in {counts} ({effort})"
-    if search.unused:
-        yield from ("", "Actions that never succeeded:")
-        yield from (f"  {name}{rejection and f': {rejection}'}" for name, rejection in search.unused.items())
-    declared = transitions.declared()
-    for model in dict.fromkeys(entry.model for entry in declared):
-        entries = [entry for entry in declared if entry.model is model]
-        missed = defaultdict[str, list[str]](list)
-        for _, state, event, result in (entry for entry in entries if entry not in search.reached):
-            missed[event.__name__].append(f"{state}" if isinstance(result, Verdict) else f"{state} → {result}")
-        share = f"{len(search.reached & {*entries})} of {len(entries)}"
-        yield from ("", f"{model.__name__}: {share} transitions reached{'. Never reached:' if missed else ''}")
-        yield from (f"  {name:<{max(map(len, missed))}}  in {', '.join(states)}" for name, states in missed.items())
+    verdict = "INTERRUPTED" if search.interrupted else "PASSED" if search.is_conclusive else "INCONCLUSIVE"
+    only_warns = verdict == "INCONCLUSIVE" and not search.strict
+    effort = f"{search.steps:,} steps, {search.seconds:.0f} s, seed {search.seed}"
+    histories = _counted(search.histories, "history", "histories")
+    yield f"{'PASSED' if only_warns else verdict}: no violation in {histories} ({effort})"
+    singles = f"{search.singles:,} single faults of {_counted(search.paths, 'path', 'paths')} were tried"
+    if search.is_conclusive:
+        random = _counted(search.tried["random histories"], "random history", "random histories")
+        yield f"All {singles}, then {_counted(search.tried['pairs'], 'pair', 'pairs')} and {random}."
+    elif search.histories:
+        tried, is_known = search.tried["single faults"], search.has_all_paths
+        seconds = math.ceil(search.seconds * (1 + (search.singles - tried) / search.tried.total()))
+        lead = "WARNING: the search is inconclusive. " if only_warns else ""
+        yield f"{lead}Only {tried:,} of {singles}{'' if is_known else ', and there may be more paths'}."
+        yield f"All would take about {seconds:,} s{'' if is_known else ', or more'}: ask for them with --further 0."
+        yield from [SWITCH] if only_warns else []
+    for violation in search.warnings.values():
+        yield from ("", *warning(violation))
+    yield from search.coverage.lines()
+
+
+def _counted(number: int, one: str, several: str) -> str:
+    return f"{number:,} {one if number == 1 else several}"

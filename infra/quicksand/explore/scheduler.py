@@ -7,13 +7,14 @@ after Groce et al., *Swarm Testing*.
 """
 
 import math
-from collections.abc import Callable, Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 from random import Random
 from typing import Any, NamedTuple, get_args
 
 from quicksand.explore.actions import Action
-from quicksand.explore.clients import Act, Clients, Resend
+from quicksand.explore.clients import Act, AnyStep, Clients, Resend
 from quicksand.system import settling, steps
 from quicksand.system.broker import Message
 from quicksand.system.clock import EPOCH
@@ -35,15 +36,12 @@ from quicksand.system.steps import (
 )
 from quicksand.system.world import World
 
-AnyStep = steps.Step | Act | Resend
-Schedule = Callable[[World, Clients], Iterable[AnyStep]]
-
 HORIZON = timedelta(days=31)  # from now: how long retries and the times in rows are waited for
 TIMER_HORIZON = timedelta(days=3660)  # a later timer means "never"
 FAULTY_CALLS = (1, 1, 1, 1, 1, 1, 2, 2, 3)  # most performers make only one
 SAGAS = (1, 2, 2, 3, 4)
 STEPS_PER_SAGA = 16
-MAX_TRIES = 2  # of one action in one saga
+MAX_HELPERS = 3  # actions that stand alone; they do not count as sagas
 SPEEDS = (0.03, 0.3, 1, 1, 3)
 CHANGE_RATE = 0.08  # per step, of the speeds
 BEFORE_CRON_RATE = 0.5  # of histories begin just before a cron job, which otherwise comes after a saga's timeouts
@@ -54,10 +52,6 @@ class Option(NamedTuple):
     actor: tuple[str, ...]  # options of one actor share a speed
     weight: float
     step: AnyStep
-
-
-def seeded(seed: int) -> Schedule:
-    return lambda world, clients: Scheduler(Random(seed), world, clients)  # noqa: S311  no secret
 
 
 class Scheduler:
@@ -73,7 +67,8 @@ class Scheduler:
 
     def __iter__(self) -> Iterator[AnyStep]:
         """Each step must have run before the next one is taken."""
-        if (crons := settling.cron_times(self._world)) and self._random.random() < BEFORE_CRON_RATE:
+        crons = settling.cron_times(self._world)
+        if crons and not self._clients.sagas and self._random.random() < BEFORE_CRON_RATE:
             yield Wait(math.ceil((self._random.choice(crons) - EPOCH).total_seconds()) - 1)
         for _ in range(STEPS_PER_SAGA * self._sagas):
             if self._random.random() < CHANGE_RATE:
@@ -92,16 +87,18 @@ class Scheduler:
 
     def _of_clients(self) -> Iterator[Option]:
         clients = self._clients
-        begun = [*dict.fromkeys(saga for _, saga in clients.tries)]
-        new = [f"#{len(begun) + 1}"] if len(begun) < self._sagas else []
-        for action in clients.actions.values():
-            for saga in begun if action.after else new:
-                if (tries := clients.tries[action.name, saga]) < MAX_TRIES and clients.can(action, saga):
-                    # An action with a condition has only a window of time.
-                    weight = 100 if not begun else 0.25 if action.after and not action.when else 0.7
-                    yield Option((action.name, saga), weight / (1 + 7 * tries), self._act(action, saga))
+        is_helper = clients.workload.is_helper
+        begun = Counter(is_helper(name) for name, _ in clients.tries if not clients.actions[name].after)
+        for action, saga in clients.possible():
+            if action.after:  # one with a condition has only a window of time
+                weight = (0.7 if action.when else 0.25) / (1 + 7 * clients.tries[action.name, saga])
+            elif is_helper(action.name):
+                weight = (0.1 if begun[False] else 20) * (begun[True] < MAX_HELPERS)
+            else:
+                weight = (0.7 if begun[False] else 100) * (begun[False] < self._sagas)
+            yield Option((action.name, saga), weight, self._act(action, saga))
         for key in clients.commands:
-            yield Option(("resend",), self._duplicates, Resend(*key))
+            yield Option(("resend",), self._duplicates / len(clients.commands), Resend(*key))
 
     def _act(self, action: Action, saga: str) -> Act:
         return Act(action.name, saga, **{name: self._random.choice(values) for name, values in action.choices.items()})

@@ -1,82 +1,141 @@
-"""Plays one history for each seed, until one fails or the budget is used up."""
+"""Plays the paths, their single faults, and then pairs and random histories, until one fails or the budget ends.
+
+Results are taken in the order of their plans, and plans depend only on earlier results and the seed. So the outcome is
+the same with any number of workers.
+"""
 
 import math
 import time
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import AsyncGenerator, Callable, Sequence
+from contextlib import aclosing
 from dataclasses import dataclass, field
-from itertools import zip_longest
+from functools import partial
+from itertools import islice
+from typing import Literal
 
 from quicksand.base.errors import StackError
+from quicksand.explore import divergence
 from quicksand.explore.actions import PLACE
-from quicksand.explore.history import History, Player
+from quicksand.explore.coverage import Coverage
+from quicksand.explore.divergence import Divergence
+from quicksand.explore.frontier import Frontier
+from quicksand.explore.history import History, Plan
+from quicksand.explore.paths import Paths
+from quicksand.explore.player import Player
 from quicksand.explore.shrinking import Shrinker
-from quicksand.system.journal import Entry
-from quicksand.system.transitions import Transition
+from quicksand.system import ViolationError
 
-REPLAYED_FIRST, REPLAYED_EVERY = 3, 25  # histories that are played twice, to notice nondeterminism
+REPLAYED_FIRST, REPLAYED_EVERY = 3, 50  # histories that are played twice, to notice nondeterminism
+ROUND, PAIRS_PER_ROUND = 50, 30  # of further histories; there are too many pairs for the random ones to wait
 
-
-@dataclass(frozen=True)
-class Divergence:
-    """Two runs of the same steps: what they have in common, and the first entries that differ."""
-
-    common: list[Entry]
-    first: Entry | None
-    second: Entry | None
+Phase = Literal["paths", "single faults", "pairs", "random histories"]
+Groups = Sequence[Sequence[Plan]]
+Play = Callable[[Groups], AsyncGenerator[History]]
 
 
 @dataclass
 class Search:
     """A search and its results so far. Set `interrupted` to end it after the running history."""
 
-    first_seed: int
+    seed: int
     max_seconds: float = math.inf
     max_histories: float = math.inf
+    max_further: float = math.inf  # histories after the single faults
     progress: Callable[["Search"], None] = lambda _: None
     interrupted: bool = False
 
+    strict: bool = False
+    phase: Phase = "paths"
+    tried: Counter[Phase] = field(default_factory=Counter)  # plans
+    paths: int = 0
+    singles: int = 0  # of those paths
+    has_all_paths: bool = False
     histories: int = 0
     steps: int = 0
     seconds: float = 0  # without shrinking
-    reached: set[Transition] = field(default_factory=set)
-    unused: dict[str, str] = field(default_factory=dict)  # actions that never succeeded, with their last rejection
+    coverage: Coverage = field(default_factory=Coverage)
+    warnings: dict[str, ViolationError] = field(default_factory=dict)  # the first of each invariant
     found: History | None = None
     shrunk: History | None = None
     divergence: Divergence | None = None
 
     @property
-    def seed(self) -> int:
-        """That of the last history."""
-        return self.first_seed + self.histories - 1
-
-    @property
     def ok(self) -> bool:
         return self.found is None and self.divergence is None
 
-    async def run(self, player: Player) -> None:
-        """Raises `StackError` if every action was rejected, because then a pass would prove nothing."""
-        began, self.unused = time.monotonic(), dict.fromkeys(player.workload.actions, "")
-        while (
-            self.ok and not self.interrupted and self.histories < self.max_histories and self.seconds < self.max_seconds
-        ):
-            history = await player.generate(self.seed + 1)
-            self._count(history)
-            if history.violation or self.histories <= REPLAYED_FIRST or self.histories % REPLAYED_EVERY == 0:
-                self.divergence = _divergence(history, await player.replay(history.steps))
-            self.seconds = time.monotonic() - began
-            self.progress(self)
+    @property
+    def is_conclusive(self) -> bool:
+        return self.has_all_paths and self.tried["single faults"] == self.singles
+
+    async def run(self, player: Player, play: Play | None = None) -> None:
+        """`play` plays groups of plans in other processes.
+
+        Raises `StackError` if every action was rejected, because then a pass would prove nothing.
+        """
+        self._began, self._player, self._play = time.monotonic(), player, play or partial(_in_turn, player)
+        self._paths = Paths(player.workload)
+        self._frontier = Frontier(self._paths, self.seed)
+        self.strict = player.workload.strict
+        self.coverage.declare(player.host, player.workload)
+        await self._systematic()
+        await self._further()
         if self.found and not self.divergence:
             self.shrunk = await Shrinker(player, self.found, self._shrinking).shrink()
-        if self.ok and len(self.unused) == len(player.workload.actions) and any(self.unused.values()):
-            raise StackError(f"no action has succeeded ({max(self.unused.values())}): correct {PLACE}")
+        unused = self.coverage.unused
+        if self.ok and len(unused) == len(player.workload.actions) and any(unused.values()):
+            raise StackError(f"no action has succeeded ({max(unused.values())}): correct {PLACE}")
+
+    async def _systematic(self) -> None:
+        """Each kind of fault is tried on the plain paths early, because most bugs show there."""
+        for combined in (False, True):
+            complete = True
+            while complete and (groups := self._paths.candidates(combined=combined)):
+                complete = await self._try("paths", groups)
+            self._frontier.expand()
+            self.paths, self.singles = len(self._paths.found), self._frontier.singles
+            self.has_all_paths = complete and combined
+            singles = self._frontier.take_singles(new_kinds_only=not combined)
+            if not (complete and await self._try("single faults", singles)):
+                return
+
+    async def _further(self) -> None:
+        self.max_histories = min(self.max_histories, self.histories + self.max_further)
+        while self._may_go_on:
+            pairs = [[plan] for plan in islice(self._frontier.pairs(), PAIRS_PER_ROUND)]
+            await self._try("pairs", pairs)
+            await self._try("random histories", [[self._frontier.random()] for _ in range(ROUND - len(pairs))])
+
+    @property
+    def _may_go_on(self) -> bool:
+        has_budget = self.histories < self.max_histories and self.seconds < self.max_seconds
+        return self.ok and has_budget and not self.interrupted
+
+    async def _try(self, phase: Phase, groups: Groups) -> bool:
+        """Returns whether all plans were tried."""
+        goal = self.tried[phase] + sum(map(len, groups))
+        async with aclosing(self._play(groups)) as histories:
+            while self._may_go_on and (history := await anext(histories, None)):
+                self.phase = phase
+                self._count(history)
+                if history.violation or self.histories <= REPLAYED_FIRST or self.histories % REPLAYED_EVERY == 0:
+                    self.divergence = divergence.between(history, await self._player.replay(history.steps))
+                self.seconds = time.monotonic() - self._began
+                self.progress(self)
+        return self.tried[phase] == goal
 
     def _count(self, history: History) -> None:
         self.histories += 1
+        self.tried[self.phase] += history.plans
         self.steps += len(history.entries)
-        self.reached |= history.reached
-        unused = (name for name in self.unused if name not in history.succeeded)
-        self.unused = {name: history.rejections.get(name, self.unused[name]) for name in unused}
-        self.found = history if history.violation else None
+        self.coverage.add(history)
+        self.warnings = history.warnings | self.warnings
+        if history.violation:
+            self.found = history
+            return
+        self._frontier.learn(history, is_single=self.phase == "single faults")
+        if self.phase == "paths":
+            self._paths.consider(history)
 
     def _shrinking(self, smallest: History) -> bool:
         self.shrunk = smallest
@@ -84,10 +143,8 @@ class Search:
         return not self.interrupted
 
 
-def _divergence(first: History, second: History) -> Divergence | None:
-    for position, (one, other) in enumerate(zip_longest(first.entries, second.entries)):
-        if not (one and other and one.facts == other.facts):
-            return Divergence(first.entries[:position], one, other)
-    if (first.violation and first.violation.invariant) != (second.violation and second.violation.invariant):
-        return Divergence(first.entries, None, None)
-    return None
+async def _in_turn(player: Player, groups: Groups) -> AsyncGenerator[History]:
+    for plans in groups:
+        async with aclosing(player.play(plans)) as histories:
+            async for history in histories:
+                yield history

@@ -4,11 +4,11 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from quicksand.explore.clients import Act
-from quicksand.explore.history import History, Player
-from quicksand.explore.scheduler import AnyStep
+from quicksand.explore.clients import Act, AnyStep, Resend
+from quicksand.explore.history import History
+from quicksand.explore.player import Player
 from quicksand.system.names import SAGA
-from quicksand.system.steps import Call, Deliver
+from quicksand.system.steps import Call, Deliver, Redeliver
 
 MAX_STEPS = 10_000  # of all replays together
 
@@ -20,8 +20,11 @@ class Shrinker:
         self._player, self._best, self._proceed = player, history, proceed
         self._tried = {_key(history.steps)}
         self._spent = 0
+        self._max_story = len(history.story)
 
     async def shrink(self) -> History:
+        for is_needless in (_is_repetition, _is_routine):
+            await self._adopt([step for step in self._best.steps if not is_needless(step)])
         before = None
         while before is not self._best:
             before = self._best
@@ -69,9 +72,19 @@ class Shrinker:
         self._tried.add(_key(steps))
         history, wanted = await self._player.replay(steps), self._best.violation
         self._spent += sum(entry.times for entry in history.entries)
-        if same := bool(history.violation and wanted and history.violation.invariant == wanted.invariant):
+        same = history.violation and wanted and history.violation.invariant == wanted.invariant
+        if same and len(history.story) <= self._max_story:
             self._best = history
-        return same
+        return self._best is history
+
+
+def _is_repetition(step: AnyStep) -> bool:
+    return isinstance(step, Redeliver | Resend) or (isinstance(step, Deliver) and bool(step.fault))
+
+
+def _is_routine(step: AnyStep) -> bool:
+    """Whether the schedule without faults would take it, too."""
+    return isinstance(step, Deliver | Call) and not step.fault
 
 
 def _key(steps: Sequence[AnyStep]) -> tuple[str, ...]:

@@ -1,21 +1,27 @@
 """The search and the replay of a history, for tests with the fixture `system`."""
 
+from collections import deque
+
 from quicksand.explore import actions, report
-from quicksand.explore.history import Player, play
-from quicksand.explore.scheduler import AnyStep
+from quicksand.explore.clients import AnyStep
+from quicksand.explore.history import Plan
+from quicksand.explore.player import Playback, Player
 from quicksand.explore.search import Search
 from quicksand.system import System
 
 
-async def explore(system: System, *, histories: int = 50, seed: int = 0) -> None:
-    """Search `histories` random schedules, from `seed` on. Raises `AssertionError` with a shrunk failing history.
+async def explore(system: System, *, histories: int = 50, seed: int = 0, further: int | None = None) -> None:
+    """Search as `quicksand explore` does, in this process. Raises `AssertionError` with a shrunk failing history.
+
+    With `further`, it tries all single faults and so many more histories, which depend on `seed`. Otherwise it stops
+    after `histories`; in a strict project, it raises `AssertionError` if single faults are then left.
 
     Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
     """
     __tracebackhide__ = True
-    search = Search(seed, max_histories=histories)
+    search = Search(seed, max_histories=histories) if further is None else Search(seed, max_further=further)
     await search.run(Player(system.world.host, actions.load()))
-    if not search.ok:
+    if not search.ok or (search.strict and not search.is_conclusive):
         raise AssertionError(report.text(search))
     print(report.text(search))
 
@@ -26,6 +32,10 @@ async def replay(system: System, *steps: AnyStep) -> None:
     `quicksand explore` prints such a call as the regression test for each failure.
     """
     __tracebackhide__ = True
-    history = await play(system, actions.load(), lambda *_: steps)
+    history = await Playback(system, actions.load()).play(deque([Plan(steps)]))
+    for step in history.skipped:
+        print(f"skipped, because it was not possible: {step}")
     if history.violation:
         raise AssertionError("\n".join(report.failure(history)))
+    for violation in history.warnings.values():
+        print("\n".join(report.warning(violation)))

@@ -1,9 +1,12 @@
 """Virtual time, with ids and random numbers that are the same in every run."""
 
+import os
 import random
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
+from hashlib import shake_128
 from uuid import UUID
 from zlib import crc32
 
@@ -22,6 +25,7 @@ class Clock:
     def __init__(self) -> None:
         self.now = EPOCH
         self._ids = 0  # since the clock has moved
+        self._draws: Counter[int] = Counter()  # likewise, by size, so that a login's nonce shifts no id
 
     @contextmanager
     def installed(self) -> Iterator[None]:
@@ -34,11 +38,31 @@ class Clock:
         finally:
             random.setstate(state)
 
+    @contextmanager
+    def seeding(self) -> Iterator[None]:
+        """Inside, `os.urandom` follows this clock, and so do `uuid4` and `secrets`."""
+        before = os.urandom
+        os.urandom = vars(random)["_urandom"] = self._next_bytes  # `secrets` reads the second name
+        try:
+            yield
+        finally:
+            os.urandom = vars(random)["_urandom"] = before
+
     def move_to(self, moment: datetime) -> None:
         """Move forward to this moment, rounded up to a tick. An earlier moment changes nothing."""
         if moment > self.now:
             self.now, self._ids = moment + (EPOCH - moment) % TICK, 0
             self._traveller.move_to(self.now)
+            self._draws.clear()
+
+    @property
+    def seconds(self) -> float:
+        """Since the start."""
+        return (self.now - EPOCH).total_seconds()
+
+    def _next_bytes(self, size: int, /) -> bytes:
+        self._draws[size] += 1
+        return shake_128(f"{self.now} {size} {self._draws[size]}".encode()).digest(size)
 
     def _next_id(self) -> UUID:
         self._ids += 1

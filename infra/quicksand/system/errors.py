@@ -12,6 +12,9 @@ class ViolationError(AssertionError):
         self.invariant, self.details = invariant, list(details)
         super().__init__("\n  ".join([invariant, *self.details]))
 
+    def __reduce__(self) -> tuple[object, ...]:
+        return type(self), (self.invariant, self.details)
+
 
 class ResponseError(StackError):
     """A request to the in-process system has failed: its `status` is not 2xx."""

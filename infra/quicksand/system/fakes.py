@@ -5,6 +5,7 @@ A fake is a subclass of its client's class. The client object stays, because per
 
 import asyncio
 import inspect
+import pickle
 import threading
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
@@ -82,6 +83,13 @@ class Fakes:
 
     def find(self, kind: type) -> Any:
         return next((fake for fake in self._fakes if isinstance(fake, kind)), None)
+
+    def snapshot(self) -> object:
+        """Equal to an earlier one only if no fake has changed since."""
+        try:
+            return pickle.dumps(self._fakes)
+        except Exception:  # noqa: BLE001  a fake may hold anything, and then counts as changed
+            return object()
 
     def refuse_connection(self, service: str | None, address: str) -> None:
         self.missing = (

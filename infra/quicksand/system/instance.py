@@ -7,6 +7,7 @@ from copy import copy
 from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
+from uuid import UUID
 
 from starlette.types import ASGIApp
 
@@ -51,6 +52,7 @@ class Instance:
         self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _of_chassis(part)]
         # Importing `Timers` would declare its table for services that have none.
         self._firings = [_patient(part.firing) for part in self._own if hasattr(part, "firing")]
+        self.timer_kinds = [kind for firing in self._firings for kind in getattr(firing, "_handlers", ())]
         looping = (part for part in self._own if isinstance(part, Looping) and not hasattr(part, "firing"))
         self.jobs: dict[str, Loop] = {}
         for loop in (loop for part in looping for loop in part.loops):
@@ -85,9 +87,21 @@ class Instance:
     async def retry_events(self) -> None:
         await Retries(_patient(self.shared.get(Consumer)), self.database).step()
 
-    async def fire_timers(self) -> None:
-        for firing in self._firings:
-            await _drain(partial(copy(firing).step, self.database))
+    async def fire_timers(self) -> set[tuple[UUID, str]]:
+        """Returns the row and the kind of each timer that was dropped without a call of its handler."""
+        dropped: set[tuple[UUID, str]] = set()
+
+        async def fire(original: Any, transaction: object, keys: Sequence[tuple[UUID, str]], progress: object) -> Any:
+            fired = await original(transaction, keys, progress)
+            dropped.update(keys)
+            dropped.difference_update(fired)
+            return fired
+
+        for firing in map(copy, self._firings):
+            if hasattr(firing, "fire"):  # cron jobs have no rows
+                firing.fire = partial(fire, firing.fire)
+            await _drain(partial(firing.step, self.database))
+        return dropped
 
     async def run_job(self, name: str) -> None:
         await _drain(self.jobs[name].step)

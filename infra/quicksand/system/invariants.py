@@ -7,7 +7,6 @@ from quicksand.system.errors import ViolationError
 from quicksand.system.world import World
 from quicksand.verify import project
 from quicksand.verify.own import check_own
-from quicksand.verify.row_security import see_all_rows
 
 
 def check_safety(world: World) -> None:
@@ -36,10 +35,9 @@ async def check_services(world: World) -> None:
     """The checks in `services/*/checks`, as `verify` runs them. Raises `StackError` if one cannot be run."""
     async with AsyncExitStack() as stack:
         databases = await world.databases()
-        await see_all_rows(databases)
         for connection in databases.values():
             await stack.enter_async_context(connection.transaction(readonly=True))
-        for result in await check_own(databases):
+        for result in await check_own(databases, fake=world.host.fakes.find):
             for invariant, found in result.findings.items():
                 raise ViolationError(f"{invariant} (services/{result.name}/checks)", map(world.names.within, found))
 
@@ -49,7 +47,6 @@ async def pending(world: World) -> int:
     if (count := project.invariants().pending) is None:
         return 0
     databases = await world.databases()
-    await see_all_rows(databases)
     with project.running("pending"):
         return await count(databases)
 

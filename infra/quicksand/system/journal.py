@@ -1,6 +1,7 @@
 """The record of a history: for each step, what has triggered it, and what it has changed."""
 
 import json
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -33,6 +34,8 @@ class Entry:
     is_idle: bool = False  # a periodic job without an effect that can be seen
     times: int = 1
     fact: str = ""  # what is the same in every run, if `text` is not
+    calls: int = 0  # of a performer to its clients
+    written: dict[str, str] = field(default_factory=dict)  # the data of the changed rows and of the events, by place
 
     @property
     def facts(self) -> tuple[str, ...]:
@@ -93,6 +96,19 @@ def differences(before: State, after: State, tables: Mapping[str, Table], names:
                 Note(f"{verb} {names.label(item.type, item.subject)}", f": {item.reason.removeprefix('retrying: ')}")
             )
     return [*(note for table in tables.values() for note in _rows(table, before, after, names)), *work]
+
+
+def written(before: State, after: State) -> dict[str, str]:
+    """The values that a step has stored or emitted, by column or event type."""
+    values = defaultdict[str, str](str)
+    for table, rows in after.tables.items():
+        for key, row in rows.items():
+            if (old := before.tables[table].get(key, {})) != row:
+                for column in (column for column in row if old.get(column) != row[column]):
+                    values[f"{table}.{column}"] += f" {row[column]}"
+    for event in after.published:
+        values[event.type] += f" {event.data}"
+    return values
 
 
 def _rows(table: Table, before: State, after: State, names: Names) -> Iterator[Note]:

@@ -39,6 +39,8 @@ async def send(world: World, request: Request, *, again: bool = False) -> Any:
         entry.text += f" → {status}{shown and f' {shown}'}"
         entry.arrows.append((request.sender, service, f"{line}{', retried' if again else ''}"))
         entry.fact = f"{request.method} {status}"
+    if subjects := {event.subject for event in world.states[service].published}:
+        world.subjects.append((f"{request.method} {request.path.partition('?')[0]}", subjects))
     errors = "".join(note.detail for note in entry.notes if note.fact == "raises")
     if status == 500 or (status > 500 and errors):
         world.server_errors.append((status, entry))

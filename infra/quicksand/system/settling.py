@@ -1,9 +1,10 @@
 """The schedule without faults: whatever is due happens, the oldest first."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from datetime import datetime, timedelta
+from itertools import chain
 
-from quicksand.system.clock import TICK
+from quicksand.system.clock import EPOCH, TICK
 from quicksand.system.errors import ViolationError
 from quicksand.system.steps import Call, Deliver, Fire, LateRequest, LateResponse, Retry, Run, Step, effects
 from quicksand.system.world import World
@@ -11,18 +12,25 @@ from quicksand.system.world import World
 MAX_STEPS = 1000  # of one `settle`
 MAX_STEPS_PER_ITEM = 100  # more, for each piece of work that waits at its start
 MAX_JOB_RUNS = 60  # of one job in one `advance`, besides those at other work's times
+MAX_IDLE_RUNS = 3  # of a cron job, in a row
 RETRY_SHARE = 0.2  # of the time that has been advanced: the least backoff, so that days take few attempts
 
 
 async def settle(world: World) -> None:
     """Run all that is due, and all that follows from it. Raises `ViolationError` if that does not end."""
+    for step in until_rest(world):
+        await step.run(world)
+
+
+def until_rest(world: World, held: Container[object] = ()) -> Iterator[Step]:
+    """The steps of `settle`, without those that are `held` back. Each must have run before the next one is taken."""
     waiting = len(world.broker.waiting) + sum(len(state.effects) + len(state.timers) for state in world.states.values())
     jobs, retried = _due_jobs(world), dict[str, int]()
     for _ in range(MAX_STEPS + MAX_STEPS_PER_ITEM * waiting):
-        if (step := next(_due(world, retried), None) or next(jobs, None)) is None:
+        if (step := next((each for each in chain(due(world, retried), jobs) if each not in held), None)) is None:
             return
         before = dict(world.states)
-        await step.run(world)
+        yield step
         if isinstance(step, Retry) and len(world.states[step.service].parked) >= len(before[step.service].parked):
             retried[step.service] = len(world.broker.acknowledged)
     raise ViolationError(
@@ -37,7 +45,7 @@ async def advance(world: World, span: timedelta) -> None:
     while (now := world.clock.now) < start + span:
         soon = now + (now - start) * RETRY_SHARE
         retries = (max(at, soon) for at in retry_times(world))
-        crons = (at if at > now else soon for at in cron_times(world))
+        crons = (at if at > now else soon for at in cron_times(world, now + span / MAX_JOB_RUNS))
         runs = _job_times(world, span / MAX_JOB_RUNS)
         world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs, *crons])))
         await settle(world)
@@ -53,10 +61,15 @@ def deadlines(world: World) -> Iterator[datetime]:
         yield from (at for at in times if at > world.clock.now)
 
 
-def cron_times(world: World) -> list[datetime]:
-    """The next run of each scheduled job."""
-    timers = (timer for name in _running(world) for timer in world.states[name].timers)
-    return [timer.due_at for timer in timers if timer.is_cron and not timer.error]
+def cron_times(world: World, idle_until: datetime = EPOCH) -> list[datetime]:
+    """The next run of each scheduled job. In a search, one that keeps changing nothing waits for `idle_until`."""
+    idle = {key for key, runs in world.idle_runs.items() if world.skips_idle_crons and runs >= MAX_IDLE_RUNS}
+    return [
+        max(timer.due_at, idle_until) if (name, timer.kind) in idle else timer.due_at
+        for name in _running(world)
+        for timer in world.states[name].timers
+        if timer.is_cron and not timer.error
+    ]
 
 
 def retry_times(world: World) -> Iterator[datetime]:
@@ -68,8 +81,8 @@ def retry_times(world: World) -> Iterator[datetime]:
         yield from filter(None, [state.retry_at])
 
 
-def _due(world: World, retried: dict[str, int]) -> Iterator[Step]:
-    """`retried` has the number of deliveries at each service's last retry that has failed."""
+def due(world: World, retried: dict[str, int]) -> Iterator[Step]:
+    """What is due now, except jobs. `retried` has the number of deliveries at each service's last failed retry."""
     running, now = _running(world), world.clock.now
     yield from (Deliver(each.service, each.label) for each in world.broker.heads() if each.service in running)
     yield from (LateResponse(*key) for key in world.responses if key[0] in running)
@@ -93,8 +106,8 @@ def _due_jobs(world: World) -> Iterator[Step]:
         if key not in world.ran_at or world.ran_at[key] + interval <= world.clock.now:
             yield Run(*key)
     for name in _running(world):
-        if due := [each for each in world.states[name].timers if each.is_cron and each.due_at <= world.clock.now]:
-            yield Fire(name, due[0].kind)
+        if crons := [each for each in world.states[name].timers if each.is_cron and each.due_at <= world.clock.now]:
+            yield Fire(name, crons[0].kind)
 
 
 def _job_times(world: World, stride: timedelta) -> Iterator[datetime]:

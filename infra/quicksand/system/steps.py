@@ -73,6 +73,7 @@ class Deliver(Step):
                 await world.instances[self.service].handle([each.envelope for each in batch])
         if not self.fault:
             world.broker.acknowledge(batch)
+            world.ran.update((self.service, "handler", each.envelope.type) for each in batch)
         return True
 
 
@@ -138,6 +139,8 @@ class Call(Step):
             fakes.fault = cast("NetworkFault", self.fault) if self.fault in get_args(NetworkFault) else None
             fakes.nth = self.nth
             result = await instance.perform(attempt)
+            entry.calls = self.nth - fakes.nth
+            world.ran.add((self.service, "effect", effect.kind))
             if self.nth > 1 and not fakes.fault:
                 entry.notes.append(Note(f"in its call number {self.nth}:"))
             with _injected(None if fakes.fault else self.fault, entry):  # still set: it has made no such call
@@ -219,12 +222,22 @@ class Fire(Step):
         if self.timer not in due:
             return False
         world.clock.move_to(due[self.timer] - TICK)
-        fired = ", ".join(label for label, at in due.items() if at <= world.clock.now + TICK)
+        labels = [label for label, at in due.items() if at <= world.clock.now + TICK]
+        fired = ", ".join(labels)
         async with world.step(self.service, f"fires timer {fired}") as entry:
             entry.arrows.append((self.service, self.service, f"timer {fired}"))
             with _injected(self.fault, entry):
-                await world.instances[self.service].fire_timers()
+                keys = await world.instances[self.service].fire_timers()
+                dropped = sorted(world.names.label(kind, row) for row, kind in keys)
+                labels = [label for label in labels if label not in dropped]
+                world.ran.update((self.service, "timer", label.partition(" #")[0]) for label in labels)
+                if dropped:
+                    drops = f"drops timer {', '.join(dropped)}"
+                    entry.text = f"fires timer {', '.join(labels)}, and {drops}" if labels else drops
+                    entry.arrows = [(self.service, self.service, entry.text)]
         entry.is_idle = not entry.notes and not SAGA.search(fired)
+        for key in ((self.service, label) for label in labels):
+            world.idle_runs[key] = world.idle_runs[key] + 1 if entry.is_idle else 0
         return True
 
 
@@ -263,7 +276,7 @@ class Run(Step):
 class Wait(Step):
     """A step: the clock moves to `until` seconds after the history's start, while no service works."""
 
-    until: int = 0
+    until: float = 0
 
     async def run(self, world: World) -> bool:
         before = world.clock.now
@@ -292,5 +305,9 @@ def _injected(fault: str | None, entry: Entry) -> Iterator[None]:
 def _outcome(result: Result) -> Note:
     if result.later is not None:
         return Note("will retry", f" after {result.later}")
+    if result.outcome is None:
+        return Note("outcome: None")
+    if isinstance(result.outcome, str | int):
+        return Note("outcome", f": {result.outcome!r:.60}")
     status = getattr(result.outcome, "status", None)
     return Note(f"outcome: {type(result.outcome).__name__}", f", {status}" if status else "")

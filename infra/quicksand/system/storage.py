@@ -37,6 +37,13 @@ CLOCK_FUNCTION = """
     CREATE FUNCTION virtual.{name}() RETURNS timestamptz STABLE LANGUAGE plpgsql
     AS $$ BEGIN RETURN to_timestamp(pg_sequence_last_value('virtual.clock') / 1000.0); END $$
 """
+RANDOM_UUID = """
+    CREATE SEQUENCE virtual.ids; GRANT USAGE ON virtual.ids TO PUBLIC;
+    CREATE FUNCTION virtual.gen_random_uuid() RETURNS uuid LANGUAGE sql AS $$
+        SELECT CASE current_setting('transaction_read_only') WHEN 'on' THEN pg_catalog.gen_random_uuid() ELSE CAST(
+            overlay(overlay(md5('{service} ' || nextval('virtual.ids')) PLACING '4' FROM 13) PLACING '8' FROM 17)
+        AS uuid) END $$
+"""
 TABLES = """
     SELECT CAST(CAST(pg_class.oid AS regclass) AS text) AS name,
            array_agg(quote_ident(attname) ORDER BY attnum) FILTER (WHERE attnum = ANY(indkey)) AS key,
@@ -52,7 +59,7 @@ TABLES = """
 SEQUENCES = """
     SELECT format('SELECT setval(%L, %s, %L)', format('%I.%I', schemaname, sequencename),
                   coalesce(last_value, start_value), last_value IS NOT NULL)
-    FROM pg_sequences WHERE schemaname <> 'virtual'
+    FROM pg_sequences WHERE (schemaname, sequencename) <> ('virtual', 'clock')
 """
 DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(in|out)box_[0-9]{8}$'"
 
@@ -65,12 +72,13 @@ class Storage:
         self._owner = logins.owner
         self.connection = connection
         self.watched: dict[str, Table] = {}
+        self.watches_all = True
         self._now: datetime | None = None
         self._resets = 0
 
     async def migrate(self, service: str) -> None:
         functions = (CLOCK_FUNCTION.format(name=name) for name in CLOCK_FUNCTIONS)
-        await self.connection.execute(";".join([CLOCK, *functions]))
+        await self.connection.execute(";".join([CLOCK, *functions, RANDOM_UUID.format(service=service)]))
         await self.set_time(EPOCH)
         await asyncio.to_thread(upgrade, service, Database(self._owner))
         if days := await self.connection.fetchval(DAYS):  # partitions for real dates, which only cost planning time
@@ -92,6 +100,8 @@ class Storage:
                 inserts.append(f"INSERT INTO {table.name} ({columns}) OVERRIDING SYSTEM VALUE TABLE {copy}")
             if table.name not in CHASSIS_TABLES and rows <= MAX_WATCHED_ROWS:
                 self.watched[table.name] = table
+            elif table.name not in CHASSIS_TABLES:
+                self.watches_all = False
         names = [table.name for table in tables]
         self._delete = _at_once([f"DELETE FROM {name}" for name in names])  # noqa: S608  quoted
         self._truncate = f"TRUNCATE {', '.join(names)}"

@@ -11,10 +11,15 @@ Key = tuple[str | None, type]
 
 
 class Transition(NamedTuple):
-    model: type[StateMachine]
+    service: str
+    model: str
     state: str | None
-    event: type
+    event: str
     result: str | Verdict
+
+
+def _transition(model: type[StateMachine], key: Key, result: str | Verdict) -> Transition:
+    return Transition(model.__module__.partition(".")[0], model.__name__, key[0], key[1].__name__, result)
 
 
 class _Recording(dict[Key, str | Verdict]):
@@ -24,13 +29,13 @@ class _Recording(dict[Key, str | Verdict]):
 
     def __getitem__(self, key: Key) -> str | Verdict:
         result = super().__getitem__(key)
-        self._report(Transition(self._model, *key, result))
+        self._report(_transition(self._model, key, result))
         return result
 
 
 def declared() -> list[Transition]:
     """All entries, but for those that a table declares impossible."""
-    entries = (Transition(model, *key, result) for model in _models() for key, result in model.transitions.items())
+    entries = (_transition(model, key, result) for model in _models() for key, result in model.transitions.items())
     return [entry for entry in entries if entry.result is not Verdict.PARK]
 
 

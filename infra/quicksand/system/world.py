@@ -1,10 +1,12 @@
 """The state of one history, and the frame in which each of its steps runs."""
 
 import asyncio
+from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 
 from chassis.data import Verdict
 from chassis.effects.results import Result
@@ -16,10 +18,11 @@ from quicksand.system.broker import Broker
 from quicksand.system.clock import TICK, Clock
 from quicksand.system.errors import ViolationError
 from quicksand.system.host import Host
-from quicksand.system.journal import Entry, Note, differences
+from quicksand.system.journal import Entry, Note, differences, written
 from quicksand.system.names import SAGA, Names
 from quicksand.system.state import State
 from quicksand.system.transitions import Transition
+from quicksand.verify.row_security import see_all_rows
 
 Key = tuple[str, str]  # a service, and the label of an effect or the name of a job
 
@@ -45,6 +48,11 @@ class World:
         self.server_errors: list[tuple[int, Entry]] = []
         self.journal: list[Entry] = []
         self.reached: set[Transition] = set()
+        self.ran: set[tuple[str, str, str]] = set()  # a service; "handler", "effect" or "timer"; the type or kind
+        self.idle_runs: Counter[Key] = Counter()  # of each cron job, in a row
+        self.skips_idle_crons = False  # in `advance`
+        self.subjects: list[tuple[str, set[UUID]]] = []  # each request's method and path, with those of its events
+        self._sees_all_rows = False
         self._entry: Entry | None = None
         self._turn = asyncio.Lock()
 
@@ -59,10 +67,14 @@ class World:
         self._take(service, await self.instances[service].read())
 
     async def databases(self) -> Node:
-        """A connection to each service's database, at the current time."""
+        """A connection to each service's database, at the current time. It sees the rows of all tenants."""
         for instance in self.instances.values():
             await instance.storage.set_time(self.clock.now)
-        return {name: instance.storage.connection for name, instance in self.instances.items()}
+        databases = {name: instance.storage.connection for name, instance in self.instances.items()}
+        if not self._sees_all_rows:
+            await see_all_rows(databases)
+            self._sees_all_rows = True
+        return databases
 
     @asynccontextmanager
     async def step(self, service: str, text: str) -> AsyncIterator[Entry]:
@@ -83,6 +95,7 @@ class World:
                 before, after = self.states[service], await self.instances[service].read()
                 entry.notes += differences(before, after, storage.watched, self.names)
                 entry.notes = [Note(note.fact, self.names.within(note.detail)) for note in entry.notes]
+                entry.written = written(before, after)
                 self._take(service, after)
             finally:
                 self._entry, self.names.saga = None, outer
@@ -90,7 +103,7 @@ class World:
     def note_transition(self, transition: Transition) -> None:
         self.reached.add(transition)
         if transition.result in (Verdict.IGNORE, Verdict.RECORD):
-            self._note(Note(f"ignores {transition.event.__name__} in state {transition.state}"))
+            self._note(Note(f"ignores {transition.event} in state {transition.state}"))
 
     def note_error(self, error: str) -> None:
         self._note(Note("raises", f" {error}"))
@@ -103,7 +116,7 @@ class World:
     async def _confined(self, entry: Entry) -> AsyncIterator[None]:
         try:
             async with asyncio.timeout(self.step_seconds):
-                with self.host.offline(entry.service):
+                with self.host.offline(entry.service), self.clock.seeding():
                     yield
         except TimeoutError:
             raise ViolationError(f"A step of {entry.service} does not end", [entry.text]) from None

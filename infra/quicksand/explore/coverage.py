@@ -1,0 +1,60 @@
+"""What the histories of a search have reached, and what they have not."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+
+from chassis.data import Verdict
+from quicksand.explore.actions import Workload
+from quicksand.explore.history import History
+from quicksand.system import transitions
+from quicksand.system.host import Host
+from quicksand.system.transitions import Transition
+
+
+class Coverage:
+    def __init__(self) -> None:
+        self.unused: dict[str, str] = {}  # actions that never succeeded, with their last rejection
+        self._never_ran: set[tuple[str, str, str]] = set()
+        self._reached: set[Transition] = set()
+        self._ended: set[tuple[str, str, str]] = set()
+
+    def declare(self, host: Host, workload: Workload) -> None:
+        self.unused = dict.fromkeys(workload.actions, "")
+        for service, each in host.instances.items():
+            kinds = {"handler": [*each.contract.homes], "effect": [*each.performers], "timer": each.timer_kinds}
+            self._never_ran |= {(service, kind, name) for kind, names in kinds.items() for name in names}
+
+    def add(self, history: History) -> None:
+        self._reached |= history.reached
+        self._never_ran -= history.ran
+        self._ended |= history.ended
+        unused = (name for name in self.unused if name not in history.succeeded)
+        self.unused = {name: history.rejections.get(name, self.unused[name]) for name in unused}
+
+    def lines(self) -> Iterator[str]:
+        if self._ended:
+            yield from ("", "States at the end:")
+            yield from _table((f"{service} {table}", status) for service, table, status in sorted(self._ended))
+        if self.unused:
+            yield from ("", "Actions that never succeeded:")
+            yield from (f"  {name}{rejection and f': {rejection}'}" for name, rejection in self.unused.items())
+        yield from ("", "Never ran:" if self._never_ran else "Every handler, effect and timer ran.")
+        yield from _table((f"{service} {kind}s", name) for service, kind, name in sorted(self._never_ran))
+        declared = transitions.declared()
+        for service, model in dict.fromkeys(entry[:2] for entry in declared):
+            entries = [entry for entry in declared if entry[:2] == (service, model)]
+            missed = [
+                (each.event, f"{each.state}" if isinstance(each.result, Verdict) else f"{each.state} → {each.result}")
+                for each in entries
+                if each not in self._reached
+            ]
+            share = f"{len(entries) - len(missed)} of {len(entries)}"
+            yield from ("", f"{model}: {share} transitions reached{'. Never reached:' if missed else ''}")
+            yield from _table(missed, "in ")
+
+
+def _table(pairs: Iterable[tuple[str, str]], lead: str = "") -> Iterator[str]:
+    rows = defaultdict[str, list[str]](list)
+    for name, value in pairs:
+        rows[name].append(value)
+    yield from (f"  {name:<{max(map(len, rows))}}  {lead}{', '.join(values)}" for name, values in rows.items())

@@ -1,0 +1,139 @@
+"""Each way in which production may depart from a history at one of its points.
+
+The idea is that of Emmi, Qadeer and Rakamarić, *Delay-Bounded Scheduling*, and of Meiklejohn et al., *Service-Level
+Fault Injection Testing*: most bugs need only one or two departures from the ordinary schedule.
+"""
+
+import math
+from collections.abc import Hashable, Iterator
+from dataclasses import dataclass, replace
+
+from quicksand.explore.clients import Act, AnyStep
+from quicksand.explore.history import History, Plan, Steps
+from quicksand.explore.paths import Paths, acts, clients_part, distinct, rival, steps
+from quicksand.explore.points import Point, general
+from quicksand.system.steps import Call, Deliver, Fire, GiveUp, LateRequest, LateResponse, Redeliver, Run, Wait
+
+REPETITION, SECOND_SAGA = "repetition", "second saga"
+JOB_DELAY_SECONDS = 3600  # for a periodic job whose deadline is in no column
+
+
+@dataclass(frozen=True)
+class Deviation:
+    kind: str  # the same at every point and in every saga
+    point: Point
+    plan: Plan
+
+    @property
+    def key(self) -> Hashable:
+        """Equal for the same fault on two paths. What a call's fault leads to depends on the values in the fakes."""
+        own = self.plan.deviation
+        if own and isinstance(own[0], Call) and own[0].fault:
+            return self.plan.prefix, own
+        delays = (step.at - math.ceil(self.point.seconds) for step in own if isinstance(step, Run) and step.at)
+        return self.kind, self.point.situation, next(delays, own)
+
+
+def of(history: History, paths: Paths, start: int = 0) -> Iterator[Deviation]:
+    """The deviations at each point from `start` on, in the order of the points."""
+    points = [*distinct(history)]
+    for position, point in points:
+        if position < start or not (done := acts(history.points[:position])):
+            continue
+        base = Plan(steps(history.points[:position]), later=clients_part(history.points[position:]))
+        for step in _repetitions(point, base.prefix, is_last=point is points[-1][1]):
+            yield Deviation(REPETITION, point, replace(base, deviation=(step,)))
+        for plan in (*_call_faults(point, base), *_timeouts(point, base), *_actions(point, base, paths)):
+            yield Deviation(" ".join(map(general, plan.deviation)), point, plan)
+        for plan in _reorderings(point, base):
+            yield Deviation(f"{general(point.step)} after {' '.join(map(general, plan.deviation))}", point, plan)
+        for plan in _second_saga(base, done, paths):
+            yield Deviation(SECOND_SAGA, point, plan)
+
+
+def _repetitions(point: Point, prefix: Steps, *, is_last: bool) -> Iterator[AnyStep]:
+    """Steps that should change nothing. A duplicate at once is what follows from a crash after the commit."""
+    for step in prefix if is_last else prefix[-1:]:
+        if isinstance(step, Deliver):
+            yield Redeliver(step.service, step.events)
+    yield from point.resends
+    yield from point.jobs
+    if isinstance(point.step, Deliver | Fire | Run):
+        yield replace(point.step, fault="crash before commit")
+
+
+def _call_faults(point: Point, base: Plan) -> Iterator[Plan]:
+    """Each fault is followed by the retry. One that leaves the outcome unknown may also last until the deadline."""
+    if not isinstance(call := point.step, Call):
+        return
+    key = call.service, call.effect
+    faults: list[tuple[Steps, Steps]] = []
+    for nth in range(1, point.calls + 1):
+        lost, delayed = Call(*key, "response lost", nth), Call(*key, "request delayed", nth)
+        faults += [((lost,), (call,)), ((Call(*key, "request lost", nth),), (call,))]
+        faults += [((delayed,), (call, LateRequest(*key)))]
+        if GiveUp(*key) in point.timeouts:
+            faults += [((lost, GiveUp(*key)), ()), ((delayed, GiveUp(*key)), (LateRequest(*key),))]
+    faults += [((Call(*key, "crash before commit"),), (call,))]
+    faults += [((Call(*key, "response delayed"),), (call, LateResponse(*key)))]
+    yield from (Plan(base.prefix, now, (*later, *base.later)) for now, later in faults)
+
+
+def _timeouts(point: Point, base: Plan) -> Iterator[Plan]:
+    yield from (replace(base, deviation=(step,)) for step in point.timeouts if step != point.step)
+    if point.jobs and (point.due or base.later):  # otherwise the time passes anyway
+        for at in point.awaited or [math.ceil(point.seconds) + JOB_DELAY_SECONDS]:
+            yield replace(base, deviation=tuple(replace(job, at=at) for job in point.jobs))
+    for fire, seconds in point.crons.items():
+        # The saga begins so late that the job is due here. Waiting for the job would let the saga time out.
+        if fire != point.step:
+            delay = max(0, math.floor(seconds - point.seconds) - 1)
+            yield Plan((Wait(delay), *_delayed(base.prefix, delay)), (fire,), _delayed(base.later, delay))
+
+
+def _delayed(planned: Steps, seconds: int) -> Steps:
+    def delay(step: AnyStep) -> AnyStep:
+        if isinstance(step, Run) and step.at:
+            return replace(step, at=step.at + seconds)
+        return Wait(round(step.until + seconds, 3)) if isinstance(step, Wait) else step
+
+    return tuple(map(delay, planned))
+
+
+def _reorderings(point: Point, base: Plan) -> Iterator[Plan]:
+    """The step is overtaken by all other work, or by one step of its service, or shares a batch with that."""
+    if not isinstance(step := point.step, Deliver | Call):
+        return
+    if others := [other for other in point.due if other != step]:
+        yield replace(base, later=(step, *base.later))
+    for other in others:
+        if isinstance(other, Deliver | Call) and other.service == step.service:
+            yield replace(base, deviation=(other,))
+            if isinstance(step, Deliver) and isinstance(other, Deliver):
+                yield replace(base, deviation=(replace(step, events=f"{step.events}, {other.events}"),))
+
+
+def _actions(point: Point, base: Plan, paths: Paths) -> Iterator[Plan]:
+    """A follow-up, or another first action. That one commutes with a step of parties that it does not involve."""
+    begun = {step.action for step in base.prefix if isinstance(step, Act) and not paths.workload.is_helper(step.action)}
+    for name, saga in point.actions:
+        if paths.workload.actions[name].after:
+            for act in (act for act in paths.telling(name, saga) if act != point.step):
+                yield replace(base, deviation=(act,))
+        elif name not in begun and (not point.due or point.parties & paths.parties.get(name, point.parties)):
+            yield from (replace(base, deviation=(act,)) for act in paths.telling(name, _new_saga(base)))
+
+
+def _second_saga(base: Plan, done: list[Act], paths: Paths) -> Iterator[Plan]:
+    """It has the same values as the first one, so that they compete, and catches up with its follow-ups."""
+    own = [act for act in done if act.saga == "#1"]
+    if own and not paths.workload.is_helper(own[0].action):
+        saga = _new_saga(base)
+        later: list[AnyStep] = [rival(act, saga) for act in own[1:]]
+        for step in base.later:
+            later += [step, rival(step, saga)] if isinstance(step, Act) and step.saga == "#1" else [step]
+        yield Plan(base.prefix, (rival(own[0], saga),), tuple(later))
+
+
+def _new_saga(plan: Plan) -> str:
+    return f"#{1 + max(int(step.saga[1:]) for step in (*plan.prefix, *plan.later) if isinstance(step, Act))}"

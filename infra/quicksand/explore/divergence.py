@@ -1,0 +1,30 @@
+"""Compares two runs of the same steps."""
+
+from dataclasses import dataclass
+from itertools import zip_longest
+
+from quicksand.explore.history import History
+from quicksand.system.journal import Entry
+
+
+@dataclass(frozen=True)
+class Divergence:
+    """What two runs have in common, and the first entries that behave differently."""
+
+    common: list[Entry]
+    first: Entry | None
+    second: Entry | None
+    values: dict[int, list[str]]  # for the numbers of common steps, the columns and events whose values differ
+
+
+def between(first: History, second: History) -> Divergence | None:
+    """Values may differ, as long as the behaviour does not."""
+    values: dict[int, list[str]] = {}
+    for position, (one, other) in enumerate(zip_longest(first.entries, second.entries)):
+        if not (one and other and one.facts == other.facts):
+            return Divergence(first.entries[:position], one, other, values)
+        if different := one.written.items() ^ other.written.items():
+            values[position + 1] = sorted({place for place, _ in different})
+    if (first.violation and first.violation.invariant) != (second.violation and second.violation.invariant):
+        return Divergence(first.entries, None, None, values)
+    return None

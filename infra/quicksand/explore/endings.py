@@ -1,0 +1,38 @@
+"""How the sagas of a history have ended."""
+
+import re
+
+from quicksand.base.project import PROJECT
+from quicksand.explore.actions import Workload
+from quicksand.load.script import FILE
+from quicksand.system import ViolationError
+from quicksand.system.world import World
+
+
+def is_end(event: str, workload: Workload) -> bool:
+    """Whether the load script's `ENDS` names this event type, with or without its version."""
+    return any(name in workload.ends for name in (event, f"{event}.v1", re.sub(r"\.v\d+$", "", event)))
+
+
+def check(world: World, workload: Workload) -> ViolationError | None:
+    """The violation, if a saga that a `START` request has begun is at rest without one of the `ENDS`."""
+    if not workload.ends:
+        return None
+    starts = "|".join("[^/]+".join(map(re.escape, re.split(r"\{\w+\}", start))) for start in workload.starts)
+    ended = {event.subject for event in world.broker.published if is_end(event.type, workload)}
+    last = {event.subject: event.type for event in world.broker.published}
+    unended = [min(ids) for request, ids in world.subjects if re.fullmatch(starts, request) and not ids & ended]
+    details = [f"{world.names.of(id_)} stops after {last[id_]}, with none of the ENDS in {FILE}" for id_ in unended]
+    invariant = f"{PROJECT.a_subject.capitalize()} comes to rest in a state that is not final"
+    return ViolationError(invariant, details) if details else None
+
+
+def statuses(world: World) -> set[tuple[str, str, str]]:
+    """The service, the table and the value of each row's column `status`."""
+    return {
+        (service, table, str(row["status"]))
+        for service, state in world.states.items()
+        for table, rows in state.tables.items()
+        for row in rows.values()
+        if "status" in row
+    }

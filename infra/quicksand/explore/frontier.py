@@ -1,0 +1,117 @@
+"""What the search has not tried yet, with the least familiar first: single faults, pairs and random histories."""
+
+import math
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator
+from heapq import heappop, heappush
+from random import Random
+
+from quicksand.explore import deviations
+from quicksand.explore.clients import Act
+from quicksand.explore.deviations import REPETITION, Deviation
+from quicksand.explore.history import History, Plan
+from quicksand.explore.paths import Paths, clients_part, steps
+from quicksand.explore.points import general
+from quicksand.system.steps import Fire
+
+MAX_BASES = 500  # histories from which pairs and random histories branch off
+UNTRIED_ENTRY = 0.001  # the familiarity of a pair that may reach a new transition
+GUIDED_RATE = 0.6  # of the random histories
+
+
+class Frontier:
+    def __init__(self, paths: Paths, seed: int) -> None:
+        self._paths, self._random = paths, Random(seed)  # noqa: S311  no secret
+        self.singles = 0  # that are known
+        self._expanded: set[int] = set()  # the identities of paths
+        self._planned: set[Hashable] = set()
+        self._groups: list[tuple[int, list[Plan]]] = []  # each with the number of earlier groups of its kind
+        self._kinds: Counter[str] = Counter()
+        self._tried: Counter[Hashable] = Counter()  # situations
+        self._seen: Counter[Hashable] = Counter()  # behaviours
+        self._origins: dict[Hashable, tuple[History, int]] = {}  # where each was seen first
+        self._bases: list[History] = []  # with one fault, and not yet expanded
+        self._kept = 0
+        self._pairs: list[tuple[float, float, Deviation]] = []  # a heap
+
+    def expand(self) -> None:
+        """Plan the single faults of the new paths. At a point that paths share, they continue along the furthest."""
+        for path in (path for path in self._paths.furthest_first() if id(path) not in self._expanded):
+            self._expanded.add(id(path))
+            groups = defaultdict[str, list[Plan]](list)
+            for each in deviations.of(path, self._paths):
+                if (key := each.key) in self._planned:
+                    self._add_pair(each)  # of the fault and this path's values or follow-ups
+                    continue
+                self._planned.add(key)
+                self._count(each)
+                groups[each.kind].append(each.plan)
+                self.singles += 1
+            self._groups += [(self._kinds[kind], plans) for kind, plans in groups.items()]
+            self._kinds.update(groups.keys() - {REPETITION})  # those take one history for each path
+
+    def take_singles(self, *, new_kinds_only: bool) -> list[list[Plan]]:
+        """Groups of plans, each with one kind of fault along one path."""
+        groups = sorted(self._groups, key=lambda group: (group[0], len(group[1])))
+        taken = [plans for rank, plans in groups if not (new_kinds_only and rank)]
+        self._groups = groups[len(taken) :]
+        return taken
+
+    def learn(self, history: History, *, is_single: bool) -> None:
+        """Keep a history as a base for further ones if one of its steps has behaved in a new way."""
+        behaviours = {(general(point.step), point.facts): at for at, point in enumerate(history.points, 1)}
+        new = {behaviour: (history, at) for behaviour, at in behaviours.items() if behaviour not in self._seen}
+        if new and self._kept < MAX_BASES:
+            self._kept += 1
+            self._origins.update(new.items())
+            self._bases += [history] if is_single else []
+        self._seen.update(behaviours.keys())
+
+    def pairs(self) -> Iterator[Plan]:
+        while self._bases:
+            base = self._bases.pop()
+            for each in deviations.of(base, self._paths, base.deviated_at):
+                self._add_pair(each)
+        while self._pairs:
+            rank, luck, each = heappop(self._pairs)
+            if rank < (current := luck * self._familiarity(each)):
+                heappush(self._pairs, (current, luck, each))
+            else:
+                self._count(each)
+                yield each.plan
+
+    def random(self) -> Plan:
+        """Most begin just after a rare behaviour, where those that were never reached are nearest."""
+        seed = self._random.getrandbits(32)
+        if not self._origins or self._random.random() > GUIDED_RATE:
+            return Plan(seed=seed)
+        weights = [1 / self._seen[behaviour] for behaviour in self._origins]
+        [(history, at)] = self._random.choices([*self._origins.values()], weights)
+        return Plan(steps(history.points[:at]), later=clients_part(history.points[at:]), seed=seed)
+
+    def _add_pair(self, deviation: Deviation) -> None:
+        if deviation.kind != REPETITION:
+            luck = self._random.random()
+            heappush(self._pairs, (luck * self._familiarity(deviation), luck, deviation))
+
+    def _count(self, deviation: Deviation) -> None:
+        self._tried.update([*_situations(deviation), *_entries(deviation)])
+
+    def _familiarity(self, deviation: Deviation) -> float:
+        """It never falls, so a rank in the heap is a lower bound."""
+        if not all(self._tried[entry] for entry in _entries(deviation)):
+            return UNTRIED_ENTRY
+        return math.prod(1 + 2 * self._tried[situation] for situation in _situations(deviation))
+
+
+def _entries(deviation: Deviation) -> list[Hashable]:
+    """An action or a timer, with each status that it meets: these stand for the entries of the transition tables."""
+    is_input = deviation.kind != REPETITION and any(isinstance(step, Act | Fire) for step in deviation.plan.deviation)
+    return [(deviation.kind, status) for status in deviation.point.statuses] if is_input else []
+
+
+def _situations(deviation: Deviation) -> list[Hashable]:
+    """What is tried where: before which step, in which state, and after which actions."""
+    kind, point = deviation.kind, deviation.point
+    actions = tuple(step for step in deviation.plan.prefix if isinstance(step, Act))
+    return [(kind, general(point.step), point.facts), (kind, point.statuses), (kind, point.statuses, actions)]

@@ -1,0 +1,132 @@
+"""The paths of a project: histories without faults, each of which does something that no earlier one does.
+
+They grow from single actions, by one action or one value at a time. Clients act only while the services are at rest.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from quicksand.explore import endings
+from quicksand.explore.actions import Action, Workload
+from quicksand.explore.clients import Act, AnyStep
+from quicksand.explore.history import History, Plan, Steps
+from quicksand.explore.points import Point
+from quicksand.system.steps import Fire, LateRequest, LateResponse, Wait
+
+
+class Paths:
+    def __init__(self, workload: Workload) -> None:
+        self.workload = workload
+        self.found: list[History] = []
+        self.parties: dict[str, set[str]] = {}  # that each action involves when it runs alone
+        self._facts: set[str] = set()
+        self._planned: set[Plan] = set()
+
+    def consider(self, history: History) -> None:
+        """Keep a history as a path if it does something new, or makes another action possible."""
+        own = acts(history.points)
+        facts = {name for point in history.points for name, _ in point.actions}
+        for point in history.points:
+            # A follow-up that changes nothing leads nowhere, unless other actions wait for it.
+            is_empty = isinstance(point.step, Act) and len(own) > 1 and not point.facts[1:]
+            facts.update(fact for fact in point.facts if not is_empty and " ignores " not in fact)
+            if len(own) == 1 and not point.is_idle:
+                self.parties.setdefault(own[0].action, set()).update(point.parties)
+        if own and facts - self._facts:
+            self._facts |= facts
+            self.found.append(history)
+
+    def candidates(self, *, combined: bool) -> list[list[Plan]]:
+        """Untried plans that may be paths, in groups. Only `combined` ones add a saga or change an earlier value."""
+        firsts = (each for each in self.workload.actions.values() if not each.after)
+        groups = [[Plan(later=(act,))] for action in firsts for act in variants(action, "#1")]
+        for path in self.found:
+            groups.append([*self._followed(path)])
+            groups += [[plan] for plan in self._combined(path)] if combined else []
+        new = []
+        for group in groups:
+            new.append([plan for plan in group if plan not in self._planned])
+            self._planned.update(group)
+        return [group for group in new if group]
+
+    def furthest_first(self) -> list[History]:
+        """By how much happens before the saga ends, and then by the number of actions."""
+
+        def rank(path: History) -> tuple[int, int]:
+            facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts)]
+            ends = (at for at, fact in enumerate(facts) if endings.is_end(fact.partition(" emits ")[2], self.workload))
+            return -next(ends, 0), len(acts(path.points))
+
+        return sorted(self.found, key=rank)
+
+    def telling(self, name: str, saga: str) -> list[Act]:
+        """The variants of an action that matter: the simplest, and those that a path has."""
+        simplest, *others = variants(self.workload.actions[name], saga)
+        used = [act.values for path in self.found for act in acts(path.points) if act.action == name]
+        return [simplest, *(act for act in others if act.values in used)]
+
+    def _followed(self, path: History) -> Iterator[Plan]:
+        seen = set()
+        for position, point in distinct(path):
+            state = point.statuses or position, *point.actions
+            if isinstance(point.step, Wait) and not acts(path.points[position:]) and state not in seen:
+                seen.add(state)
+                for name, saga in point.actions:
+                    action = self.workload.actions[name]
+                    for act in variants(action, saga) if action.after or action.when else ():
+                        yield Plan(steps(path.points[:position]), (act,))
+
+    def _combined(self, path: History) -> Iterator[Plan]:
+        """With a value or another first action that has made no difference so far, and with a rival."""
+        script, own = clients_part(path.points), acts(path.points)
+        used = [act for each in self.found for act in acts(each.points)]
+        for act in own:
+            for name, values in self.workload.actions[act.action].choices.items():
+                known = [each.values[name] for each in used if each.action == act.action]
+                for value in (value for value in values if value not in known):
+                    changed = Act(act.action, act.saga, **{**act.values, name: value})
+                    yield Plan(later=tuple(changed if step is act else step for step in script))
+        if any(act.saga != "#1" for act in own) or self.workload.is_helper(own[0].action):
+            return
+        for action in (each for each in self.workload.actions.values() if not each.after):
+            others = [rival(own[0], "#2")] if action.name == own[0].action else variants(action, "#2")
+            yield from (Plan(later=(act, *script)) for act in others if act not in used)
+
+
+def variants(action: Action, saga: str) -> list[Act]:
+    """With the simplest values, and with each other value in turn."""
+    simplest = {name: values[0] for name, values in action.choices.items()}
+    changes = [{}, *({name: value} for name, values in action.choices.items() for value in values)]
+    return [*dict.fromkeys(Act(action.name, saga, **(simplest | change)) for change in changes)]
+
+
+def rival(act: Act, saga: str) -> Act:
+    return Act(act.action, saga, **act.values)
+
+
+def distinct(history: History) -> Iterator[tuple[int, Point]]:
+    """Its points with their positions, without idle jobs and without the further rounds of a loop, such as a poll."""
+    facts, seen = set[object](), set[object]()
+    for position, point in enumerate(history.points):
+        step = None if isinstance(point.step, Wait) else str(point.step).partition(" (")[0]
+        situation = (len(facts), step, *point.actions)
+        if not point.is_idle and situation not in seen:
+            seen.add(situation)
+            yield position, point
+        facts.update((step, fact) for fact in point.facts)
+
+
+def steps(points: Sequence[Point]) -> Steps:
+    return tuple(point.step for point in points)
+
+
+def acts(points: Sequence[Point]) -> list[Act]:
+    return [point.step for point in points if isinstance(point.step, Act)]
+
+
+def clients_part(points: Sequence[Point]) -> Steps:
+    """The steps that do not happen by themselves: actions and late messages, with the time that passes before them."""
+    kept: list[AnyStep] = []
+    for point in reversed(points):
+        if isinstance(step := point.step, Act | LateRequest | LateResponse) or (kept and isinstance(step, Wait | Fire)):
+            kept.insert(0, step)
+    return tuple(kept)

@@ -1,0 +1,84 @@
+"""A point of a history: the step that was taken there, and what else was possible."""
+
+import math
+import re
+from collections.abc import Hashable, Sequence
+from dataclasses import dataclass
+
+from quicksand.explore import endings
+from quicksand.explore.clients import Act, AnyStep, Clients, Resend
+from quicksand.explore.scheduler import HORIZON, TIMER_HORIZON
+from quicksand.system import settling
+from quicksand.system.clock import EPOCH
+from quicksand.system.journal import OUTSIDE, Entry
+from quicksand.system.steps import Fire, GiveUp, Run, Step, effects
+from quicksand.system.world import World
+
+INSTANCE = re.compile(r" ?#[\d.]+( \(\d+\))?|(, at|until)=[\d.]+")
+
+
+@dataclass
+class Point:
+    step: AnyStep
+    seconds: float  # since the start
+    statuses: frozenset[tuple[str, str, str]]
+    due: list[Step]  # empty at rest
+    timeouts: list[Step]  # timers and effects' deadlines that could come first
+    jobs: list[Run]
+    awaited: list[int]  # the seconds of the future times in rows, for which those jobs may wait
+    crons: dict[Fire, float]  # with the seconds of their next run
+    actions: list[tuple[str, str]]  # each with its saga
+    resends: list[Resend]
+    # Of the step:
+    facts: tuple[str, ...] = ()  # what it has done, whatever the saga and the values
+    parties: frozenset[str] = frozenset()  # the services that it has involved, and the outside
+    calls: int = 0
+    is_idle: bool = False
+
+    @property
+    def situation(self) -> Hashable:
+        """Equal for points with the same statuses and pending work, whose steps do the same."""
+        pending = sorted(general(step) for step in (*self.due, *self.timeouts))
+        return self.statuses, tuple(pending), getattr(self.step, "action", "") or general(self.step), self.facts
+
+    def record(self, entries: Sequence[Entry]) -> None:
+        """Add what the step has done."""
+        facts = [f"{entry.service} {general(note.fact)}" for entry in entries for note in entry.notes]
+        facts = [fact for fact in facts if not fact.endswith(" with")]
+        if isinstance(self.step, Act):
+            facts.append(f"{self.step.action} {entries[-1].fact}")
+        self.facts, self.calls = tuple(facts), sum(entry.calls for entry in entries)
+        self.is_idle = bool(entries) and all(entry.is_idle for entry in entries)
+        self.parties = frozenset([*(entry.service for entry in entries), *([OUTSIDE] if self.calls else [])])
+
+
+def before(step: AnyStep, world: World, clients: Clients) -> Point:
+    timeouts: list[Step] = []
+    crons, now = {}, world.clock.now
+    for name, state in world.states.items():
+        for timer in (timer for timer in state.timers if timer.due_at < EPOCH + TIMER_HORIZON):
+            fire = Fire(name, world.names.label(timer.kind, timer.aggregate_id))
+            if timer.is_cron:
+                crons[fire] = (timer.due_at - EPOCH).total_seconds()
+            else:
+                timeouts.append(fire)
+        timeouts += [GiveUp(name, label) for label, effect in effects(world, name).items() if effect.give_up_at]
+    jobs = [Run(name, job) for name, instance in world.instances.items() for job in instance.jobs]
+    awaited = {at for job in jobs for at in world.row_times[job.service] if now < at < now + HORIZON}
+    return Point(
+        step,
+        world.clock.seconds,
+        frozenset(endings.statuses(world)),
+        due=[*settling.due(world, {})],
+        timeouts=timeouts,
+        jobs=jobs,
+        awaited=sorted({math.ceil((at - EPOCH).total_seconds()) for at in awaited}),
+        crons=crons,
+        actions=[(action.name, saga) for action, saga in clients.possible()],
+        resends=[Resend(*key) for key in clients.commands],
+    )
+
+
+def general(described: object) -> str:
+    """A step or a fact, without its sagas and times."""
+    return INSTANCE.sub("", str(described))

@@ -1,0 +1,122 @@
+"""Plays histories in several processes. Each has its own services and databases, on the same Postgres."""
+
+import asyncio
+import multiprocessing
+import os
+import signal
+from collections import deque
+from collections.abc import AsyncGenerator, Iterator, Sequence
+from contextlib import aclosing, contextmanager, suppress
+from multiprocessing.connection import Connection, wait
+from pathlib import Path
+
+import asyncpg
+
+from quicksand.base.errors import StackError
+from quicksand.base.services import SERVICES
+from quicksand.explore.actions import Workload
+from quicksand.explore.history import History, Plan
+from quicksand.explore.player import Player
+from quicksand.explore.search import Groups
+from quicksand.system.host import hosted
+
+BYTES_PER_PROCESS = 330 * 2**20  # with its databases and their connections
+CONNECTIONS_PER_SERVICE = 4
+STOP_SECONDS = 60  # to end a history and drop the databases
+FREE_CONNECTIONS = "SELECT CAST(current_setting('max_connections') AS int) - count(*) FROM pg_stat_activity"
+
+Results = deque[History | StackError | None]  # of a group, which `None` ends
+
+
+async def affordable(address: str) -> int:
+    """One worker for each CPU, as far as a container's memory and the server's connections allow."""
+    limits = [len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1]  # elsewhere `fork` is unsafe
+    with suppress(OSError, ValueError):  # no limit
+        limits.append(int(Path("/sys/fs/cgroup/memory.max").read_text()) // BYTES_PER_PROCESS - 1)  # noqa: ASYNC240  nothing else runs
+    with suppress(OSError, ValueError, asyncpg.PostgresError):  # the start of the services reports it
+        server = await asyncpg.connect(address, database="postgres")
+        limits.append(await server.fetchval(FREE_CONNECTIONS) // (CONNECTIONS_PER_SERVICE * max(1, len(SERVICES))) - 1)
+        await server.close()
+    return max(1, min(limits))
+
+
+class Workers:
+    def __init__(self, pipes: Sequence[Connection]) -> None:
+        self._pipes = pipes
+        self._busy: dict[Connection, Results] = {}
+
+    async def play(self, groups: Groups) -> AsyncGenerator[History]:
+        """The histories in the order of their plans. If the caller stops early, the workers cannot be used again.
+
+        Raises `StackError` where one process would, and if a worker has died.
+        """
+        waiting = deque((plans, Results()) for plans in groups)
+        for _, results in [*waiting]:
+            while not results or results[0] is not None:
+                if not results:
+                    self._exchange(waiting)
+                elif isinstance(result := results.popleft(), StackError):
+                    raise result
+                elif result:
+                    yield result
+
+    def _exchange(self, waiting: deque[tuple[Sequence[Plan], Results]]) -> None:
+        """Give each idle worker a group, and wait for a result."""
+        try:
+            for pipe in self._pipes:
+                if pipe not in self._busy and waiting:
+                    plans, self._busy[pipe] = waiting.popleft()
+                    pipe.send(plans)
+            ready = wait([*self._busy])
+            for pipe in [pipe for pipe in self._busy if pipe in ready]:
+                self._busy[pipe].append(result := pipe.recv())
+                if not isinstance(result, History):
+                    del self._busy[pipe]
+        except (EOFError, ConnectionError):
+            raise StackError("a worker has died, perhaps for lack of memory: try --workers 1") from None
+
+
+@contextmanager
+def forked(number: int, address: str, workload: Workload) -> Iterator[Workers]:
+    """Call it outside an event loop. A worker ends when its pipe closes, so also when this process is killed."""
+    context, pipes, processes = multiprocessing.get_context("fork"), list[Connection](), []
+    try:
+        for _ in range(number):
+            ours, theirs = context.Pipe()
+            pipes.append(ours)
+            processes.append(context.Process(target=_work, args=(theirs, pipes, address, workload)))
+            processes[-1].start()
+            theirs.close()
+        yield Workers(pipes)
+    finally:
+        for pipe in pipes:
+            pipe.close()
+        try:
+            for process in processes:
+                process.join(STOP_SECONDS)
+        finally:
+            for process in processes:
+                process.kill()
+
+
+def _work(pipe: Connection, inherited: Sequence[Connection], address: str, workload: Workload) -> None:
+    for each in inherited:
+        each.close()
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # the parent decides when to stop
+        signal.signal(number, signal.SIG_IGN)
+    with suppress(EOFError, ConnectionError):
+        try:
+            asyncio.run(_serve(pipe, address, workload))
+        except StackError as error:
+            while True:
+                pipe.send(StackError(str(error)))
+                pipe.recv()
+
+
+async def _serve(pipe: Connection, address: str, workload: Workload) -> None:
+    async with hosted(address) as host:
+        while True:
+            async with aclosing(Player(host, workload).play(pipe.recv())) as histories:
+                async for history in histories:
+                    pipe.send(history)
+            pipe.send(None)

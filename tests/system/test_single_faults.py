@@ -1,0 +1,131 @@
+"""The systematic search, its verdicts and its built-in checks, with the shop's services."""
+
+import os
+import secrets
+from uuid import uuid4
+
+import pytest
+
+from quicksand.base.errors import StackError
+from quicksand.base.project import PROJECT
+from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, actions, deviations, report
+from quicksand.explore.actions import Workload
+from quicksand.explore.history import Plan
+from quicksand.explore.paths import Paths
+from quicksand.explore.player import Player
+from quicksand.explore.search import Search
+from shop.actions import check_money, place, prepare
+from shop.fakes import FakeProvider
+
+BUY, PLACED = Act("buy", "#1"), Deliver("payment", "order.placed #1")
+
+
+@action()
+async def buy(system):
+    return await place(system, "tok_ok")
+
+
+@action(stocked=[5])
+async def stock(system, stocked):
+    ticket = {"name": f"One of {stocked}", "price_cents": 500, "stocked": stocked}
+    await system.user("admin").request("PUT", "/products/ticket", ticket)
+
+
+def player(host, *own, **options):
+    return Player(host, Workload({each.name: each for each in own}, prepare, **options))
+
+
+async def test_a_call_that_is_repeated_under_a_new_key_is_found_without_luck(system_host, monkeypatch):
+    charge = FakeProvider.charge
+
+    async def charge_again(self, key, *arguments):
+        return await charge(self, uuid4() if str(key) in self.charges else key, *arguments)
+
+    monkeypatch.setattr(FakeProvider, "charge", charge_again)
+    search = Search(0, max_further=0)
+    await search.run(player(system_host, buy, checks=[check_money]))
+    assert search.shrunk.steps == [BUY, PLACED, Call("payment", "charge #1", "response lost")]
+    assert len(search.shrunk.story) <= len(search.found.story)
+
+
+async def test_the_last_call_of_a_saga_gets_every_fault(system_host):
+    shop = player(system_host, buy)
+    planned = [each.plan.deviation for each in deviations.of(await shop.replay([BUY]), Paths(shop.workload))]
+    faults = {step.fault for steps in planned for step in steps if isinstance(step, Call) and step.effect == "mail #1"}
+    assert faults == {"request lost", "response lost", "request delayed", "response delayed", "crash before commit"}
+
+
+async def test_only_faults_that_change_nothing_share_a_history(system_host):
+    duplicate, call = Redeliver("payment", "order.placed #1"), Call("payment", "charge #1", "crash before commit")
+    plans = [Plan((BUY, PLACED), (step,)) for step in (duplicate, Resend("buy", "#1"), call, duplicate)]
+    assert [history.plans async for history in player(system_host, buy).play(plans)] == [3, 1]
+
+
+async def test_a_pass_says_what_was_tried_and_what_never_ran(system_host):
+    search = Search(0, max_further=2)
+    await search.run(player(system_host, stock, strict=True))
+    said = report.text(search)
+    assert said.startswith("PASSED")
+    assert f"All {search.singles} single faults of 1 path were tried, then " in said
+    assert search.tried["pairs"] + search.tried["random histories"] == 2
+    assert all(name in said.partition("Never ran:")[2] for name in ("order.placed.v1", "charge", "poll"))
+
+
+@pytest.mark.parametrize(("strict", "verdict"), [(True, "INCONCLUSIVE"), (False, "PASSED")])
+async def test_a_search_that_leaves_single_faults_is_inconclusive(system_host, strict, verdict):
+    search = Search(0, max_histories=2)
+    await search.run(player(system_host, buy, strict=strict))
+    said = report.text(search)
+    assert said.startswith(verdict)
+    assert f"Only 1 of {search.singles} single faults" in said
+    assert ("WARNING: the search is inconclusive" in said) != strict
+    assert "confirmed" in said.partition("States at the end:")[2].partition("\n\n")[0]
+
+
+async def test_a_retried_request_must_change_no_row(system_host):
+    steps = [Act("stock", "#1", stocked=5), Act("stock", "#2", stocked=6), Resend("stock", "#1")]
+    failed = await player(system_host, stock, strict=True).replay(steps)
+    assert failed.violation.invariant == "A retried request of stock takes effect twice"
+    warned = await player(system_host, stock).replay(steps)
+    assert (warned.violation, [*warned.warnings]) == (None, [failed.violation.invariant])
+
+
+async def test_a_saga_must_rest_in_a_final_state(system_host):
+    ends = {"starts": ["POST /orders"], "ends": ["order.confirmed"]}
+    steps = [Act("place", "#1", card="tok_ok"), Act("place", "#2", card="tok_declined")]
+    failed = await player(system_host, place, strict=True, **ends).replay(steps)
+    assert [detail.partition(" after ")[0] for detail in failed.violation.details] == ["#2 stops"]
+    warned = await player(system_host, place, **ends).replay(steps)
+    assert (warned.violation, [*warned.warnings]) == (None, ["An order comes to rest in a state that is not final"])
+
+
+@pytest.mark.parametrize("table", [{"strict": "yes"}, {"strikt": True}])
+def test_a_wrong_setting_gets_a_sentence(monkeypatch, table):
+    monkeypatch.setitem(PROJECT.tables, "explore", table)
+    with pytest.raises(StackError, match="write strict = true or strict = false"):
+        actions.load()
+
+
+async def test_ids_differ_within_a_history_and_repeat_in_the_next(system_host):
+    drawn, urandom = [], os.urandom
+
+    @action()
+    async def draw(system):
+        [ids] = await system.fetch("order", "SELECT gen_random_uuid(), gen_random_uuid()")
+        drawn.append([uuid4(), uuid4(), secrets.token_hex(), secrets.randbelow(2**60), *ids])
+
+    for _ in range(2):
+        await player(system_host, draw).replay([Act("draw", "#1")])
+    assert drawn[0] == drawn[1]
+    assert len({*drawn[0]}) == 6
+    assert os.urandom is urandom
+
+
+async def test_the_story_does_not_call_a_dropped_timer_fired(system):
+    await prepare(system)
+    await place(system, "tok_3ds")
+    await system.settle()
+    await system.fetch("payment", "DELETE FROM payments")
+    await system.advance(minutes=1)
+    assert "drops timer poll #1" in system.story
+    assert "fires timer" not in system.story
