@@ -9,7 +9,8 @@ import aiohttp
 import pytest
 from chassis_kit import Thing
 from chassis_site import site, until
-from fastapi import APIRouter, Request, UploadFile
+from fastapi import APIRouter, Request, Response, UploadFile
+from fastapi.exceptions import RequestValidationError
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -39,9 +40,13 @@ async def raw(request: Request):
     return sum([len(chunk) async for chunk in request.stream()])
 
 
+async def echo(request, _):
+    return Response(await request.body(), 422)
+
+
 @pytest.fixture
 async def client(lone, lone_sql):
-    async with site(lone, Http(router)) as client:
+    async with site(lone, Http(router, exception_handlers={RequestValidationError: echo})) as client:
         yield client
     await until(lambda: spool.Spool._total_bytes == 0)
 
@@ -105,3 +110,8 @@ async def test_past_the_limit_an_upload_is_rejected_until_a_stalled_one_has_gone
 async def test_a_full_disk_gives_503(client, monkeypatch):
     monkeypatch.setattr(spool, "TemporaryFile", lambda: Path("/dev/full").open("wb"))  # noqa: SIM115  the spool closes it
     assert (await send(client, megabytes(2))).status == 503
+
+
+async def test_an_exception_handler_reads_a_small_body_and_does_not_hang_on_a_large_one(client):
+    assert await (await send(client, b"no form", path="/file")).read() == b"no form"
+    assert (await send(client, megabytes(2), path="/file")).status == 500

@@ -6,7 +6,7 @@ The rules are those of I-JSON (RFC 7493): UTF-8, no member twice, numbers that a
 import json
 import math
 import re
-from collections.abc import AsyncGenerator, Awaitable, Callable
+from collections.abc import AsyncGenerator
 from typing import Any
 
 from starlette.datastructures import QueryParams
@@ -33,23 +33,13 @@ class UnreadableError(HTTPException):
 class JsonRequest(Request):
     """A request that can be read again for a retry. Its JSON follows the rules above, and `1.0` is an integer."""
 
-    def __init__(self, scope: Scope, receive: Receive = empty_receive) -> None:
+    def __init__(self, scope: Scope, receive: Receive = empty_receive, spool: Spool | None = None) -> None:
         super().__init__(scope, receive)
-        self.spool = Spool()
-        self.source: Callable[[], Awaitable[bytes]] | None = None  # reads the body in place of `receive`
+        self.spool = spool or Spool(Request(scope, receive), limit_bytes=None)
         self.parameters: QueryParams | None = None  # replaces those of the URL
         self._document: Any = UNPARSED
         self._attempted = False
         self._retry: JsonRequest | None = None
-
-    async def load(self) -> None:
-        """Receive the whole body, unless that was done. Raises `ProblemError` (503) if there is no room for it."""
-        if self.spool.content is not None or self.spool.is_on_disk:
-            return
-        if self.source:
-            self.spool.content = await self.source()
-        else:
-            await self.spool.fill(super().stream())
 
     async def attempt(self) -> "JsonRequest":
         """The request for the next attempt. A retry parses the body again: its files may be read, its JSON changed."""
@@ -62,8 +52,8 @@ class JsonRequest(Request):
 
     def copy(self) -> "JsonRequest":
         """The same request, unparsed."""
-        other = JsonRequest(self.scope, self.receive)
-        other.spool, other.parameters = self.spool, self.parameters
+        other = JsonRequest(self.scope, self.receive, self.spool)
+        other.parameters = self.parameters
         return other
 
     @property
@@ -71,7 +61,7 @@ class JsonRequest(Request):
         return super().query_params if self.parameters is None else self.parameters
 
     async def stream(self) -> AsyncGenerator[bytes, None]:
-        await self.load()
+        await self.spool.fill()
         async for chunk in self.spool:
             yield chunk
         yield b""  # as Starlette's: its form parser ends on it

@@ -85,7 +85,8 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
     endpoint, yields = get_request_handler(dependant), has_yield(dependant)
 
     async def run(request: JsonRequest) -> Caller:
-        await request.load()  # it may check a signature of the body, and should hold no connection while that arrives
+        # It may check a signature of the body, and should hold no connection while that arrives.
+        await request.spool.fill()
         await run_query(endpoint, request.copy(), yields=yields)
         del request.state.reading
         caller: Caller = request.state.caller

@@ -67,6 +67,7 @@ from chassis.http.dependencies import (
 from chassis.http.idempotency import STREAMED, Key
 from chassis.http.parameters import Parameters
 from chassis.http.replays import Replays
+from chassis.http.spool import Spool
 from chassis.http.streams import COMMITTED, Streams
 
 # Programs of earlier releases import all these from here.
@@ -167,9 +168,9 @@ class ServiceRoute(APIRoute):
         subclassed = type(self) is not ServiceRoute  # it may read or decode any body, before or after this handler
 
         async def admitted(received: Request) -> Response:
-            request = JsonRequest(received.scope, received.receive)
-            request.scope[REQUEST_STACK].callback(request.spool.close)
-            request.source = received.body if subclassed else None
+            spool = Spool(received, None if subclassed else included.max_body_size)
+            received.scope[REQUEST_STACK].callback(spool.close)
+            request = JsonRequest(received.scope, received.receive, spool)
             if not anonymous_:
                 request.state.caller = caller = await authenticate(request)
                 await shared_of(request).get(Admission).admit(caller, begins_work=keyed)
@@ -177,7 +178,7 @@ class ServiceRoute(APIRoute):
                 request.parameters = parameters.checked(request.query_params)
             if subclassed or request.method != "GET":
                 # Every attempt needs it, and none should hold a connection while it arrives.
-                await request.load()
+                await spool.fill()
             response = await attempts(request)
             if isinstance(response, StreamingResponse):
                 _prepare_stream(request, response, committed=not reads_only)

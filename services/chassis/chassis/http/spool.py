@@ -2,10 +2,12 @@
 
 import asyncio
 import os
-from collections.abc import AsyncIterable, AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
 from tempfile import TemporaryFile
 from typing import IO, ClassVar
+
+from starlette.requests import Request
 
 from chassis.http.problems import LATER, ProblemError
 from chassis.telemetry import get_logger
@@ -20,7 +22,9 @@ class Spool:
 
     _total_bytes: ClassVar[int] = 0
 
-    def __init__(self) -> None:
+    def __init__(self, request: Request, limit_bytes: int | None) -> None:
+        """`limit_bytes` is the route's `max_body_size`. Without one, the body stays in memory."""
+        self._request, self._limit_bytes = request, limit_bytes
         self.content: bytes | None = None  # a complete body that is in memory
         self._file: IO[bytes] | None = None
         self._size = 0
@@ -29,10 +33,15 @@ class Spool:
     def is_on_disk(self) -> bool:
         return self._file is not None
 
-    async def fill(self, chunks: AsyncIterable[bytes]) -> None:
-        """Receive the body. Raises `ProblemError` (503) if there is no room for it."""
+    async def fill(self) -> None:
+        """Receive the body, unless that was done. Raises `ProblemError` (503) if there is no room for it."""
+        if self.content is not None or self.is_on_disk:
+            return
+        if not self._limit_bytes or int(self._request.headers.get("Content-Length", self._limit_bytes)) <= MEMORY_BYTES:
+            self.content = await self._request.body()  # that request keeps it, for the exception handlers
+            return
         buffer = bytearray()
-        async for chunk in chunks:
+        async for chunk in self._request.stream():
             buffer += chunk
             if len(buffer) > MEMORY_BYTES:
                 await self._write(buffer)
