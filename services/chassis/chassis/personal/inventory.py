@@ -44,10 +44,13 @@ class Inventory:
 
     @property
     def declared_tables(self) -> list[Table]:
-        """All that the service's code declares, on any base."""
+        """Those of another base count only if they are listed or marked: they may be in another database."""
         model = self.consumer.aggregate
         others = other_bases.tables(model.__module__.partition(".")[0])
-        return [*model.__mapper__.registry.metadata.tables.values(), *others.values()]
+        used = (
+            one for one in others.values() if quoted(one) in self.tables or any(MARK in each.info for each in one.c)
+        )
+        return [*model.__mapper__.registry.metadata.tables.values(), *used]
 
     @property
     def kept_paths(self) -> set[str]:

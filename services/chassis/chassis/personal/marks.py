@@ -40,8 +40,8 @@ def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
 
 def _holds(column: Column[Any], text: str) -> bool:
     kind = column.type
-    if isinstance(kind, TypeDecorator) and type(kind).process_bind_param is TypeDecorator.process_bind_param:
-        kind = kind.impl_instance  # it converts nothing, like SQLModel's `str`
+    if isinstance(kind, TypeDecorator) and type(kind).__name__ == "AutoString":  # SQLModel's `str`
+        kind = kind.impl_instance
     is_text = isinstance(kind, String) and not isinstance(kind, Enum) and len(text) <= (kind.length or len(text))
     return is_text and not column.foreign_keys
 

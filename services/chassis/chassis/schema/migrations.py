@@ -348,7 +348,7 @@ def check_drift(service: str, applied: Collection[str], files: branches.Files, c
     if problem := find_drift(service, applied, catalog):
         if drift.is_enforced(service):
             raise NotMigratedError(problem)
-        warnings.append(f"{problem}. To reject such code, set CHECK_MODELS = True in {service}/migrations/__init__.py")
+        warnings.append(f"{problem}. To reject such code, set CHECK_MODELS = 'all' in {service}/migrations/__init__.py")
     return warnings
 
 
