@@ -15,6 +15,7 @@ import pytest
 from containers.live.conftest import have_images
 from installed.conftest import with_pip
 from project.conftest import NAME
+from project.test_dependencies import UV, locked
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.dev.structure.words import SHOP, Words
@@ -46,6 +47,20 @@ def init(user, directory, *options):
 
 def git(user, *words):
     return user.having("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example").types(*words)
+
+
+def moved_on(user):
+    """Commit the newest SQLAlchemy and Pydantic, and a shared package for the slot service, by uv's commands alone."""
+    uv = user.having(UV)
+    uv.types("lock", "--upgrade-package", "sqlalchemy", "--upgrade-package", "pydantic")
+    uv.types("init", "--lib", "packages/rates")
+    uv.types("add", "--package", "rates", "iso8601")
+    uv.types("add", "--package", "quicksand-slot", "rates")
+    (user.directory / "packages/rates/src/rates/__init__.py").write_text("import iso8601\n")
+    (user.directory / "services/slot/slot/__init__.py").write_text("import rates\n")
+    git(user, "add", "--all")
+    git(user, "commit", "--message", "libraries")
+    return user
 
 
 @contextmanager
@@ -82,7 +97,7 @@ def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime, faults
         installed = installed.having(*installed.program, IMAGE_SET=os.environ["IMAGE_SET"])
     with on(init(installed, tmp_path), runtime) as user:
         assert git(user, "status", "--porcelain") == ""
-        lines = git(user, "grep", "-Ih", "", "--", ":!*requirements*.txt").splitlines()
+        lines = git(user, "grep", "-Ih", "", "--", ":!uv.lock").splitlines()
         assert [*filter(Words(SHOP).first, lines)] == []
 
         said = user.types("demo")
@@ -107,9 +122,21 @@ def test_from_an_empty_directory_to_a_drill(installed, tmp_path, runtime, faults
 
 
 @pytest.mark.long
+def test_a_colleague_who_has_only_uv_runs_the_tests(installed, tmp_path):
+    made = moved_on(init(installed, tmp_path))
+    git(made, "clone", "--quiet", ".", tmp_path / "a clone")
+    shutil.rmtree(made.directory)
+    empty = {name: str(tmp_path / name) for name in ("UV_CACHE_DIR", "XDG_DATA_HOME")}
+    colleague = replace(installed, directory=tmp_path / "a clone").having(UV, TEST_STACK=f"{NAME}-colleague", **empty)
+    colleague.types("sync")
+    assert " passed" in colleague.types("run", "pytest")
+    assert git(colleague, "status", "--porcelain") == ""
+
+
+@pytest.mark.long
 def test_a_clone_starts_with_docker_alone(installed, tmp_path):
     have_images()
-    made = init(installed, tmp_path)
+    made = moved_on(init(installed, tmp_path))
     subprocess.run(["git", "clone", "--quiet", made.directory, tmp_path / "clone"], check=True)
     offline = [file for file in images.SETS[os.environ["IMAGE_SET"]].files if file != CHECKOUT / ".env"]
     files = [word for file in (".env", *offline) for word in ("--env-file", file)]
@@ -119,7 +146,11 @@ def test_a_clone_starts_with_docker_alone(installed, tmp_path):
     try:
         user.types("up", "--wait")
         assert HOLDS in user.types("run", "--rm", "tools", "demo")
-        assert "PASSED" in user.types("run", "--rm", "--build", "explore-sagas", "--histories", "5")
+        for container in ("slot", "room"):
+            said = user.types("exec", container, "python", "-c", "import rates, sqlalchemy as s; print(s.__version__)")
+            assert said.strip() == dict(locked(made.directory))["sqlalchemy"]
+        assert "No module" in user.types("exec", "booking", "python", "-c", "import rates", status=1)
+        assert "PASSED" in user.types("run", "--rm", "--build", "explore-sagas", "--further", "0")
     finally:
         user.types("--profile", "*", "down", "--volumes")
         images.remove_built(f"{NAME}-init")

@@ -22,6 +22,7 @@ GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
 OURS = (str(PYTHON), "-m", "quicksand")
 STATIC = "infra/localhost/localhost.cfg"
 PIN_USERS = ("infra/postgres/Dockerfile", "loadtest/Dockerfile", "services/Dockerfile")
+VERSIONED = ("uv.lock", *(f"infra/packages/{name}/pyproject.toml" for name in ("chassis", "simulator", "tools")))
 
 
 @pytest.fixture(scope="module")
@@ -81,7 +82,9 @@ def test_an_upgrade_regenerates_and_touches_nothing_of_the_users(project, tmp_pa
     assert "has Quicksand 9" in quicksand(project, "upgrade", wheel)
 
     others = [name for name in changed(project) if not name.startswith("wheels/")]
-    assert others == sorted([STATIC, "infra/edge/new.yml", "infra/generated.txt", "quicksand.lock", *PIN_USERS])
+    assert others == sorted(
+        [STATIC, "infra/edge/new.yml", "infra/generated.txt", "quicksand.lock", *PIN_USERS, *VERSIONED]
+    )
     assert not (project / STATIC).exists()
     assert len([*project.glob("wheels/*")]) == 1
 
@@ -181,22 +184,6 @@ def test_a_git_address_is_pinned_by_its_commit_and_a_clone_fetches_that(project,
         run(project, "infra/launcher.py", "generate", "--check")
 
 
-@pytest.mark.long
-def test_a_library_of_a_service_is_locked_installed_and_kept_by_an_upgrade(project, tmp_path):
-    file = project / "services/slot/pyproject.toml"
-    file.write_text(file.read_text().replace("dependencies = [", 'dependencies = [\n  "iso8601",'))
-    assert "lacks iso8601: run quicksand lock" in quicksand(project, "generate", status=1)
-    file.write_text(file.read_text().replace('"iso8601",', '"iso8601", "iso8601<0",'))
-    assert "cannot be locked" in quicksand(project, "lock", status=2)
-    file.write_text(file.read_text().replace(' "iso8601<0",', ""))
-    (project / "requirements-dev.txt").write_text("<<<<<<< a merge\n")
-    quicksand(project, "lock")
-    quicksand(project, "upgrade", later(project, tmp_path, {}))
-    run(project, ".venv/bin/python", "-c", "import iso8601")
-    assert "iso8601==" in (project / "services/slot/requirements.txt").read_text()
-    assert "iso8601==" not in (project / "services/booking/requirements.txt").read_text()
-
-
 @pytest.mark.parametrize(
     ("words", "sentence"),
     [
@@ -234,7 +221,7 @@ def test_an_interrupted_init_leaves_nothing(tmp_path):
 
 @pytest.mark.long
 def test_a_missing_lock_is_named_with_the_command_that_writes_it(project):
-    (project / "requirements.txt").unlink()
-    assert "requirements.txt is missing: write it again with quicksand lock" in quicksand(project, "generate", status=2)
+    (project / "uv.lock").unlink()
+    assert "uv.lock is missing: write it again with quicksand lock" in quicksand(project, "generate", status=2)
     quicksand(project, "lock")
     assert changed(project) == []

@@ -71,9 +71,9 @@ def test_one_generate_resolves_the_merge_of_two_new_services(project):
         quicksand(project, "new-service", name, "--listens-to", "booking.requested", "--emits", f"{name}.held")
         git(project, "add", "--all")
         git(project, "commit", "--message", name)
-        assert len(git(project, "show", "--name-only", "--format=")) <= 36
+        assert len(git(project, "show", "--name-only", "--format=")) <= 37
     git(project, "merge", "main", status=1)
-    assert len(git(project, "diff", "--name-only", "--diff-filter=U")) <= 14
+    assert len(git(project, "diff", "--name-only", "--diff-filter=U")) <= 16
 
     assert "services/gym/service.toml now has port_offset = 60" in quicksand(project, "generate")
 

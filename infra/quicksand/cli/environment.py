@@ -2,6 +2,8 @@
 
 `python -m quicksand.cli.environment tools|dev` makes or repairs it, and does nothing where it is up to date.
 
+In a uv workspace, both requirements files stand for parts of `uv.lock`, which uv installs.
+
 Each installed lock has a stamp in `.venv`: the lock's hash, then a line for each of its packages with the names that
 the package has in site-packages. So one directory listing tells whether something was removed or replaced since.
 """
@@ -12,6 +14,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
@@ -21,12 +24,14 @@ from pathlib import Path
 from threading import Event, Thread
 from typing import NoReturn
 
+from quicksand.base import uv, workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 
 # The first lock is installed, and holds the others.
 LOCKS = {"tools": ("requirements.txt",), "dev": ("requirements-dev.txt", "requirements.txt")}
+GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # the same, as options of uv
 # Into this environment and nowhere else, whatever a pip.conf or PIP_USER says.
 INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
 FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell has them for another Python
@@ -120,7 +125,7 @@ def is_installed(libraries: str) -> bool:
 def make(libraries: str) -> bool:
     """Install what is missing, and return whether anything was. Raises `StackError`."""
     try:
-        if missing := not is_installed(libraries):
+        if missing := not is_installed(libraries) and not _can_resolve_merge():
             with _alone():
                 if not is_installed(libraries):  # by whoever was waited for
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
@@ -129,6 +134,27 @@ def make(libraries: str) -> bool:
         advice = f"call this as the owner of {CHECKOUT}" if isinstance(error, PermissionError) else "correct that"
         raise StackError(f"{VENV} cannot be made ({error}): {advice}") from None
     return missing
+
+
+def _can_resolve_merge() -> bool:
+    """Whether a project's lock has a conflict, which `generate` resolves with the libraries that are installed."""
+    return _has_conflict() and any(key.startswith("copier-") for key in _packages())
+
+
+def _has_conflict() -> bool:
+    names = ("uv.lock", "pyproject.toml", f"{workspace.PINNED}/tools/pyproject.toml")
+    files = (CHECKOUT / name for name in (names if workspace.exists() else LOCKS["dev"]))
+    return KIT != CHECKOUT and any(workspace.CONFLICT.search(workspace.content(file)) for file in files)
+
+
+def provide_uv() -> None:
+    """Install uv if it is missing, from Quicksand's own lock: the project's may not be usable yet."""
+    if not (PYTHON.exists() and uv.program()):
+        VENV.mkdir(exist_ok=True)
+        for metadata in (path for site in _sites() for path in site.glob("uv-*.dist-info")):
+            shutil.rmtree(metadata)
+        [entry] = re.findall(r"(?m)^uv==.*\n(?: .*\n)*", (KIT / "requirements-dev.txt").read_text())
+        _pip(entry, "uv")
 
 
 def source_directories() -> list[str]:
@@ -161,41 +187,66 @@ def find_packages() -> None:
 def _install(locks: tuple[str, ...]) -> None:
     started = time.monotonic()
     hashes = {lock: _hash(lock) for lock in locks}  # first, so that a missing lock is reported before the wait
+    source = _source(locks[0])
+    if _has_conflict():
+        raise StackError(f"a merge has left conflicts in {source} or a pyproject.toml: run quicksand lock")
     damaged = {package for lock in locks for package in _damaged(lock)}
     for site in _sites():
-        for package in damaged:  # pip takes a package for installed while its metadata is there
+        for package in damaged:  # installers take a package for installed while its metadata is there
             shutil.rmtree(site / package, ignore_errors=True)
-    found = _packages()
-    # After `uv sync` all is there, and pip only confirms it.
-    silent = not damaged and all(
-        _key(name, version) in found for name, version, marker in _pins(locks[0]) if not marker
-    )
+    texts = {lock: _requirements(lock) for lock in locks}
+    pins = PIN.findall(texts[locks[0]])
+    wanted = {_key(name, version) for name, version, marker in pins if not marker} - _packages().keys()
+    repairing = bool(damaged) and _is_current(locks[0])
+    silent = not (repairing or wanted)  # after `uv sync` all is there, and the installer only confirms it
     if not silent:
-        doing = "repairing" if damaged else "installing"
-        print(f"{doing} the Python environment {VENV} from {locks[0]}", file=sys.stderr, flush=True)
-    if not (PYTHON.exists() and any((site / "pip").exists() for site in _sites())):
-        _create()
-    command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
-    with nullcontext() if silent else _progress(locks[0], started):
-        done = subprocess.run(  # noqa: S603  words, not a shell's line
-            [*command, "-r", CHECKOUT / locks[0]], env=_variables(), capture_output=True, errors="replace", check=False
-        )
-    if done.returncode:
-        said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
-        raise StackError(f"{said}\npip could not install {locks[0]}: correct what it says, or check the network")
+        doing = "repairing" if repairing else "installing"
+        print(f"{doing} the Python environment {VENV} from {source}", file=sys.stderr, flush=True)
+    with nullcontext() if silent else _progress(wanted, started):
+        # uv downloads from the addresses in its lock, which a host behind a mirror may not reach.
+        if not workspace.exists() or (wanted and {"index-url", "no-index"} & uv.pip_settings().keys()):
+            _pip(texts[locks[0]], source)
+        if workspace.exists():
+            uv.sync(*GROUPS[locks[0]], without=_provided())
     found = _packages()
+    others = [each for each in workspace.packages() if each.source != {"registry": workspace.PYPI}]
     for lock in locks:
-        keys = (_key(name, version) for name, version, _ in _pins(lock))
+        keys = [_key(name, version) for name, version, _ in PIN.findall(texts[lock])]
+        keys += [_key(each.name, each.version) for each in others if each.is_shared or not each.path]
         _write(_stamp(lock), "\n".join([hashes[lock], *(_contents(found[key]) for key in keys if key in found), ""]))
     if not silent:
         print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
 
 
+def _pip(requirements: str, what: str) -> None:
+    if not (PYTHON.exists() and any((site / "pip").exists() for site in _libraries())):
+        _create()
+    command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
+    with tempfile.TemporaryDirectory() as directory:
+        (file := Path(directory, "requirements.txt")).write_text(requirements, encoding="utf-8")
+        done = subprocess.run(  # noqa: S603  words, not a shell's line
+            [*command, "-r", file], env=_variables(), capture_output=True, errors="replace", check=False
+        )
+    if done.returncode:
+        said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
+        raise StackError(f"{said}\npip could not install {what}: correct what it says, or check the network")
+
+
+def _provided() -> Iterator[str]:
+    """The locked packages that uv need not install: those that `find_packages` finds, and borrowed ones."""
+    # A trial copy of the project uses the original's environment, which must not point into the copy.
+    is_copy = VENV.is_symlink() and (VENV.resolve().parent / "quicksand.lock").exists()
+    own = {path.name.partition("-")[0] for site in _sites() for path in site.glob("*.dist-info")}
+    borrowed = {key for key, path in _packages().items() if path.name.partition("-")[0] not in own}
+    for package in workspace.packages():
+        if (package.path and (is_copy or not package.is_shared)) or _key(package.name, package.version) in borrowed:
+            yield package.name
+
+
 @contextmanager
-def _progress(lock: str, started: float) -> Iterator[None]:
-    """Reports at intervals how far pip is. It downloads all packages before it installs the first."""
-    before, ended = _packages().keys(), Event()
-    wanted = {_key(name, version) for name, version, marker in _pins(lock) if not marker} - before
+def _progress(wanted: set[str], started: float) -> Iterator[None]:
+    """Reports at intervals how far the installer is. It downloads all packages before it installs the first."""
+    ended = Event()
 
     def report() -> None:
         while not ended.wait(PROGRESS_SECONDS):
@@ -224,8 +275,15 @@ def _read(lock: str) -> bytes:
         raise StackError(f"{CHECKOUT / lock} is missing: {advice}") from None
 
 
-def _pins(lock: str) -> list[tuple[str, str, str]]:
-    return PIN.findall(_read(lock).decode())
+def _source(lock: str) -> str:
+    return workspace.LOCK.name if workspace.exists() else lock
+
+
+def _requirements(lock: str) -> str:
+    if not workspace.exists():
+        return _read(lock).decode()
+    provide_uv()
+    return uv.export(*GROUPS[lock])
 
 
 def _key(*name_and_version: str) -> str:
@@ -310,7 +368,9 @@ def _stamp(lock: str) -> Path:
 
 
 def _hash(lock: str) -> str:
-    return sha256(re.sub(rb"\A#.*\n", b"", _read(lock))).hexdigest()  # without a project's notice
+    python = workspace.content(CHECKOUT / ".python-version") if workspace.exists() else ""
+    locked = re.sub(rb"\A#.*\n", b"", _read(_source(lock)))  # without a project's notice
+    return sha256(locked + python.encode()).hexdigest()
 
 
 def _is_current(lock: str) -> bool:

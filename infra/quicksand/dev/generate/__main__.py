@@ -21,6 +21,7 @@ from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.contracts import committed
 from quicksand.dev.generate import conflicts, merged_ports
+from quicksand.dev.project import dependencies
 from quicksand.dev.project import files as project_files
 from quicksand.dev.scaffold import dependency
 
@@ -55,9 +56,7 @@ def main() -> None:
     if arguments.check and arguments.extras:
         parser.error("--with changes quicksand.toml: leave out --check")
     if arguments.check:
-        _check_contracts(accept=[])
-        if lines := list(drift()):
-            raise SystemExit("\n".join(lines))
+        _check()
         return
     conflicts.resolve(CHECKOUT)
     for name, offset in merged_ports.separate(CHECKOUT).items():
@@ -65,6 +64,7 @@ def main() -> None:
     for name in arguments.extras:
         extras.add(name)
     try:
+        dependencies.update()
         _check_contracts(arguments.accept)
         _renew_topology()
         files, stale = generated()
@@ -80,8 +80,16 @@ def main() -> None:
     _refuse_conflicts()
     from quicksand.dev.generate import limits  # noqa: PLC0415  see above
 
-    for warning in limits.of_checkout():
+    for warning in (*limits.of_checkout(), *dependencies.warnings()):
         print(f"warning: {warning}")
+
+
+def _check() -> None:
+    if outdated := dependencies.drift():  # first, because a service may import what is not locked
+        raise SystemExit(f"{outdated} is out of date: {COMMAND}")
+    _check_contracts(accept=[])
+    if lines := list(drift()):
+        raise SystemExit("\n".join(lines))
 
 
 def _check_contracts(accept: list[str]) -> None:

@@ -10,7 +10,7 @@ from pathlib import Path, PurePosixPath
 from quicksand.base import extras
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
-from quicksand.dev.project import images, pin, requirements, selection
+from quicksand.dev.project import dependencies, images, pin, selection
 
 SERVERS = (
     "alertmanager",
@@ -55,7 +55,7 @@ def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
     assert pinned, "the launcher has installed it"
     files = selection.committed(files, extras.chosen())
     found = {name: _adapted(name, content, pinned) for name, content in files.items()}
-    found |= {name: lock.encode() for name, lock in requirements.files().items()}
+    found |= {name: lock.encode() for name, lock in dependencies.files().items()}
     names = sorted(found.keys() - set(USERS_OWN))
     _refuse_overwriting({CHECKOUT / name: found[name] for name in names})
     return found | {MANIFEST: "\n".join([f"# {NOTICE}", "# These files are generated, too:", *names, ""]).encode()}

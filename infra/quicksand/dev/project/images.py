@@ -1,9 +1,12 @@
 """A project's images take the code of the tools and the chassis from the pinned version, with Docker alone."""
 
+import json
 import re
 from pathlib import PurePosixPath
 
+from quicksand.base import workspace
 from quicksand.base.checkout import KIT
+from quicksand.base.errors import StackError
 from quicksand.dev.project.pin import Pin
 
 OURS = r"infra/quicksand|services/chassis|services/simulator"
@@ -14,12 +17,49 @@ JOBS_STAGE = re.compile(r"^FROM .* AS jobs\n", re.MULTILINE)
 MOUNT = re.compile(r"^ *- \.\./quicksand/(\S+):(\S+):ro\n", re.MULTILINE)
 WATCH = re.compile(r"^ *- \{action: .* path: (\.quicksand/)?services/chassis/.*\n", re.MULTILINE)
 JOBS = "infra/compose/jobs.yml"
+WATCHED_SERVICE = re.compile(r"^( *)- \{action: sync\+restart, path: (services/\w+)/.*\n", re.MULTILINE)
+REQUIREMENTS = re.compile(r"^COPY (?:services/\$\{SERVICE\}/)?requirements\.txt ", re.MULTILINE)
+WITH_INDEX = r"""--mount=type=secret,id=ca --mount=type=secret,id=pip \
+    if [ -s /run/secrets/ca ]; then export PIP_CERT=/run/secrets/ca; fi \
+    && if [ -s /run/secrets/pip ]; then export PIP_CONFIG_FILE=/run/secrets/pip; fi \
+    &&"""
+LIBRARIES = "PYTHONPATH=/project/.quicksand/infra python3 -m quicksand.dev.project.image_libraries"
+WORKSPACE = r"""FROM ${{IMAGE_PYTHON}} AS members
+COPY services /sources/services
+RUN mkdir /members && cd /sources \
+    && find services -maxdepth 2 -name pyproject.toml -exec cp --parents -t /members {{}} +
+
+# uv.lock and the shared packages. The next stage stays cached while its part of the lock is the same.
+FROM ${{IMAGE_PYTHON}} AS workspace
+COPY --from=quicksand /quicksand/requirements-dev.txt /tested.txt
+RUN {with_index} sed -n '/^uv==/,/[^\\]$/p' /tested.txt > /uv.txt && python3 -m venv /project/.venv \
+    && /project/.venv/bin/python -m pip install --quiet --disable-pip-version-check --no-cache-dir \
+       --only-binary :all: --no-user --no-deps --require-hashes -r /uv.txt
+COPY --from=quicksand /quicksand/infra/quicksand /project/.quicksand/infra/quicksand
+COPY pyproject.toml uv.lock /project/
+COPY --from=members /members /project
+COPY infra/packages /project/infra/packages
+COPY package[s] /project/packages
+{copies}ARG SERVICE
+RUN {with_index} {libraries} export $SERVICE > /requirements.txt
+
+"""
+SHARED = f"""
+# The shared packages that it depends on, and libraries from another index.
+RUN --mount=from=workspace,source=/project,target=/project,rw {WITH_INDEX} UV_NO_INSTALLER_METADATA=1 \\
+       {LIBRARIES} install $SERVICE
+
+"""
 
 
 def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
     """A Dockerfile or a Compose file of Quicksand's repository, for a project. Any other file stays as it is."""
     if path.suffix == ".yml":
-        return WATCH.sub("", MOUNT.sub("", text))
+        return WATCHED_SERVICE.sub(_with_rebuilds, WATCH.sub("", MOUNT.sub("", text)))
+    if path.name == ".dockerignore" and workspace.exists():
+        sources = ("pyproject.toml", "uv.lock", workspace.PINNED, "packages", *_shared_elsewhere())
+        hidden = "".join(f"{folder}/**/.*\n" for folder in sources[3:])
+        return text.replace("!requirements.txt\n", "".join(f"!{source}\n" for source in sources)) + hidden
     if path.name != "Dockerfile" or not COPY.search(text):
         return text
     text = COPY.sub(r"COPY --from=quicksand \1/quicksand/", JOBS_STAGE.sub(lambda stage: stage[0] + _jobs(), text))
@@ -28,6 +68,10 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         text = _with_pinned_target(text)
     first = FIRST_STAGE.search(text)
     assert first
+    if workspace.exists() and REQUIREMENTS.search(first[0]):
+        head, blank, comment = text[: first.start()].rpartition("\n\n")
+        installing = REQUIREMENTS.sub("COPY --from=workspace /requirements.txt ", first[0]).rstrip("\n") + SHARED
+        return f"{head}{blank}{_stage(first[1], pinned)}\n{_workspace()}{comment}{installing}{text[first.end() :]}"
     with_python = first[1] if first[1] == "${IMAGE_PYTHON}" else first[2]  # Postgres' image gets it in its first stage
     return f"{text[: first.end()]}{_stage(with_python, pinned)}\n{text[first.end() :]}"
 
@@ -40,6 +84,27 @@ def _with_pinned_target(text: str) -> str:
     stages = re.sub(rf"(AS |--from=){first[2]}\b", rf"\1pinned-{first[2]}", re.sub(r"(?m)^#.*\n", "", stages))
     stages = stages.replace("COPY services/", "COPY --from=quicksand /quicksand/services/")
     return f"{text[:last]}# A simulator of the pinned version.\n{stages}\n{text[last:]}"
+
+
+def _workspace() -> str:
+    copies = "".join(f"COPY {json.dumps([path, f'/project/{path}'])}\n" for path in _shared_elsewhere())
+    return WORKSPACE.format(with_index=WITH_INDEX, libraries=LIBRARIES, copies=copies)
+
+
+def _shared_elsewhere() -> list[str]:
+    """What images install from outside `packages`: other members, wheels, and a service that another one requires."""
+    local = [package for package in workspace.packages() if package.path]
+    services = [package.path for package in local if package.path.startswith("services/")]
+    paths = {each.path for folder in services for each in workspace.dependencies(folder) if each.path in services}
+    paths |= {package.path for package in workspace.dependencies(".") if package.is_shared}
+    if outside := sorted(path for path in paths if path.startswith(("../", "/"))):
+        raise StackError(f"{outside[0]} is outside the project, so no image can have it: move it into packages/")
+    return sorted(path for path in paths if not path.startswith("packages/"))
+
+
+def _with_rebuilds(rule: re.Match[str]) -> str:
+    shared = (package.path for package in workspace.dependencies(rule[2]) if package.is_shared)
+    return rule[0] + "".join(f"{rule[1]}- {{action: rebuild, path: {json.dumps(path)}}}\n" for path in shared)
 
 
 def _jobs() -> str:

@@ -2,60 +2,59 @@
 
 import subprocess
 import sys
-import tempfile
-from collections.abc import Iterable
-from pathlib import Path
 
 from launcher import write
-from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PYTHON
+from quicksand.base import toml_file, workspace
+from quicksand.base.checkout import CHECKOUT, KIT, PYTHON
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
+from quicksand.base.project import PROJECT
 from quicksand.cli import environment
-from quicksand.dev.project import requirements
+from quicksand.dev.project import dependencies, requirements
 
-COMPILE = "pip compile - --no-progress --generate-hashes --universal --python-version 3.11 --no-header --no-annotate"
+TEMPLATE = KIT / "infra/templates/project/pyproject.toml.in"
 
 
 def main() -> None:
     parser = Parser(description=__doc__)
     parser.add_argument("--upgrade", action="store_true", help="upgrade to the newest versions")
-    options = ["--upgrade"] if parser.parse_args().upgrade else []
+    parser.add_argument(
+        "--upgrade-package", action="append", default=[], metavar="NAME", help="upgrade one library; repeatable"
+    )
+    parser.add_argument("--workspace", action="store_true", help="turn an older project into a uv workspace")
+    arguments = parser.parse_args()
+    options = (
+        ["--upgrade"] if arguments.upgrade else [f"--upgrade-package={each}" for each in arguments.upgrade_package]
+    )
     if KIT == CHECKOUT:
+        if arguments.workspace:
+            raise StackError("--workspace is for a project of quicksand init: leave it out in a clone of Quicksand")
         environment.make("dev")
         sys.exit(subprocess.run([KIT / "infra" / "native" / "lock", *options], check=False).returncode)  # noqa: S603  our own script
-    if not PYTHON.with_name("uv").exists():  # not from the project's locks: they may name what cannot be installed
-        for name in requirements.COMMON:
-            write(CHECKOUT / name, (KIT / name).read_bytes())
-        environment.make("dev")
-    for service, lock in _locks(options).items():
-        write(service / "requirements.txt", (requirements.NOTICE + lock).encode())
-    for name in requirements.COMMON:
-        write(CHECKOUT / name, requirements.extended(name).encode())
+    with dependencies.restoring_locks():
+        if converting := arguments.workspace and not workspace.exists():
+            _declare_workspace()
+        dependencies.lock(options)
+        for file in requirements.paths() if converting else ():
+            file.unlink(missing_ok=True)
     # The command installs the new libraries first: generating imports the services.
     sys.exit(subprocess.run([PYTHON, "-P", "-m", "quicksand", "generate"], check=False).returncode)  # noqa: S603  our own command
 
 
-def _locks(options: list[str]) -> dict[Path, str]:
-    """All services share one environment, so they are resolved together, within the versions of Quicksand's lock."""
-    wanted = {service: own for service in requirements.services() if (own := requirements.own(service))}
-    if not wanted:
-        return {}
-    with tempfile.TemporaryDirectory() as directory:
-        together = Path(directory, "together.txt")
-        together.write_text(requirements.extended("requirements.txt"))  # uv keeps these versions where they fit
-        everything = (line for own in wanted.values() for line in own)
-        _compile(everything, *options, "-c", str(KIT / "requirements-dev.txt"), "-o", str(together))
-        return {service: _compile(own, "-c", str(together)) for service, own in wanted.items()}
-
-
-def _compile(own: Iterable[str], *options: str) -> str:
-    lines = "\n".join([f"quicksand-chassis[service,cache,tracing] @ {CHASSIS.as_uri()}", *own])
-    command = [str(PYTHON), "-m", "uv", *COMPILE.split(), "--no-emit-package", "quicksand-chassis", *options]
-    done = subprocess.run(command, input=lines, cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603  no shell
-    if done.returncode:
-        advice = "the libraries cannot be locked beside Quicksand's own: correct services/*/pyproject.toml"
-        raise StackError(f"{done.stderr.strip()}\n{advice}")
-    return done.stdout
+def _declare_workspace() -> None:
+    """Put the tables of a new project before the user's settings, with every package of the project as a member."""
+    own = toml_file.load(workspace.ROOT)
+    if {"project", "dependency-groups"} & own.keys() or {"workspace", "sources"} & {*own.get("tool", {}).get("uv", ())}:
+        raise StackError(
+            f"pyproject.toml declares a project already: merge the tables of {TEMPLATE} into it, and run quicksand lock"
+        )
+    tables = TEMPLATE.read_text().partition("\n[tool.ruff]")[0].replace("{{ name }}", PROJECT.name)
+    for name, folder in requirements.shared().items():
+        tables += f"{name} = {{ workspace = true }}\n"
+        if folder.parent not in (CHECKOUT / "services", CHECKOUT / "packages"):
+            tables = tables.replace("members = [", f'members = ["{folder.relative_to(CHECKOUT).as_posix()}", ')
+    write(workspace.ROOT, f"{tables}\n{workspace.content(workspace.ROOT)}".encode())
+    workspace.LOCK.unlink(missing_ok=True)  # an empty one, if `uv sync` has ever run here
 
 
 if __name__ == "__main__":

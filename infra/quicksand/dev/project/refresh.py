@@ -3,21 +3,20 @@
 import subprocess
 import sys
 
-from launcher import write
 from quicksand.base.checkout import CHECKOUT, KIT, PYTHON
 from quicksand.base.errors import StackError
 from quicksand.cli import environment
-from quicksand.dev.project import requirements
+from quicksand.dev.project import dependencies
 
 
 def main() -> None:
-    # This version's libraries come first: locking and generating need them.
-    for name in requirements.COMMON:
-        write(CHECKOUT / name, requirements.extended(name).encode())
-    environment.make("dev")
-    command = "lock" if any(map(requirements.own, requirements.services())) else "generate"
-    print("generating the project's files", file=sys.stderr, flush=True)
-    sys.exit(subprocess.run([PYTHON, "-E", "-P", "-m", "quicksand", command], cwd=CHECKOUT, check=False).returncode)  # noqa: S603  our own command
+    with dependencies.restoring_locks():
+        dependencies.lock(at_least_tested=True)
+        environment.make("dev")
+        print("generating the project's files", file=sys.stderr, flush=True)
+        command = [str(PYTHON), "-E", "-P", "-m", "quicksand", "generate"]
+        if status := subprocess.run(command, cwd=CHECKOUT, check=False).returncode:  # noqa: S603  our own command
+            sys.exit(status)
 
 
 if __name__ == "__main__":

@@ -26,7 +26,8 @@ def fill(trial: Trial, source: str, answers: dict[str, object]) -> None:
     folder = f"services/{answers['name']}"
     told = [f"--data={name}={_written(value)}" for name, value in (answers | {"manual": MANUAL}).items()]
     trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *told, source, folder)
-    shutil.copy(CHASSIS / LOCK, trial.root / folder)
+    if KIT == CHECKOUT:  # in a project, `generate` locks it
+        shutil.copy(CHASSIS / LOCK, trial.root / folder)
     trial.python("-m", "ruff", "check", "--quiet", "--fix-only", folder)
     trial.python("-m", "ruff", "format", "--quiet", folder)
 

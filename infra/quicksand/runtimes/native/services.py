@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from quicksand.base import workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PYTHON
 from quicksand.base.ports import HOST, split_instance
 from quicksand.base.services import SERVICES, Address
@@ -64,7 +65,9 @@ def simulators(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def _code(*packages: str) -> tuple[Path, ...]:
-    return (CHASSIS / "chassis", *(CHECKOUT / "services" / package / package for package in packages))
+    folder = f"services/{packages[0]}"
+    libraries = (CHECKOUT / folder / "requirements.txt", *workspace.installed_files(folder))
+    return (CHASSIS / "chassis", *libraries, *(CHECKOUT / "services" / package / package for package in packages))
 
 
 def _service(layout: Layout, plan: Plan, component: str) -> Program:

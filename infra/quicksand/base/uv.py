@@ -1,0 +1,85 @@
+"""Runs uv in the project. Where only pip is configured, uv gets pip's index and certificates."""
+
+import ast
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Iterable, Mapping
+from functools import cache
+from pathlib import Path
+
+from quicksand.base import workspace
+from quicksand.base.checkout import CHECKOUT, PYTHON, VENV
+from quicksand.base.errors import StackError
+
+IGNORED = ("PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "UV_FROZEN", "UV_LOCKED", "UV_NO_DEV", "UV_NO_SOURCES")
+
+
+def program() -> str | None:
+    """The uv of `.venv`. If that lacks pip, too, as after `uv sync --package`, it is the user's."""
+    own = shutil.which("uv", path=PYTHON.parent)
+    return own or (shutil.which("uv") if PYTHON.exists() and not any(VENV.glob("lib/*/site-packages/pip")) else None)
+
+
+def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None, stdin: str = "") -> str:
+    """Returns uv's output. Raises `StackError` with uv's message, followed by the advice."""
+    environment = {name: value for name, value in os.environ.items() if name not in IGNORED}
+    environment |= {"UV_PROJECT_ENVIRONMENT": str(VENV), **(variables or {})}
+    command = [program() or "uv", "--no-progress", "--color=never", *arguments]
+    done = subprocess.run(  # noqa: S603  no shell
+        command, input=stdin, cwd=CHECKOUT, env=environment, capture_output=True, encoding="utf-8", check=False
+    )
+    if done.returncode:
+        raise StackError(f"{done.stderr.strip()}\n{advice}")
+    return done.stdout
+
+
+def export(*selection: str, without: Iterable[str] = ()) -> str:
+    """The selected packages from PyPI or from pip's own index, as hashed requirements. pip never sees another name."""
+    indexes = {workspace.PYPI, re.sub(r"//[^/]*@", "//", pip_settings().get("index-url", workspace.PYPI)).rstrip("/")}
+    others = {each.name for each in workspace.packages() if each.source.get("registry", "").rstrip("/") not in indexes}
+    options = [f"--no-emit-package={name}" for name in sorted({*others, *without})]
+    advice = "uv.lock cannot be used: run quicksand lock"
+    return run("export", "--frozen", "--no-header", "--no-annotate", *selection, *options, advice=advice)
+
+
+def sync(*selection: str, without: Iterable[str], into: Path = VENV) -> None:
+    """Install the selected packages as they are locked, and remove no others. Raises `StackError`."""
+    variables = index_settings() | {"UV_PROJECT_ENVIRONMENT": str(into)}
+    if extra := pip_settings().get("extra-index-url"):  # only for their credentials: the lock has the addresses
+        variables["UV_EXTRA_INDEX_URL"] = " ".join(extra.split())
+    options = [f"--no-install-package={name}" for name in without]
+    advice = "uv could not install uv.lock: correct what it says, or check the network"
+    run("sync", "--frozen", "--inexact", *selection, *options, advice=advice, variables=variables)
+
+
+def index_settings() -> dict[str, str]:
+    """Variables that let uv reach the index as pip does. They override none of uv's own settings."""
+    pip = pip_settings()
+    found = {"SSL_CERT_FILE": pip.get("cert"), "UV_INSECURE_HOST": " ".join(pip.get("trusted-host", "").split())}
+    if not _has_default_index():
+        found |= {"UV_DEFAULT_INDEX": pip.get("index-url"), "UV_SYSTEM_CERTS": "1"}
+    return {name: value for name, value in found.items() if value and name not in os.environ}
+
+
+def _has_default_index() -> bool:
+    user = Path(os.environ.get("XDG_CONFIG_HOME") or os.path.expanduser("~/.config"))  # noqa: PTH111  `Path` raises without a home
+    files = (workspace.ROOT, CHECKOUT / "uv.toml", user / "uv/uv.toml", Path("/etc/uv/uv.toml"))
+    lines = (line for file in files if os.access(file, os.R_OK) for line in workspace.content(file).splitlines())
+    configured = any(line.replace(" ", "").startswith(("default=true", "index-url=")) for line in lines)
+    return configured or bool({"UV_DEFAULT_INDEX", "UV_INDEX_URL", "UV_CONFIG_FILE"} & os.environ.keys())
+
+
+@cache
+def pip_settings() -> dict[str, str]:
+    """The options that `pip install` takes from its files and variables; none without pip."""
+    command = [str(PYTHON), "-I", "-m", "pip", "config", "list"]
+    listed = subprocess.run(command, capture_output=True, text=True, check=False).stdout  # noqa: S603  no shell
+    pairs = [line.split("=", 1) for line in listed.splitlines() if "=" in line]
+    return {
+        key.removeprefix(section): ast.literal_eval(value)
+        for section in ("global.", "install.", ":env:.")
+        for key, value in pairs
+        if key.startswith(section)
+    }

@@ -1,0 +1,107 @@
+"""Reads a project's uv workspace and its `uv.lock`. Needs the standard library only.
+
+Quicksand's own repository, and projects that were created before 1.3, have requirements files instead.
+"""
+
+import re
+import tomllib
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from quicksand.base.checkout import CHECKOUT, KIT
+
+LOCK = CHECKOUT / "uv.lock"
+ROOT = CHECKOUT / "pyproject.toml"
+PINNED = "infra/packages"  # the generated members, which stand for the pinned version of Quicksand
+PYPI = "https://pypi.org/simple"
+CONFLICT = re.compile(r"^<{7} .*?\n(.*?)(?:^\|{7}.*?)?^={7}\n(.*?)^>{7} .*?\n", re.MULTILINE | re.DOTALL)
+WHEEL = re.compile(r"^ +\{ url = .*\},\n", re.MULTILINE)
+
+
+@dataclass(frozen=True)
+class Package:
+    """An entry of the lock. `requires` lists its dependencies for each extra, and the unconditional ones for ""."""
+
+    name: str
+    version: str
+    source: Mapping[str, str]
+    requires: Mapping[str, list[dict[str, Any]]]
+
+    @property
+    def path(self) -> str:
+        """Its folder or file, relative to the project. Empty for a package that is downloaded."""
+        return next(
+            (self.source[key] for key in ("editable", "virtual", "directory", "path") if key in self.source), ""
+        )
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether it is a library in the project, as opposed to a service, a simulator or a part of Quicksand."""
+        runs = any((CHECKOUT / self.path / name).exists() for name in ("service.toml", "simulator.toml"))
+        return self.path not in ("", ".") and not self.path.startswith(f"{PINNED}/") and not runs
+
+    def modules(self) -> list[Path]:
+        """The top-level import packages of a package in the project, in the src layout or the flat one."""
+        patterns = ("src/*/__init__.py", "*/__init__.py") if self.path else ()
+        found = (file.parent for pattern in patterns for file in (CHECKOUT / self.path).glob(pattern))
+        return sorted(folder for folder in found if folder.name != "tests")
+
+
+def exists() -> bool:
+    """Whether the project takes Quicksand through a workspace. An older project may have an unrelated `uv.lock`."""
+    return KIT != CHECKOUT and PINNED in content(ROOT)
+
+
+def content(file: Path) -> str:
+    """The text of a file; empty if it is missing."""
+    return file.read_text(encoding="utf-8", errors="replace") if file.is_file() else ""
+
+
+def packages() -> list[Package]:
+    """All locked packages; none while the lock is missing or damaged."""
+    return _parse(content(LOCK)) if exists() else []
+
+
+@lru_cache(maxsize=1)
+def _parse(lock: str) -> list[Package]:
+    try:
+        entries = tomllib.loads(WHEEL.sub("", lock)).get("package", [])  # the wheels are nine tenths of the text
+    except tomllib.TOMLDecodeError:
+        return []
+    return [
+        Package(
+            entry["name"],
+            entry.get("version", ""),
+            entry["source"],
+            {"": entry.get("dependencies", []), **entry.get("optional-dependencies", {})},
+        )
+        for entry in entries
+    ]
+
+
+def dependencies(folder: str) -> Iterator[Package]:
+    """The direct and indirect dependencies of the member in this folder, on any platform."""
+    locked = packages()
+    pending = [(package.name, "") for package in locked if package.path == folder]
+    seen = set(pending)
+    while pending:
+        name, extra = pending.pop()
+        edges = [edge for package in locked if package.name == name for edge in package.requires.get(extra, [])]
+        new = {(edge["name"], each) for edge in edges for each in ("", *edge.get("extra", []))} - seen
+        seen |= new
+        pending += new
+    return (package for package in locked if (package.name, "") in seen and package.path != folder)
+
+
+def installed_files(folder: str) -> Iterator[Path]:
+    """Files that change when a dependency of this member does: its code in the project, or else its metadata."""
+    sites = sorted(CHECKOUT.glob(".venv/lib/python*/site-packages"))
+    for package in dependencies(folder):
+        yield from package.modules()
+        if not package.path:
+            yield from (
+                site / f"{package.name.replace('-', '_')}-{package.version}.dist-info/METADATA" for site in sites
+            )

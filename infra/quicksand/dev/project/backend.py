@@ -1,0 +1,69 @@
+"""The build backend (PEP 517, PEP 660) of a project's `quicksand-chassis`, in `infra/packages/chassis`.
+
+A fresh clone has no code of Quicksand. When uv builds this member, the version that `quicksand.lock` pins is installed
+into `.quicksand`, and the editable wheel puts it on the path.
+"""
+
+import base64
+import hashlib
+import runpy
+import tomllib
+import zipfile
+from pathlib import Path
+
+MEMBER = Path(__file__).resolve().parent
+PROJECT = MEMBER.parents[2]
+LAUNCHER = PROJECT / "infra" / "launcher.py"
+KIT = PROJECT / ".quicksand"
+PATHS = (KIT / "services/chassis", KIT / "services/simulator", KIT / "infra", PROJECT / "loadtest", PROJECT / "tests")
+# After `git clean -x`, uv takes the wheel from its cache and does not call this backend.
+RESTORE = (
+    f"import os; os.path.isfile({__file__!a}) and not os.path.isdir({str(KIT)!a})"
+    f" and __import__('runpy').run_path({__file__!a})['install']()"
+)
+
+
+def install() -> None:
+    """Bring `.quicksand` to the pinned version."""
+    runpy.run_path(str(LAUNCHER))["install_pinned"](PROJECT)
+
+
+def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    """A wheel that makes the chassis, the tools and the command `quicksand` available."""
+    install()
+    simulators = sorted(file.parent for file in KIT.glob("services/*/simulator.toml"))
+    paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators))
+    command = "[console_scripts]\nquicksand = quicksand.__main__:main\n"
+    # Python reads these files by name, and a service of the project may be named like one of our simulators.
+    return _wheel(wheel_directory, {"zz_quicksand.pth": paths.encode()}, command)
+
+
+def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    """A wheel with the code of the chassis and without the tools, for `uv sync --no-editable`."""
+    install()
+    files = {
+        file.relative_to(KIT / "services" / name).as_posix(): file.read_bytes()
+        for name in ("chassis", "simulator")
+        for file in sorted((KIT / "services" / name / name).rglob("*"))
+        if file.is_file() and file.suffix != ".pyc"
+    }
+    return _wheel(wheel_directory, files, "")
+
+
+def _wheel(directory: str, files: dict[str, bytes], entry_points: str) -> str:
+    version = tomllib.loads((MEMBER / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
+    stem = f"quicksand_chassis-{version}"
+    metadata = {
+        "METADATA": f"Metadata-Version: 2.1\nName: quicksand-chassis\nVersion: {version}\n",
+        "WHEEL": "Wheel-Version: 1.0\nGenerator: quicksand\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+        "entry_points.txt": entry_points,
+    }
+    files = files | {f"{stem}.dist-info/{name}": text.encode() for name, text in metadata.items()}
+    wheel, record = f"{stem}-py3-none-any.whl", [f"{stem}.dist-info/RECORD,,\n"]
+    with zipfile.ZipFile(Path(directory, wheel), "w") as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+            digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip("=")
+            record.append(f"{name},sha256={digest},{len(content)}\n")
+        archive.writestr(f"{stem}.dist-info/RECORD", "".join(record))
+    return wheel

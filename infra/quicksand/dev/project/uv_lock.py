@@ -1,0 +1,69 @@
+"""Writes a project's `uv.lock`, starting from the versions that Quicksand was tested with.
+
+uv prefers the versions of an existing lock, the highest first, and leaves them where a requirement says so. So the
+starting versions are given to it as a lock with names and versions only. Constraints would forbid newer ones.
+"""
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+
+from launcher import write
+from quicksand.base import uv, workspace
+from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.errors import StackError
+from quicksand.dev.project import members, requirements
+
+ENTRY = re.compile(
+    r'^\[\[package\]\]\nname = "(.+)"\nversion = "(.+)"\nsource = \{ (?:registry|git) = .*\n'
+    r"(?:resolution-markers = \[\n(?: .*\n)+\]\n)?",
+    re.MULTILINE,
+)
+Entries = dict[tuple[str, str], str]  # the text of each entry, by its name and version
+
+
+def is_current() -> bool:
+    """Whether the lock satisfies every `pyproject.toml`. Needs no network."""
+    try:
+        uv.run("lock", "--check", "--offline", advice="")
+    except StackError:
+        return False
+    return True
+
+
+def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
+    """Run `uv lock`. Of the two sides of a merge conflict, the higher version is kept. Raises `StackError`."""
+    before = workspace.content(workspace.LOCK)
+    sides = (workspace.CONFLICT.sub(side, before) for side in (r"\1", r"\2"))
+    locked = {(entry[1], entry[2]): entry[0] for side in sides for entry in ENTRY.finditer(side)}
+    tested = _entries(workspace.content(KIT / requirements.DEV))
+    if not locked:  # an older project that becomes a workspace keeps its versions
+        locked = _entries(workspace.content(CHECKOUT / requirements.DEV))
+    names = {name for name, _ in locked} | {package.name for package in workspace.packages()}
+    unused = {key: entry for key, entry in tested.items() if key[0] not in names}
+    raised = tested.keys() - locked.keys() - unused.keys() if at_least_tested else set()
+    if workspace.packages() and not raised:
+        # Without a change to resolve, uv would leave the added entries in the file.
+        start = before if is_current() else "\n".join([before, *unused.values()])
+    else:
+        start = _minimal_lock(((tested if at_least_tested else unused) | locked).values())
+    write(workspace.LOCK, start.encode())
+    uv.run("lock", *options, advice=requirements.UNRESOLVED, variables=uv.index_settings())
+
+
+def _entries(requirements_file: str) -> Entries:
+    pins = requirements.PIN.findall(requirements_file)
+    counts = Counter(name for name, _, _ in pins)
+    return {
+        (name, version): f'[[package]]\nname = "{name}"\nversion = "{version}"\n'
+        f'source = {{ registry = "{workspace.PYPI}" }}\n'
+        + (f"resolution-markers = {json.dumps([marker])}\n" if marker and counts[name] > 1 else "")
+        for name, version, marker in pins
+    }
+
+
+def _minimal_lock(entries: Iterable[str]) -> str:
+    python = members.declared(CHECKOUT).get("requires-python", ">=3.11")
+    platforms = json.dumps([requirements.NOT_INTEL_MAC, requirements.INTEL_MAC])
+    return "\n".join([f'version = 1\nrequires-python = "{python}"\nresolution-markers = {platforms}\n', *entries])
