@@ -8,7 +8,7 @@ from templates.conftest import PAGE, changed, double_charge
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
-EXPLORE = ("explore", "--histories", "30", "--seed", "0")
+EXPLORE = ("explore", "--further", "0")
 
 
 def test_it_takes_at_most_40_lines():

@@ -42,13 +42,15 @@ class Plan:
 
     @property
     def advice(self) -> str:
-        """Says which fields the user still has to map."""
+        """Says what each event does, and which fields the user still has to map."""
         lines, file = [], f"services/{self.name}/{self.name}/mapping.py"
-        for event in self.events if self.recipe.maps_all_events else self.events[:1]:
+        first, others = self.recipe.first_event, self.recipe.other_events
+        meanings = [f"{event.type} {others if number else first}" for number, event in enumerate(self.events)]
+        for event in self.events if first == others else self.events[:1]:
             needs = self.recipe.needs.items()
             if missing := [f"{key} ({type(sample).__name__})" for key, sample in needs if key not in event.mapped]:
                 lines.append(f"{event.type} lacks {', '.join(missing)}: fill in the TODO lines of {file}")
-        return "\n".join(lines) or f"no field is missing: review {file}"
+        return "\n".join(meanings + (lines or [f"no field is missing: review {file}"]))
 
 
 def _obstacles(recipe: Recipe, name: str) -> Iterator[str]:

@@ -26,7 +26,8 @@ class Recipe:
     subject: str  # what the source's events are about; a copy has the word of the user's event instead
     needs: Mapping[str, str | int]  # the fields that the user's event must be mapped to, each with a sample value
     optional: Mapping[str, str | int]  # those that are mapped if the event has them
-    maps_all_events: bool  # otherwise only the first event needs these fields
+    first_event: str  # what it does
+    other_events: str  # if they do something else, they need no fields
     without: Sequence[str]  # patterns of files that are not copied
     also: Mapping[str, str]  # files from elsewhere, and their paths in the project
     words: Mapping[str, str]  # regular expressions, and what replaces them in every file
