@@ -5,6 +5,7 @@ import pytest
 from quicksand.base import services
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.dev.scaffold.sidecar import server
+from quicksand.ops.sidecar_sql import refuse_public_password
 
 MANIFEST = """
 vhost = "site"
@@ -53,3 +54,10 @@ def test_the_manifest_names_the_server(tmp_path):
 
     file.write_text(MANIFEST + 'QS_DATABASE_HOSTS = "{host}:5432"\nQS_LOG_LEVEL = "info"')
     assert services.read(tmp_path)["site"].database_variables("native") == {"QS_DATABASE_HOSTS": "127.0.0.1:5432"}
+
+
+def test_only_a_local_server_gets_the_public_passwords():
+    refuse_public_password("dev-only-postgres-site-app", "host.docker.internal:5432")
+    refuse_public_password("generated", "db.example:5432")
+    with pytest.raises(StackError, match="public passwords"):
+        refuse_public_password("dev-only-postgres-site-app", "db.example:5432")

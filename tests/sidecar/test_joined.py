@@ -191,3 +191,8 @@ def test_leaving_restores_the_database(joined):
     assert joined.schema() == joined.schema_before
     assert joined.server.sql("TABLE members; TABLE alembic_version").split() == ["ann", "e2412789c190"]
     assert joined.server.sql("SELECT rolname FROM pg_roles WHERE rolname ^@ 'library'") == ""
+
+
+def test_the_stub_accepts_the_applications_calls(joined):
+    calls = ";".join(EMIT.format(key, 1) for key in ("1", "'a'"))
+    assert joined.server.sql(f"BEGIN; {example('sql', 'anycompatible')} {calls}; ROLLBACK") == ""

@@ -11,9 +11,9 @@ from pydantic import SecretStr
 
 from chassis.check import psql, sidecar
 from chassis.data import DatabaseSettings
-from quicksand.base import own_servers
+from quicksand.base import own_servers, passwords
 from quicksand.base.errors import StackError
-from quicksand.base.services import ADDRESSES, SIDECARS
+from quicksand.base.services import ADDRESSES, HOSTS, SIDECARS
 from quicksand.clients.command import Parser, sentences
 from quicksand.runtimes import select
 from quicksand.stack import remembered
@@ -37,17 +37,25 @@ def script(name: str, secrets: Path, variables: Mapping[str, str]) -> str:
     return "\n".join([*head, *sidecar.script(name, settings, application_role(name, variables))])
 
 
+def refuse_public_password(password: str, hosts: str) -> None:
+    """Raises `StackError` unless the server is on this host: every clone could log in, and take the events."""
+    is_local = all(node.strip().rpartition(":")[0] in HOSTS.values() for node in hosts.split(","))
+    if password.startswith("dev-only-") and not is_local:
+        raise StackError(f"{hosts} would get the repository's public passwords: set SECRETS, see quicksand secrets")
+
+
 def _secrets(runtime: str, name: str) -> Path:
     """A native stack would generate its passwords only at its first start, which needs the roles."""
     if runtime == "compose":
         return select.implementation(runtime)(name).secrets
     if runtime != "native":
         raise StackError(f"a sidecar does not run with RUNTIME={runtime}: use native or compose")
-    from quicksand.runtimes.native import NativeStack, passwords  # noqa: PLC0415  it needs Linux
+    from quicksand.runtimes.native import NativeStack  # noqa: PLC0415  it needs Linux
+    from quicksand.runtimes.native.passwords import generate  # noqa: PLC0415  likewise
 
     layout = NativeStack(name).layout
     layout.refuse_foreign()
-    passwords.generate(layout)
+    generate(layout)
     return layout.secrets
 
 
@@ -65,6 +73,7 @@ def main() -> None:
         secrets, variables = _secrets(runtime, stack), SIDECARS[name].variables(runtime, **ADDRESSES)
         if own_servers.in_use():
             variables |= own_servers.variables(name)
+        refuse_public_password(passwords.read(secrets, f"{name}_app"), variables["QS_DATABASE_HOSTS"])
         print(script(name, secrets, variables))
 
 

@@ -18,7 +18,7 @@ from chassis.backfill.options import BackfillError
 from chassis.check import database as check
 from chassis.check.sidecar import script
 from chassis.data import Database
-from chassis.messaging import Contract, Partitions, emit
+from chassis.messaging import Contract, Partitions
 from chassis.messaging.publishing.dropping import drop
 from chassis.messaging.publishing.relay import Relay
 from chassis.runtime import Shared
@@ -280,12 +280,10 @@ async def test_a_corrected_payload_is_published_in_its_place(sidecar, app, owner
 
 async def test_a_handler_writes_the_applications_table_and_continues_its_sequence(sidecar, app):
     await count(app, 1, 1)
-    await sidecar.intake.move()
     async with sidecar.database.transaction("test") as transaction:
         await transaction.execute(text("INSERT INTO public.items (number) VALUES (2)"))
-        subject = await subject_for(transaction, "item", 1)
-        emit(transaction, subject, sidecar.contract.publishes[0].of(subject, number=2, extra={}))
-        await count(app, 1, 3)
+        await transaction.execute(text("SELECT emit_event('item.counted.v1', 1, jsonb_build_object('number', 2))"))
+    await count(app, 1, 3)
 
     assert await sidecar.published() == [each.sequence for each in sidecar.events] == [1, 2, 3]
 
@@ -354,9 +352,29 @@ async def test_check_names_what_is_missing_and_the_script_repairs_it(server, dam
     assert not server.psql(r"\connect site", damage)
     [lack] = await server.lacks()
     assert message in lack.sentence
-    assert "IN SCHEMA public" not in lack.repair
+    assert "IN SCHEMA public TO" not in lack.repair
     assert not server.provide()
     assert await server.lacks() == []
+
+
+async def test_check_names_row_level_security_and_a_publication_of_all_tables(server):
+    server.psql(
+        r"\connect site", "ALTER TABLE items ENABLE ROW LEVEL SECURITY; CREATE PUBLICATION every FOR ALL TABLES"
+    )
+    [lack] = await server.lacks()
+    assert "FOR ALL TABLES" in lack.sentence
+    assert "FOR ALL TABLES" in server.provide()
+    assert not server.psql(r"\connect site", "DROP PUBLICATION every;", lack.sentence.rpartition(": ")[2])
+    assert await server.lacks() == []
+
+
+async def test_the_application_keeps_committing_after_a_rollback_of_the_sidecar(server, sidecar, app, owner):
+    await owner.execute("INSERT INTO chassis_event_types VALUES ('item.newer.v1')")
+    await server.migrate()
+    await app.execute("SELECT depot_sidecar.emit_event('item.newer.v1', 1, '{}')")
+
+    assert await sidecar.published() == []
+    assert "not in CONTRACT.publishes" in await owner.fetchval("SELECT reason FROM outbox_blocked")
 
 
 def test_the_script_takes_over_no_role(server):

@@ -16,6 +16,7 @@ TEMPLATE = f"{template.TEMPLATE.rpartition('/')[0]}/sidecar"
 NEXT = """before quicksand up:
   declare the events' fields in services/{name}/{name}/events.py, and run quicksand generate
   quicksand sidecar-sql {name} | psql URL_OF_AN_ADMINISTRATOR
+  let the application's pg_dump run as that administrator: its own role cannot read the new schema
 then the application can: SELECT {name}_sidecar.emit_event('{type}', KEY, JSON)"""
 
 

@@ -31,7 +31,7 @@ UNFINISHED_EFFECT = text("""
     SELECT kind FROM effects WHERE open UNION ALL SELECT type FROM parked WHERE source = 'effect' LIMIT 1
 """)
 HAS_TIMERS = text("SELECT true WHERE to_regclass('timers') IS NOT NULL")
-IS_SIDECAR = text("SELECT true WHERE to_regclass('chassis_intake') IS NOT NULL")
+IS_SIDECAR = text("SELECT true FROM pg_class WHERE relname = 'chassis_intake'")
 PENDING_TIMER = text("SELECT kind FROM timers WHERE NOT kind ^@ 'cron:' LIMIT 1")
 FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handled_at < :emptied_at")
 

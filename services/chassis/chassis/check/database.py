@@ -270,6 +270,11 @@ class _SidecarCheck(_Check):
         super().__init__(service, settings, connector, node)
         self._application_role = role
 
+    async def _schema(self, session: Session) -> Finding:
+        if obstacles := await sidecar.obstacles(session, self._service, self._settings.user):
+            return Finding(ok=False, sentence="; ".join(obstacles))
+        return await super()._schema(session)
+
     async def _lacks(self, session: Session) -> list[str]:
         return [*await sidecar.lacks(session, self._service, self._application_role), *await super()._lacks(session)]
 

@@ -97,10 +97,7 @@ STATEMENTS = (
     f"REVOKE ALL ON FUNCTION {FUNCTIONS}, chassis_position_at_commit() FROM PUBLIC",
     f'GRANT EXECUTE ON FUNCTION {FUNCTIONS}, subject_of(text, text) TO "{{service}}_emitter"',
 )
-DECLARE_TYPES = text("""
-    WITH removed AS (DELETE FROM chassis_event_types WHERE type <> ALL(CAST(:types AS text[])))
-    INSERT INTO chassis_event_types SELECT unnest(CAST(:types AS text[])) ON CONFLICT DO NOTHING
-""")
+DECLARE_TYPES = text("INSERT INTO chassis_event_types SELECT unnest(CAST(:types AS text[])) ON CONFLICT DO NOTHING")
 
 
 def create_sidecar_tables(service: str) -> None:
@@ -115,6 +112,6 @@ def create_sidecar_tables(service: str) -> None:
 
 
 def declare_types(connection: Connection, service: str) -> None:
-    """Let `emit_event` accept exactly the types of the sidecar's contract. It blocks no caller."""
+    """Let `emit_event` accept the contract's types. None is removed, or a rollback would break the application."""
     contract = importlib.import_module(f"{service}.events").CONTRACT
     connection.execute(DECLARE_TYPES, {"types": [event.type for event in contract.publishes]})

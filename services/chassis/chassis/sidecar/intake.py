@@ -25,7 +25,11 @@ BATCH_BYTES = 2**20  # a batch ends with the event that exceeds this
 MAX_REASON_LENGTH = 300
 
 FIRST = text("SELECT position FROM chassis_intake ORDER BY position LIMIT 1")
-BACKLOG = text("SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0) FROM chassis_intake")
+# The count is capped: after weeks there may be millions of rows.
+BACKLOG = text("""
+    SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0)
+    FROM (SELECT committed_at FROM chassis_intake ORDER BY position LIMIT 100000) AS oldest
+""")
 # One instance at a time, so that batches commit in sequence.
 LOCK = text("SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema()))")
 # No cursor: a lower position may still commit.

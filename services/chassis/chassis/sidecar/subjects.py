@@ -18,7 +18,8 @@ CREATE = text("""
 class Subject(Aggregate):
     """The aggregate of a sidecar's `Consumer`: one row for each `entity` and `key` of the application's events.
 
-    The application never locks it. A handler that emits for it continues the sequence of the application's events.
+    The application never locks it. A handler publishes with the SQL function `emit_event`, too: `emit` would overtake
+    the application's events that have not reached the outbox yet.
     """
 
     __tablename__ = "chassis_subjects"
@@ -40,7 +41,7 @@ async def key_of(changes: Changes, entity: str, subject: UUID) -> str | None:
 async def subject_for(transaction: Transaction, entity: str, key: int | str | UUID) -> Subject:
     """Lock and return the `Subject` of one of the application's rows, and create it if it has had no event yet.
 
-    A handler needs it to `emit` for that row, and a unit test to address an event to it.
+    A handler needs it for that row's effects and timers, and a unit test to address an event to the row.
     """
     parameters = {"entity": entity, "key": str(key), "partition": transaction.cause.partition}
     row = await transaction.locked(Subject, await transaction.scalar(CREATE, parameters))

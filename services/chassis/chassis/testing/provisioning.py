@@ -108,7 +108,7 @@ async def create_application_tables(admin: DatabaseSettings, service: str) -> No
         async with connected(admin) as connection:
             await connection.execute(f"{sql}\n; SELECT")  # the driver rejects a script of comments alone
     except (FileNotFoundError, UnicodeError, asyncpg.PostgresError) as error:
-        advice = "write the application's tables into it, with pg_dump --schema-only --no-owner --no-privileges"
+        advice = "write it with pg_dump --schema-only --no-owner --no-privileges --exclude-schema='*_sidecar'"
         raise ProvisioningError(f"{file} cannot be run ({error}): {advice}") from None
 
 
