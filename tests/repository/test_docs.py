@@ -181,7 +181,7 @@ def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
         if words[0] not in ("help", "admin"):  # the options of admin are those of a server's client
             command, rest = commands.find(words)
             delegated = {"parked": "chassis", "outbox": "chassis", "resend": "notification.resend"}
-            delegated["backfill"] = "chassis.backfill"
+            delegated |= {"backfill": "chassis.backfill", "run-script": "chassis", "run-job": "chassis"}
             text = sources(delegated.get(command.name, command.module))
             options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}
             assert [option for option in options if f'"{option}"' not in text] == [], words

@@ -1,4 +1,4 @@
-"""`python -m chassis serve|migrate|check|parked|outbox ..`: one command line for every service."""
+"""`python -m chassis serve|migrate|check|parked|outbox|run-script|run-job ..`: one command line for every service."""
 
 import gc
 
@@ -35,6 +35,7 @@ def main() -> None:
     checking.add_argument("service")
     checking.add_argument("--definitions", metavar="COMMAND", help="how the advice gets the broker's definitions")
     cli.add_commands(commands)
+    cli.add_one_off_commands(commands)
     arguments = parser.parse_args()
     for name in (arguments.service, getattr(arguments, "to", None)):
         if name is not None and importlib.util.find_spec(name) is None:
@@ -50,6 +51,10 @@ def main() -> None:
 
         import_models(arguments.service)
         raise SystemExit(command.run(arguments.service, arguments.definitions))
+    elif arguments.command in ("run-script", "run-job"):
+        from chassis import one_off  # noqa: PLC0415  it imports optional parts
+
+        one_off.run(arguments)
     else:
         cli.run(arguments)
 

@@ -53,6 +53,23 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("--dry-run", action="store_true", help="show what would be done, without doing it")
 
 
+def add_one_off_commands(commands: Any) -> None:
+    """`run-script` and `run-job`, which `chassis.one_off` runs."""
+    script = commands.add_parser("run-script", help="run a Python file with a service's database")
+    script.add_argument("service")
+    script.add_argument("file", help="it defines `async def main(database)`")
+    script.add_argument(
+        "words", metavar="argument", nargs=argparse.REMAINDER, help="for the script, including all later options"
+    )
+    script.add_argument("--input", metavar="FILE", help="the script's standard input")
+    job = commands.add_parser("run-job", help="run a scheduled job now")
+    job.add_argument("service")
+    job.add_argument("name", nargs="?", help="default: list the jobs")
+    job.add_argument("--due", type=parse_time, help="the time that the job gets, as 2026-01-31T12:00:00Z (now)")
+    for parser in (script, job):
+        parser.add_argument("--attached", action="store_true", help=argparse.SUPPRESS)
+
+
 def run(arguments: argparse.Namespace) -> None:
     """Run the command. Raises `SystemExit` with a one-line message."""
     if arguments.command == "outbox":

@@ -276,3 +276,36 @@ def test_a_mistake_is_named(timezone, schedule, options, message):
 def test_a_name_is_used_once(site):
     with pytest.raises(ValueError, match="there is a job 'nightly' already"):
         site.instance(cron=site.instance())
+
+
+async def test_a_run_on_request_does_all_its_batches_and_leaves_the_schedule(site):
+    batches = iter([True, False])
+
+    async def then():
+        return next(batches, False)
+
+    cron = site.instance(then=then)
+    await site.at("01 12:00")
+    await cron.firing.jobs["cron:nightly"].run_now(site.database)
+    await cron.firing.jobs["cron:nightly"].run_now(site.database, datetime(2030, 1, 9, tzinfo=UTC))
+    assert await site.at("02 03:00", cron) == ["01 12:00", "01 12:00", "09 00:00", "02 03:00"]
+
+
+async def test_a_failed_run_on_request_is_rolled_back_and_not_retried(site):
+    await site.at("01 12:00")
+    with pytest.raises(ZeroDivisionError):
+        await site.instance(then=lambda: 1 / 0).firing.jobs["cron:nightly"].run_now(site.database)
+    assert (await site.at("01 13:00", site.instance()), await site.overdue_seconds()) == ([], 0)
+
+
+async def test_a_run_on_request_waits_for_a_running_one(site):
+    cron = site.instance()
+    await site.at("01 12:00", cron)
+    with capture_logs() as logs:
+        async with site.database.transaction("test") as transaction:
+            await transaction.execute(text("SELECT FROM timers FOR UPDATE"))
+            waiting = asyncio.create_task(cron.firing.jobs["cron:nightly"].run_now(site.database))
+            await eventually(lambda: asyncio.sleep(0, logs))
+            assert await site.at("01 12:01") == []
+        await waiting
+    assert await site.at("01 12:02") == ["01 12:00"]

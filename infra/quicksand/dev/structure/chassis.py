@@ -27,7 +27,7 @@ LAYERS = (
     {"effects", "http", "timers"},
     {"backfill", "cache", "cron", "personal", "service", "sidecar", "testing", "webhooks"},
     {"overload", "cli", "fixtures"},
-    {"check"},
+    {"check", "one_off"},
     {"__main__"},
 )
 # Modules that services may import although they are in no facade.

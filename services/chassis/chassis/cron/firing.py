@@ -12,21 +12,21 @@ class Firing:
     """Runs these jobs, which are given by kind."""
 
     def __init__(self, jobs: Mapping[str, Job]) -> None:
-        self._jobs = jobs
+        self.jobs = jobs
         self._adopted: set[str] = set()  # once for each start, or two versions would take turns during a rollout
         self._foreign: dict[str, tuple[int, datetime]] = {}  # the row's version, and our first due time since
 
     async def create(self, database: Database) -> None:
         """Store the first run of each new job."""
-        for stored in await database.fetch(STORED, {"kinds": [*self._jobs]}):
+        for stored in await database.fetch(STORED, {"kinds": [*self.jobs]}):
             if stored.next_attempt_at is None:
-                await self._jobs[stored.kind].create(database, stored.now)
+                await self.jobs[stored.kind].create(database, stored.now)
 
     async def step(self, database: Database) -> bool:
         """Give each due job one transaction. Returns whether there may be more."""
         more = False
-        for stored in await database.fetch(STORED, {"kinds": [*self._jobs]}):
-            job = self._jobs[stored.kind]
+        for stored in await database.fetch(STORED, {"kinds": [*self.jobs]}):
+            job = self.jobs[stored.kind]
             if stored.next_attempt_at is None:  # its row was deleted
                 await job.create(database, stored.now)
                 more = True  # another version may have been faster

@@ -22,6 +22,7 @@ from chassis.telemetry import bound, get_logger, log_failure
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
 
+WAIT_SECONDS = 1.0  # a blocking lock would run into the role's lock timeout
 NO_ROW = "'00000000-0000-0000-0000-000000000000'"
 NEVER = "'9999-01-01Z'"  # Postgres before 17 cannot subtract 'infinity'
 THIS = f"aggregate_id = {NO_ROW} AND kind = :kind"
@@ -113,6 +114,27 @@ class Job:
         if due:
             get_logger().info("a scheduled job ran", job=self.name, due=due.isoformat())
         return due is not None
+
+    async def run_now(self, database: Database, due: datetime | None = None) -> datetime:
+        """Do an additional run with all its batches, and return its due time: by default, the database's time.
+
+        Each transaction waits for the job's row, and leaves it unchanged. Raises the job's exception, without a retry.
+        """
+        [stored] = await database.fetch(STORED, {"kinds": [self.kind]})
+        if stored.next_attempt_at is None:
+            await self.create(database, stored.now)
+        time: datetime = due or stored.now
+        more = True
+        while more:
+            async with database.transaction("timers") as transaction:
+                if rows := await transaction.access.fetch(LOCK, {"kind": self.kind}):
+                    transaction.now = rows[0].now
+                    await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
+                    more = await self._call(time, transaction) is True
+            if not rows:
+                get_logger().info("waiting for another run of the job", job=self.name)
+                await asyncio.sleep(WAIT_SECONDS)
+        return time
 
     async def _run(self, transaction: Transaction) -> datetime | None:
         rows = await transaction.access.fetch(LOCK, {"kind": self.kind})

@@ -19,7 +19,7 @@ from chassis.data.connect import ConnectError
 from chassis.data.database import Database
 from chassis.data.errors import DomainError, ParkError
 from chassis.data.hot_rows import HotRows
-from chassis.data.ids import age_of
+from chassis.data.ids import age_of, uuid7
 from chassis.data.part import Every, OnCommit
 from chassis.data.query import Query
 from chassis.data.settings import DatabaseSettings
@@ -50,6 +50,7 @@ __all__ = [
     "Write",
     "age_of",
     "table",
+    "uuid7",
 ]
 
 if TYPE_CHECKING:
