@@ -24,7 +24,7 @@ from quicksand.base.checkout import KIT
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.services import Service
 from quicksand.base.waiting import until
-from quicksand.dev.generate import edge, retries
+from quicksand.dev.generate import edge, retries, uploads
 from quicksand.dev.generate.regions import fill
 from quicksand.runtimes.native import free_base
 from quicksand.stack import probes
@@ -254,6 +254,20 @@ def test_a_service_rule_exempts_a_path_from_the_body_limit(tmp_path, monkeypatch
                 connection.request("POST", path, b"x" * size)
                 assert connection.getresponse().status == status
     assert seen == {"/plain/hooks": 1, "bytes": 500_000}
+
+
+def test_a_routes_body_limit_exempts_it_from_that_of_the_edge(tmp_path, monkeypatch):
+    router = APIRouter(prefix="/plain")
+    for path, size in (("/{id}/photo", 25_000_000), ("/note", 500_000), ("/other", None)):
+        router.post(path, max_body_size=size)(lambda: None)
+    routes = [*iter_route_contexts(router.routes)]
+    assert (uploads.spools(routes), uploads.spools(routes[1:])) == (True, False)
+    monkeypatch.setattr(edge, "regions", partial(edge.regions, upload_rules=uploads.rules(routes)))
+    with running(tmp_path) as (port, _):
+        for path, status in (("/plain/7/photo", 200), ("/plain/note/", 200), ("/plain/other", 413)):
+            with closing(HTTPConnection("127.0.0.1", port, timeout=30)) as connection:
+                connection.request("POST", path, b"x" * 65_537)
+                assert connection.getresponse().status == status
 
 
 def test_own_rules_are_indented_into_the_frontend(tmp_path):

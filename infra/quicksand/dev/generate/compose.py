@@ -15,6 +15,7 @@ from quicksand.base.services import ADDRESSES, HOSTED, IN_CONTAINER, ROOM, SERVI
 from quicksand.base.services.names import redis_user
 from quicksand.base.shared_secrets import SHARED_SECRETS, SharedSecret
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
+from quicksand.dev.generate import openapi, uploads
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
 NETWORKS = ("edge", "broker", "data", "tracing")  # of every service
@@ -171,7 +172,8 @@ def _tools_on_own_servers(tools: str) -> str:
 def _on_own_servers(one: Service) -> str:
     """`environment` goes before `env_file`, and Compose cannot take a variable out of it. So it is written anew."""
     name = one.name
-    common = yaml.safe_load((KIT / compose_files.COMMON).read_text())["services"]["service"]["environment"]
+    bases = yaml.safe_load((KIT / compose_files.COMMON).read_text())["services"]
+    common = bases["service"]["environment"] | (bases["spooling"]["environment"] if _spools(one) else {})
     kept = {key: value for key, value in (common | _variables(one)).items() if key not in OUR_ADDRESSES}
     # A variable without a value would unset that of an `env_file`.
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items() if value is not None)
@@ -253,10 +255,11 @@ def _service(one: Service) -> str:
     variables = [f"{variable}: {json.dumps(value)}" for variable, value in _variables(one).items()]
     passwords = {user: file for file, user in of_service(name).items()}
     host = HOST_GATEWAY if one.calls_host else ""
+    base = f"    extends: {{file: {compose_files.COMMON}, service: spooling}}\n" if _spools(one) else ""
     return f"""\
   {name}:
     <<: *service
-    image: ${{COMPOSE_PROJECT_NAME}}-{name}
+{base}    image: ${{COMPOSE_PROJECT_NAME}}-{name}
     build: {{args: {{SERVICE: {name}}}}}
     depends_on: {{{", ".join(needed)}}}
     environment: {{{", ".join(variables)}}}
@@ -266,6 +269,10 @@ def _service(one: Service) -> str:
     cpus: {one.cpus}
     secrets:
 {_mounted(passwords)}{_shared(_shared_with(one))}"""
+
+
+def _spools(one: Service) -> bool:
+    return uploads.spools(openapi.routes_of(one.name))
 
 
 def _variables(one: Service) -> dict[str, str | None]:

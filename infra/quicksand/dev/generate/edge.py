@@ -42,6 +42,7 @@ def regions(
     frontends: Collection[Frontend] = FRONTENDS.values(),
     retry_rules: Collection[str] = (),
     openapi_bytes: int = 0,
+    upload_rules: Collection[str] = (),
 ) -> dict[str, dict[str, str]]:
     """The text of each region, by file and name. Raises `StackError` for a file that cannot be used."""
     names = [service.name for service in services]
@@ -60,7 +61,7 @@ def regions(
                 f"{to_room} if {{ path /{'' if fits else ' /openapi.json'} }} {room_serves}"
                 f" || {{ path {dashboards} }} || {{ path_beg /room/ {dashboards}/ }}"
             ),
-            "rules": rules and _indented(FINAL_SLASHES) + rules,
+            "rules": (rules and _indented(FINAL_SLASHES) + rules) + _indented(*upload_rules),
             "idempotent": _indented(*retry_rules),
             "retried": _indented(*retry_rules),
             "cached": _indented(*_cached([path for service in services for path in service.cache])),

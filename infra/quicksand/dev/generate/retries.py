@@ -18,13 +18,13 @@ def rules(routes: Iterable[RouteContext]) -> Iterator[str]:
         writes = {(method, str(route.path).rstrip("/")) for method in (route.methods or set()) - {"GET", "HEAD"}}
         (keyed if getattr(route.endpoint, KEYED, False) else others).update(writes)
     for method, path in sorted(keyed):
-        yield f"http-request set-var(txn.idempotent) bool(true) if {_condition(method, path)}"
+        yield f"http-request set-var(txn.idempotent) bool(true) if {condition(method, path)}"
     for method, path in sorted(others):
         if any(method == keyed_method and _overlap(path, keyed_path) for keyed_method, keyed_path in keyed):
-            yield f"http-request unset-var(txn.idempotent) if {_condition(method, path)}"
+            yield f"http-request unset-var(txn.idempotent) if {condition(method, path)}"
 
 
-def _condition(method: str, path: str) -> str:
+def condition(method: str, path: str) -> str:
     """The services decode a path before they match it, and ignore a final slash."""
     pattern = "".join(map(_pattern, PARAMETER.split(path)))
     return f"{{ method {method} }} {{ path,url_dec -m reg '^{pattern}/?$' }}"

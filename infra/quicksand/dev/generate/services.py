@@ -9,7 +9,7 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.passwords import FILES
 from quicksand.base.services import HOSTED, SERVICES, Service
 from quicksand.cli.environment import source_directories
-from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing
+from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing, uploads
 from quicksand.dev.generate.regions import fill, own_settings
 
 SECRETS = "infra/compose/secrets"  # development's own passwords
@@ -24,7 +24,9 @@ def files() -> dict[str, str]:
     parts = {
         **compose.regions(),
         **edge.regions(
-            retry_rules=[*retries.rules(routes)], openapi_bytes=len(openapi.files()[f"{openapi.PAGES}/openapi.json"])
+            retry_rules=[*retries.rules(routes)],
+            openapi_bytes=len(openapi.files()[f"{openapi.PAGES}/openapi.json"]),
+            upload_rules=uploads.rules(routes),
         ),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
         "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, HOSTED.values()))},

@@ -74,7 +74,7 @@ def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:
 
 def source(volume: str | Row) -> str:
     """What is mounted, in the short or the long form."""
-    return volume.partition(":")[0] if isinstance(volume, str) else str(volume["source"])
+    return volume.partition(":")[0] if isinstance(volume, str) else str(volume.get("source", ""))
 
 
 def needed(services: dict[str, Any], name: str) -> set[str]:

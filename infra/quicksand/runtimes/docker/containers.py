@@ -89,9 +89,9 @@ class Container:
         return _container(json.loads(docker.run("inspect", self.id))[0])
 
     def remove(self) -> None:
-        """Stop it gracefully, and remove it."""
+        """Stop it gracefully, and remove it with its anonymous volumes."""
         self.tell("stop")
-        self.tell("rm")
+        self.tell("rm", "--volumes")
 
     def execute(
         self,

@@ -30,7 +30,7 @@ COPIED = re.compile(
 )
 IMAGE = re.compile(r"^IMAGE_(\w+)=[\"']?([^\s\"']+)", re.MULTILINE)
 # The chart sets these from its values, or has no use for them.
-NOT_PASSED = {"ENVIRONMENT", "QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST"}
+NOT_PASSED = {"ENVIRONMENT", "QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST", "TMPDIR"}
 NOT_PASSED |= {shared.variable for shared in SHARED_SECRETS}
 # The Service `edge` may be a load balancer, which would publish every port.
 IN_CLUSTER = ADDRESSES | {"edge_internal": Address("edge-internal", 8081)}
