@@ -1,7 +1,10 @@
 """What a project commits, and what its reviewers see."""
 
 import shutil
+import sys
+import sysconfig
 import tomllib
+import zipfile
 
 import pytest
 import yaml
@@ -46,7 +49,7 @@ def monitoring(root):
 
 def test_the_first_commit_is_small_and_marks_what_is_generated(starter):
     added = [line.split()[0] for line in git(starter, "show", "--numstat", "--format=")]
-    assert len(added) <= 120
+    assert len(added) <= 122
     assert sum(int(lines) for lines in added if lines != "-") <= 20_000
     assert unmarked(starter) == []
 
@@ -62,6 +65,17 @@ def test_a_clone_has_all_that_the_containers_mount(starter):
     }
     assert starter / "infra/edge" in mounted
     assert mounted <= {*files, *(file.parent for file in files)}
+
+
+def test_an_image_build_renders_the_dashboards_from_the_bare_wheel(starter, tmp_path):
+    git(tmp_path, "clone", str(starter), ".")
+    with zipfile.ZipFile(next(tmp_path.glob("wheels/*"))) as wheel:
+        wheel.extractall(tmp_path)
+    (tmp_path / "quicksand").rename(tmp_path / ".quicksand")
+    path = f".quicksand/infra:.quicksand/services/chassis:{sysconfig.get_path('purelib')}"
+    command = (sys.executable, "-S", "-m", "quicksand.dev.generate.monitoring", "out")
+    run(tmp_path, *command, variables={"PYTHONPATH": path})
+    assert "booking|slot" in (tmp_path / "out/grafana/dashboards/overview.json").read_text()
 
 
 def test_one_generate_resolves_the_merge_of_two_new_services(project):

@@ -8,7 +8,6 @@ import sys
 from pathlib import Path
 from textwrap import indent
 
-from launcher import write
 from quicksand.base import extras
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
@@ -40,7 +39,8 @@ def render(root: Path) -> None:
     made = {name: text.encode() for name, text in (files() | generated.rendered()).items()}
     wanted, before = static | made | _below(CHECKOUT), _below(root)
     for name, content in wanted.items() - before.items():
-        write(root / name, content)
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_bytes(content)
     for name in before.keys() - wanted.keys():
         (root / name).unlink()
 
