@@ -114,6 +114,12 @@ def test_a_requirement_that_cannot_be_met_leaves_the_lock_as_it_was(project):
     assert changed(project) == ["services/slot/pyproject.toml"]
 
 
+def test_a_package_of_the_project_that_is_no_member_is_not_taken_from_the_index(project):
+    uv(project, "init", "--lib", "--no-workspace", "--no-pin-python", "libs/iso8601")
+    require(project, "slot", "iso8601")
+    assert "iso8601 is this project's libs/iso8601" in quicksand(project, "lock", status=2)
+
+
 @pytest.mark.long
 def test_an_upgrade_raises_older_libraries_and_keeps_newer_ones(project, tmp_path):
     before = locked(project)
@@ -184,6 +190,16 @@ def test_a_private_library_is_installed_with_pips_credentials_and_never_named_to
 
 
 @pytest.mark.long
+def test_one_machines_mirror_does_not_get_into_an_existing_lock(project, tmp_path):
+    require(project, "slot", "iso8601")
+    code = "from quicksand.dev.project import dependencies; dependencies.lock()"
+    with private_index(tmp_path / "index") as url:
+        run(project, ".venv/bin/python", "-c", code, variables={"PIP_INDEX_URL": url})
+    assert "iso8601" in dict(locked(project))
+    assert "127.0.0.1" not in (project / "uv.lock").read_text()
+
+
+@pytest.mark.long
 def test_an_older_project_takes_a_newer_library_and_becomes_a_workspace_on_request(starter, tmp_path):
     (tmp_path / "a folder").mkdir()
     project = released.init(tmp_path / "a folder", BEFORE_WORKSPACES)
@@ -202,6 +218,8 @@ def test_an_older_project_takes_a_newer_library_and_becomes_a_workspace_on_reque
 
     file = slot.with_name("pyproject.toml")
     original = file.read_text()
+    require(project, "slot", "idna>3.11")
+    assert "a requirements.txt is out of date" in quicksand(project, "generate", "--check", status=1)
     assert "async-timeout==" in slot.read_text()  # only for Python 3.11
     file.write_text(original.replace(">=3.11", ">=3.12"))
     quicksand(project, "lock")

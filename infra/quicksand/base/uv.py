@@ -13,6 +13,8 @@ from quicksand.base import workspace
 from quicksand.base.checkout import CHECKOUT, PYTHON, VENV
 from quicksand.base.errors import StackError
 
+# Every lock has pip, and takes it from the default index.
+DEFAULT_INDEX = re.compile(r'^name = "pip"\n.*?^source = \{ registry = "(.+?)"', re.MULTILINE | re.DOTALL)
 IGNORED = ("PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "UV_FROZEN", "UV_LOCKED", "UV_NO_DEV", "UV_NO_SOURCES")
 
 
@@ -37,7 +39,7 @@ def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None
 
 def export(*selection: str, without: Iterable[str] = ()) -> str:
     """The selected packages from PyPI or from pip's own index, as hashed requirements. pip never sees another name."""
-    indexes = {workspace.PYPI, re.sub(r"//[^/]*@", "//", pip_settings().get("index-url", workspace.PYPI)).rstrip("/")}
+    indexes = {workspace.PYPI, _pip_index()}
     others = {each.name for each in workspace.packages() if each.source.get("registry", "").rstrip("/") not in indexes}
     options = [f"--no-emit-package={name}" for name in sorted({*others, *without})]
     advice = "uv.lock cannot be used: run quicksand lock"
@@ -61,6 +63,23 @@ def index_settings() -> dict[str, str]:
     if not _has_default_index():
         found |= {"UV_DEFAULT_INDEX": pip.get("index-url"), "UV_SYSTEM_CERTS": "1"}
     return {name: value for name, value in found.items() if value and name not in os.environ}
+
+
+def lock_settings() -> dict[str, str]:
+    """`index_settings`, with the index of an existing lock in place of another one of pip."""
+    locked = {name: index for name, index in locked_index().items() if index.rstrip("/") != _pip_index()}
+    return index_settings() | locked
+
+
+def locked_index() -> dict[str, str]:
+    """The variable that keeps the lock at its index: a team shares the lock, and pip's settings are one machine's."""
+    found = DEFAULT_INDEX.search(workspace.content(workspace.LOCK)) if workspace.exists() else None
+    return {"UV_DEFAULT_INDEX": found[1]} if found and not _has_default_index() else {}
+
+
+def _pip_index() -> str:
+    """Without credentials, as a lock has it."""
+    return re.sub(r"//[^/]*@", "//", pip_settings().get("index-url", workspace.PYPI)).rstrip("/")
 
 
 def _has_default_index() -> bool:

@@ -25,6 +25,8 @@ def update() -> None:
         return
     with restoring_locks():
         _write_members()
+        if not workspace.exists():
+            requirements.copy_to_new_services()
         if not _is_locked():
             lock()
     if environment.make("dev"):

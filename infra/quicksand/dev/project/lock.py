@@ -10,7 +10,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
 from quicksand.cli import environment
-from quicksand.dev.project import dependencies, requirements
+from quicksand.dev.project import dependencies, members, requirements
 
 TEMPLATE = KIT / "infra/templates/project/pyproject.toml.in"
 
@@ -49,7 +49,7 @@ def _declare_workspace() -> None:
             f"pyproject.toml declares a project already: merge the tables of {TEMPLATE} into it, and run quicksand lock"
         )
     tables = TEMPLATE.read_text().partition("\n[tool.ruff]")[0].replace("{{ name }}", PROJECT.name)
-    for name, folder in requirements.shared().items():
+    for name, folder in members.shared().items():
         tables += f"{name} = {{ workspace = true }}\n"
         if folder.parent not in (CHECKOUT / "services", CHECKOUT / "packages"):
             tables = tables.replace("members = [", f'members = ["{folder.relative_to(CHECKOUT).as_posix()}", ')

@@ -53,6 +53,20 @@ def services(checkout: Path = CHECKOUT) -> list[Path]:
     return sorted(file.parent for file in checkout.glob("services/*/pyproject.toml"))
 
 
+def folders() -> list[Path]:
+    """The project's packages down to the second level, whether they are members or not."""
+    files = (file for depth in ("", "[!.]*/", "[!.]*/*/") for file in CHECKOUT.glob(f"{depth}pyproject.toml"))
+    return sorted(file.parent for file in files if "[project]" in workspace.content(file))
+
+
+def shared() -> dict[str, Path]:
+    """The folder of each package of the project that another one requires, by its name."""
+    required = {name_of(line) for folder in folders() for line in libraries(folder) if "@" not in line}
+    # A simulator may be named like the client library of what it simulates.
+    named = {name_of(declared(each)["name"]): each for each in folders() if not (each / "simulator.toml").exists()}
+    return {name: folder for name, folder in named.items() if name in required and folder != CHECKOUT}
+
+
 def chassis() -> list[str]:
     """What the chassis requires without an extra. The tools run on Windows, too, which has no uvloop."""
     return [f"{line}; sys_platform != 'win32'" if name_of(line) == "uvloop" else line for line in libraries(CHASSIS)]

@@ -28,13 +28,35 @@ def paths() -> list[Path]:
 
 
 def is_current() -> bool:
-    """Whether every file is there without a conflict, and each service's file names all of its libraries."""
+    """Whether every file is there without a conflict, and each service's file satisfies its requirements."""
     for service in members.services():
         # A marker may rule a library out everywhere.
-        wanted = {members.name_of(line) for line in members.libraries(service) if ";" not in line}
-        if wanted - {members.name_of(line) for line in content(service / TOOLS).splitlines()}:
+        if not all(
+            _satisfies(content(service / TOOLS), line) for line in members.libraries(service) if ";" not in line
+        ):
             return False
     return all(file.exists() and not CONFLICT.search(content(file)) for file in paths())
+
+
+def _satisfies(locked: str, requirement: str) -> bool:
+    from packaging.requirements import InvalidRequirement, Requirement  # noqa: PLC0415  `lock` runs without libraries
+
+    try:
+        wanted = Requirement(requirement)
+    except InvalidRequirement:
+        return False  # uv explains it
+    versions = [version for name, version, _ in PIN.findall(locked) if name == members.name_of(requirement)]
+    is_there = wanted.url in locked if wanted.url else bool(versions)
+    return is_there and all(wanted.specifier.contains(version, prereleases=True) for version in versions)
+
+
+def copy_to_new_services() -> None:
+    """Give a service without a file that of a service with the same libraries, which needs no index."""
+    files = [(service / TOOLS, frozenset(members.libraries(service))) for service in members.services()]
+    existing = {libraries: file for file, libraries in files if file.exists()}
+    for file, libraries in files:
+        if not file.exists() and libraries in existing:
+            write(file, existing[libraries].read_bytes())
 
 
 def lock(options: Sequence[str] = ()) -> None:
@@ -43,7 +65,7 @@ def lock(options: Sequence[str] = ()) -> None:
     Each library keeps the higher of its locked and its tested version, unless a requirement or an option moves it.
     """
     own = {service: tuple(members.libraries(service)) for service in members.services()}
-    if private := shared().keys() & {members.name_of(line) for lines in own.values() for line in lines}:
+    if private := members.shared().keys() & {members.name_of(line) for lines in own.values() for line in lines}:
         raise StackError(f"{min(private)} is a package of this project: to share it, run quicksand lock --workspace")
     extras = members.declared(CHASSIS)["optional-dependencies"].values()
     chassis = [*members.chassis(), *(line for extra in extras for line in extra)]
@@ -61,14 +83,6 @@ def lock(options: Sequence[str] = ()) -> None:
         distinct = {lines: _compile([*chassis, *lines], *within) for lines in set(own.values())}
     for file, text in (locks | {service / TOOLS: distinct[lines] for service, lines in own.items()}).items():
         write(file, (NOTICE + text).encode())
-
-
-def shared() -> dict[str, Path]:
-    """The folder of each package of the project that another one requires, by its name."""
-    files = sorted([*CHECKOUT.glob("[!.]*/pyproject.toml"), *CHECKOUT.glob("[!.]*/*/pyproject.toml")])
-    folders = [file.parent for file in files if "[project]" in content(file)]
-    required = {members.name_of(line) for folder in folders for line in members.libraries(folder) if "@" not in line}
-    return {name: each for each in folders if (name := members.name_of(members.declared(each)["name"])) in required}
 
 
 def _compile(requirements: Iterable[str], *options: str) -> str:

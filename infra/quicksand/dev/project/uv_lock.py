@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from launcher import write
-from quicksand.base import uv, workspace
+from quicksand.base import toml_file, uv, workspace
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.dev.project import members, requirements
@@ -26,7 +26,7 @@ Entries = dict[tuple[str, str], str]  # the text of each entry, by its name and 
 def is_current() -> bool:
     """Whether the lock satisfies every `pyproject.toml`. Needs no network."""
     try:
-        uv.run("lock", "--check", "--offline", advice="")
+        uv.run("lock", "--check", "--offline", advice="", variables=uv.locked_index())
     except StackError:
         return False
     return True
@@ -34,7 +34,8 @@ def is_current() -> bool:
 
 def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     """Run `uv lock`. Of the two sides of a merge conflict, the higher version is kept. Raises `StackError`."""
-    before = workspace.content(workspace.LOCK)
+    _refuse_undeclared_packages()
+    before, variables = workspace.content(workspace.LOCK), uv.lock_settings()
     sides = (workspace.CONFLICT.sub(side, before) for side in (r"\1", r"\2"))
     locked = {(entry[1], entry[2]): entry[0] for side in sides for entry in ENTRY.finditer(side)}
     tested = _entries(workspace.content(KIT / requirements.DEV))
@@ -49,7 +50,19 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     else:
         start = _minimal_lock(((tested if at_least_tested else unused) | locked).values())
     write(workspace.LOCK, start.encode())
-    uv.run("lock", *options, advice=requirements.UNRESOLVED, variables=uv.index_settings())
+    uv.run("lock", *options, advice=requirements.UNRESOLVED, variables=variables)
+
+
+def _refuse_undeclared_packages() -> None:
+    """Without a source, uv would take a package of the same name from the index."""
+    tables = (toml_file.load(folder / "pyproject.toml").get("tool", {}) for folder in members.folders())
+    sources = {members.name_of(name) for table in tables for name in table.get("uv", {}).get("sources", ())}
+    for name, folder in members.shared().items():
+        if name not in sources:
+            raise StackError(
+                f"{name} is this project's {folder.relative_to(CHECKOUT)}, and has no source: in pyproject.toml, make"
+                f" it one of the members, and write {name} = {{ workspace = true }} below [tool.uv.sources]"
+            )
 
 
 def _entries(requirements_file: str) -> Entries:
