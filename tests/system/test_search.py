@@ -14,6 +14,7 @@ from order.models import Order
 from payment.events import OrderCancelled
 from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
+from quicksand.base.project import PROJECT
 from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, explore, replay, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
@@ -36,9 +37,10 @@ async def test_any_interleaving_ends_well(system_host, histories):
     assert [each.violation async for each in Player(system_host, actions.load()).play(plans)] == [None] * histories
 
 
-async def test_an_inconclusive_search_fails_a_test_of_a_strict_project(system):
-    with pytest.raises(AssertionError, match="INCONCLUSIVE: no violation in 1 history"):
-        await explore(system, histories=1)
+async def test_a_test_of_an_older_project_keeps_its_budget(system, monkeypatch, capsys):
+    monkeypatch.setitem(PROJECT.tables, "explore", {})
+    await explore(system, histories=1)
+    assert capsys.readouterr().out.startswith("PASSED: no violation in 1 history")
 
 
 async def test_a_failure_is_shrunk_to_its_cause(system_host, monkeypatch):

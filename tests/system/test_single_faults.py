@@ -11,7 +11,7 @@ from quicksand.base.project import PROJECT
 from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, actions, deviations, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
-from quicksand.explore.paths import Paths
+from quicksand.explore.paths import Paths, distinct
 from quicksand.explore.player import Player
 from quicksand.explore.search import Search
 from shop.actions import check_money, place, prepare
@@ -94,9 +94,35 @@ async def test_a_saga_must_rest_in_a_final_state(system_host):
     ends = {"starts": ["POST /orders"], "ends": ["order.confirmed"]}
     steps = [Act("place", "#1", card="tok_ok"), Act("place", "#2", card="tok_declined")]
     failed = await player(system_host, place, strict=True, **ends).replay(steps)
-    assert [detail.partition(" after ")[0] for detail in failed.violation.details] == ["#2 stops"]
+    assert [detail.partition(" after ")[0] for detail in failed.violation.details[:-1]] == ["#2 stops"]
     warned = await player(system_host, place, **ends).replay(steps)
     assert (warned.violation, [*warned.warnings]) == (None, ["An order comes to rest in a state that is not final"])
+    assert not (await player(system_host, place, waits=["notification.sent"], **ends).replay(steps)).warnings
+
+
+async def test_the_last_round_of_a_poll_gets_its_faults(system_host):
+    path = await player(system_host, place).replay([Act("place", "#1", card="tok_3ds")])
+    all_facts = {fact for point in path.points for fact in point.facts}
+    assert {fact for _, point in distinct(path) for fact in point.facts} == all_facts
+
+
+async def test_a_saga_that_needs_other_actions_first_has_a_path(system_host):
+    @action()
+    async def add_cap(system):
+        await system.user("admin").request("PUT", "/products/cap", {"name": "Cap", "price_cents": 5, "stocked": 1})
+
+    @action()
+    async def browse(system):
+        for sku in ("cap", "ticket"):
+            await system.user("ann").get(f"/products/{sku}")
+        await buy(system)
+
+    shop = Player(system_host, Workload({each.name: each for each in (browse, stock, add_cap)}))
+    paths = Paths(shop.workload)
+    paths.consider(await shop.replay([Act("browse", "#1")]))
+    async for history in shop.play(plan for group in paths.candidates(combined=True) for plan in group):
+        paths.consider(history)
+    assert any(("payment", "effect", "charge") in path.ran for path in paths.found)
 
 
 @pytest.mark.parametrize("table", [{"strict": "yes"}, {"strikt": True}])

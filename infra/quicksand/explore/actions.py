@@ -84,6 +84,7 @@ class Workload:
     checks: Sequence[Check] = ()  # after each, when all time has passed
     starts: Sequence[str] = ()  # the load script's START
     ends: Sequence[str] = ()  # and its ENDS
+    waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
     strict: bool = False  # whether the built-in checks and an inconclusive search fail
 
     def is_helper(self, name: str) -> bool:
@@ -98,6 +99,10 @@ def load() -> Workload:
         raise StackError(f"{PLACE} is missing: name there what clients can do, as docs/reference/explore.md shows")
     functions = {name: each for name, each in vars(module).items() if inspect.isfunction(each)}
     strict = _is_strict()
+    waits = getattr(module, "WAITS", ())
+    is_valid = isinstance(waits, tuple | list) and all(isinstance(each, str) for each in waits)
+    if strict and not is_valid:
+        raise StackError(f'{PLACE}: WAITS must be a tuple of event types, such as ("request.submitted",)')
     try:
         journeys = script() if PROJECT.module("journeys") else None
     except StackError:
@@ -110,6 +115,7 @@ def load() -> Workload:
         checks=[each for name, each in functions.items() if name.startswith("check_")],
         starts=journeys.starts if journeys else (),
         ends=journeys.ends if journeys else (),
+        waits=waits if is_valid else (),
         strict=strict,
     )
 

@@ -6,15 +6,19 @@ from collections.abc import Iterable, Iterator
 from chassis.data import Verdict
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import History
+from quicksand.load.script import FILE
 from quicksand.system import transitions
 from quicksand.system.host import Host
 from quicksand.system.transitions import Transition
+from quicksand.verify import project
 
 
 class Coverage:
     def __init__(self) -> None:
         self.unused: dict[str, str] = {}  # actions that never succeeded, with their last rejection
         self._never_ran: set[tuple[str, str, str]] = set()
+        self._off_paths: set[tuple[str, str, str]] = set()
+        self._has_ends = True
         self._reached: set[Transition] = set()
         self._ended: set[tuple[str, str, str]] = set()
 
@@ -23,8 +27,12 @@ class Coverage:
         for service, each in host.instances.items():
             kinds = {"handler": [*each.contract.homes], "effect": [*each.performers], "timer": each.timer_kinds}
             self._never_ran |= {(service, kind, name) for kind, names in kinds.items() for name in names}
+        self._off_paths = set(self._never_ran)
+        self._has_ends = bool(workload.ends or project.invariants().pending)
 
-    def add(self, history: History) -> None:
+    def add(self, history: History, *, is_path: bool) -> None:
+        if is_path:
+            self._off_paths -= history.ran
         self._reached |= history.reached
         self._never_ran -= history.ran
         self._ended |= history.ended
@@ -35,11 +43,16 @@ class Coverage:
         if self._ended:
             yield from ("", "States at the end:")
             yield from _table((f"{service} {table}", status) for service, table, status in sorted(self._ended))
+        if not self._has_ends:
+            yield from ("", f"Final states were not checked: {FILE} names no ENDS.")
         if self.unused:
             yield from ("", "Actions that never succeeded:")
             yield from (f"  {name}{rejection and f': {rejection}'}" for name, rejection in self.unused.items())
         yield from ("", "Never ran:" if self._never_ran else "Every handler, effect and timer ran.")
         yield from _table((f"{service} {kind}s", name) for service, kind, name in sorted(self._never_ran))
+        if unfaulted := sorted(self._off_paths - self._never_ran):
+            yield from ("", "Ran on no path, so their own faults were not all tried:")
+            yield from _table((f"{service} {kind}s", name) for service, kind, name in unfaulted)
         declared = transitions.declared()
         for service, model in dict.fromkeys(entry[:2] for entry in declared):
             entries = [entry for entry in declared if entry[:2] == (service, model)]

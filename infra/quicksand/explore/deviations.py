@@ -26,9 +26,12 @@ class Deviation:
 
     @property
     def key(self) -> Hashable:
-        """Equal for the same fault on two paths. What a call's fault leads to depends on the values in the fakes."""
+        """Equal for the same fault on two paths.
+
+        What a call's fault leads to, and what overtakes a step that is held back, depends on the values and the fakes.
+        """
         own = self.plan.deviation
-        if own and isinstance(own[0], Call) and own[0].fault:
+        if not own or (isinstance(own[0], Call) and own[0].fault):
             return self.plan.prefix, own
         delays = (step.at - math.ceil(self.point.seconds) for step in own if isinstance(step, Run) and step.at)
         return self.kind, self.point.situation, next(delays, own)

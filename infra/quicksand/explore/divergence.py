@@ -20,7 +20,10 @@ class Divergence:
 def between(first: History, second: History) -> Divergence | None:
     """Values may differ, as long as the behaviour does not."""
     values: dict[int, list[str]] = {}
+    failed_alike = first.violation and second.violation and first.violation.invariant == second.violation.invariant
     for position, (one, other) in enumerate(zip_longest(first.entries, second.entries)):
+        if failed_alike and not (one and other):  # an endless loop is cut off at another step
+            return None
         if not (one and other and one.facts == other.facts):
             return Divergence(first.entries[:position], one, other, values)
         if different := one.written.items() ^ other.written.items():

@@ -1,17 +1,18 @@
 """How the sagas of a history have ended."""
 
 import re
+from collections.abc import Sequence
 
 from quicksand.base.project import PROJECT
-from quicksand.explore.actions import Workload
+from quicksand.explore.actions import PLACE, Workload
 from quicksand.load.script import FILE
 from quicksand.system import ViolationError
 from quicksand.system.world import World
 
 
-def is_end(event: str, workload: Workload) -> bool:
-    """Whether the load script's `ENDS` names this event type, with or without its version."""
-    return any(name in workload.ends for name in (event, f"{event}.v1", re.sub(r"\.v\d+$", "", event)))
+def is_among(event: str, names: Sequence[str]) -> bool:
+    """Whether one of the names is this event type, with or without its version."""
+    return any(name in names for name in (event, f"{event}.v1", re.sub(r"\.v\d+$", "", event)))
 
 
 def check(world: World, workload: Workload) -> ViolationError | None:
@@ -19,12 +20,14 @@ def check(world: World, workload: Workload) -> ViolationError | None:
     if not workload.ends:
         return None
     starts = "|".join("[^/]+".join(map(re.escape, re.split(r"\{\w+\}", start))) for start in workload.starts)
-    ended = {event.subject for event in world.broker.published if is_end(event.type, workload)}
+    ended = {event.subject for event in world.broker.published if is_among(event.type, workload.ends)}
     last = {event.subject: event.type for event in world.broker.published}
+    ended |= {subject for subject, event in last.items() if is_among(event, workload.waits)}
     unended = [min(ids) for request, ids in world.subjects if re.fullmatch(starts, request) and not ids & ended]
     details = [f"{world.names.of(id_)} stops after {last[id_]}, with none of the ENDS in {FILE}" for id_ in unended]
     invariant = f"{PROJECT.a_subject.capitalize()} comes to rest in a state that is not final"
-    return ViolationError(invariant, details) if details else None
+    advice = f"if it waits for a client, give it a timeout, or add that event to WAITS in {PLACE}"
+    return ViolationError(invariant, [*details, advice]) if details else None
 
 
 def statuses(world: World) -> set[tuple[str, str, str]]:

@@ -44,7 +44,3 @@ class History:
     def story(self) -> list[Entry]:
         """The entries as a report shows them."""
         return summarized(self.entries, self.scheduled_until) if self.entries[SHORT_STORY:] else self.entries
-
-    @property
-    def facts(self) -> set[str]:
-        return {fact for point in self.points for fact in point.facts}

@@ -27,7 +27,7 @@ class Paths:
         facts = {name for point in history.points for name, _ in point.actions}
         for point in history.points:
             # A follow-up that changes nothing leads nowhere, unless other actions wait for it.
-            is_empty = isinstance(point.step, Act) and len(own) > 1 and not point.facts[1:]
+            is_empty = isinstance(point.step, Act) and point.step is not own[0] and not point.facts[1:]
             facts.update(fact for fact in point.facts if not is_empty and " ignores " not in fact)
             if len(own) == 1 and not point.is_idle:
                 self.parties.setdefault(own[0].action, set()).update(point.parties)
@@ -42,6 +42,7 @@ class Paths:
         for path in self.found:
             groups.append([*self._followed(path)])
             groups += [[plan] for plan in self._combined(path)] if combined else []
+            groups += [[plan] for plan in self._after_all_others(path)] if combined else []
         new = []
         for group in groups:
             new.append([plan for plan in group if plan not in self._planned])
@@ -53,7 +54,8 @@ class Paths:
 
         def rank(path: History) -> tuple[int, int]:
             facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts)]
-            ends = (at for at, fact in enumerate(facts) if endings.is_end(fact.partition(" emits ")[2], self.workload))
+            events = (fact.partition(" emits ")[2] for fact in facts)
+            ends = (at for at, event in enumerate(events) if endings.is_among(event, self.workload.ends))
             return -next(ends, 0), len(acts(path.points))
 
         return sorted(self.found, key=rank)
@@ -75,6 +77,13 @@ class Paths:
                     for act in variants(action, saga) if action.after or action.when else ():
                         yield Plan(steps(path.points[:position]), (act,))
 
+    def _after_all_others(self, path: History) -> Iterator[Plan]:
+        """A first action that is rejected on its own may need several others before it."""
+        first, *others = acts(path.points)
+        if not others and first.action in path.rejections:
+            before = (each for each in self.workload.actions.values() if not each.after and each.name != first.action)
+            yield Plan(later=(*(variants(each, f"#{number}")[0] for number, each in enumerate(before, 2)), first))
+
     def _combined(self, path: History) -> Iterator[Plan]:
         """With a value or another first action that has made no difference so far, and with a rival."""
         script, own = clients_part(path.points), acts(path.points)
@@ -85,7 +94,7 @@ class Paths:
                 for value in (value for value in values if value not in known):
                     changed = Act(act.action, act.saga, **{**act.values, name: value})
                     yield Plan(later=tuple(changed if step is act else step for step in script))
-        if any(act.saga != "#1" for act in own) or self.workload.is_helper(own[0].action):
+        if any(act.saga != "#1" for act in own) or (self.workload.is_helper(own[0].action) and not path.rejections):
             return
         for action in (each for each in self.workload.actions.values() if not each.after):
             others = [rival(own[0], "#2")] if action.name == own[0].action else variants(action, "#2")
@@ -108,7 +117,7 @@ def distinct(history: History) -> Iterator[tuple[int, Point]]:
     facts, seen = set[object](), set[object]()
     for position, point in enumerate(history.points):
         step = None if isinstance(point.step, Wait) else str(point.step).partition(" (")[0]
-        situation = (len(facts), step, *point.actions)
+        situation = (len(facts), step, point.facts, *point.actions)
         if not point.is_idle and situation not in seen:
             seen.add(situation)
             yield position, point

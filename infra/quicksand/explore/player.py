@@ -58,7 +58,8 @@ class Playback:
         self._clients = Clients(system, workload)
         self._history = History()
         self._is_scheduled = True
-        self._world.skips_idle_crons = True
+        self._world.skips_idle_crons = workload.strict
+        self._checked = -1  # the number of changes at the last run of the services' checks
 
     async def play(self, plans: deque[Plan]) -> History:
         """Take at least one plan from the queue, and end at the first violation.
@@ -133,6 +134,11 @@ class Playback:
             point, known = points.before(step, world, self._clients), len(world.journal)
             if self._is_scheduled:
                 history.steps.append(step)
+            if isinstance(step, Act) and self._clients.sagas and not point.due:
+                try:
+                    await self._check_if_quiescent()  # the action may undo what is wrong
+                except ViolationError as violation:
+                    self._clients.report(violation)
             if await (self._clients.run(step) if isinstance(step, Act | Resend) else step.run(world)):
                 point.record(world.journal[known:])
                 history.points.append(point)
@@ -142,20 +148,24 @@ class Playback:
                 history.scheduled_until = world.clock.now
             invariants.check_safety(world)
 
+    async def _check_if_quiescent(self) -> None:
+        world = self._world
+        changes = sum(not entry.is_idle for entry in world.journal)
+        if changes != self._checked and not any(settling.retry_times(world)) and not await invariants.pending(world):
+            await invariants.check_services(world)
+            self._checked = changes
+
     async def _finish(self) -> None:
         """Let the time pass until nothing is left to do. The checks must hold whenever `verify` would run them."""
-        world, pause, checked = self._world, timedelta(seconds=1), -1
+        world, pause = self._world, timedelta(seconds=1)
         end, extensions = world.clock.now + HORIZON, 0
         jobs_may_wait = bool(settling.cron_times(world)) or any(instance.jobs for instance in world.instances.values())
         while True:
             world.ran_at.clear()  # each job runs once more
             await self._run(settling.until_rest(world))
             invariants.check_safety(world)
-            retries, changes = [*settling.retry_times(world)], sum(not entry.is_idle for entry in world.journal)
-            if not retries and changes != checked and not await invariants.pending(world):
-                await invariants.check_services(world)
-                checked = changes
-            now = world.clock.now
+            await self._check_if_quiescent()
+            retries, now = settling.retry_times(world), world.clock.now
             times = [*retries, *(at for at in settling.deadlines(world) if at < end)] if now < end else []
             if not times and extensions < MAX_EXTENSIONS and (timer := _distant_timer(world)):
                 times, end, extensions = [timer], timer + HORIZON, extensions + 1

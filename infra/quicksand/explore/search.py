@@ -128,7 +128,7 @@ class Search:
         self.histories += 1
         self.tried[self.phase] += history.plans
         self.steps += len(history.entries)
-        self.coverage.add(history)
+        self.coverage.add(history, is_path=self.phase == "paths")
         self.warnings = history.warnings | self.warnings
         if history.violation:
             self.found = history

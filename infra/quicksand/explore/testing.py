@@ -13,15 +13,18 @@ from quicksand.system import System
 async def explore(system: System, *, histories: int = 50, seed: int = 0, further: int | None = None) -> None:
     """Search as `quicksand explore` does, in this process. Raises `AssertionError` with a shrunk failing history.
 
-    With `further`, it tries all single faults and so many more histories, which depend on `seed`. Otherwise it stops
-    after `histories`; in a strict project, it raises `AssertionError` if single faults are then left.
+    With `further`, it tries all single faults and so many more histories, which depend on `seed`. Without it, a strict
+    project tries all single faults and `histories` more, and another project stops after `histories` in all.
 
     Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
     """
     __tracebackhide__ = True
+    workload = actions.load()
+    if further is None and workload.strict:
+        further = histories
     search = Search(seed, max_histories=histories) if further is None else Search(seed, max_further=further)
-    await search.run(Player(system.world.host, actions.load()))
-    if not search.ok or (search.strict and not search.is_conclusive):
+    await search.run(Player(system.world.host, workload))
+    if not search.ok:
         raise AssertionError(report.text(search))
     print(report.text(search))
 

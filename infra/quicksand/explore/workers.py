@@ -1,9 +1,11 @@
 """Plays histories in several processes. Each has its own services and databases, on the same Postgres."""
 
 import asyncio
+import math
 import multiprocessing
 import os
 import signal
+import time
 from collections import deque
 from collections.abc import AsyncGenerator, Iterator, Sequence
 from contextlib import aclosing, contextmanager, suppress
@@ -19,25 +21,36 @@ from quicksand.explore.history import History, Plan
 from quicksand.explore.player import Player
 from quicksand.explore.search import Groups
 from quicksand.system.host import hosted
+from quicksand.system.logs import described
 
+CGROUP = Path("/sys/fs/cgroup")
 BYTES_PER_PROCESS = 330 * 2**20  # with its databases and their connections
 CONNECTIONS_PER_SERVICE = 4
 STOP_SECONDS = 60  # to end a history and drop the databases
+ABORT_SECONDS = 2  # after the second Ctrl-C
 FREE_CONNECTIONS = "SELECT CAST(current_setting('max_connections') AS int) - count(*) FROM pg_stat_activity"
 
 Results = deque[History | StackError | None]  # of a group, which `None` ends
 
 
 async def affordable(address: str) -> int:
-    """One worker for each CPU, as far as a container's memory and the server's connections allow."""
-    limits = [len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1]  # elsewhere `fork` is unsafe
-    with suppress(OSError, ValueError):  # no limit
-        limits.append(int(Path("/sys/fs/cgroup/memory.max").read_text()) // BYTES_PER_PROCESS - 1)  # noqa: ASYNC240  nothing else runs
+    """One worker for each CPU, as far as the memory and the server's connections allow."""
+    limits = [*_host_limits()]
     with suppress(OSError, ValueError, asyncpg.PostgresError):  # the start of the services reports it
         server = await asyncpg.connect(address, database="postgres")
         limits.append(await server.fetchval(FREE_CONNECTIONS) // (CONNECTIONS_PER_SERVICE * max(1, len(SERVICES))) - 1)
         await server.close()
     return max(1, min(limits))
+
+
+def _host_limits() -> Iterator[int]:
+    yield len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1  # elsewhere `fork` is unsafe
+    with suppress(OSError, ValueError):  # there is no such limit
+        quota, period = map(int, (CGROUP / "cpu.max").read_text().split())
+        yield math.ceil(quota / period)
+    with suppress(OSError, ValueError):
+        yield int((CGROUP / "memory.max").read_text()) // BYTES_PER_PROCESS - 1
+    yield os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2 // BYTES_PER_PROCESS  # half of the host's
 
 
 class Workers:
@@ -80,6 +93,7 @@ class Workers:
 def forked(number: int, address: str, workload: Workload) -> Iterator[Workers]:
     """Call it outside an event loop. A worker ends when its pipe closes, so also when this process is killed."""
     context, pipes, processes = multiprocessing.get_context("fork"), list[Connection](), []
+    seconds = STOP_SECONDS
     try:
         for _ in range(number):
             ours, theirs = context.Pipe()
@@ -88,12 +102,16 @@ def forked(number: int, address: str, workload: Workload) -> Iterator[Workers]:
             processes[-1].start()
             theirs.close()
         yield Workers(pipes)
+    except KeyboardInterrupt:
+        seconds = ABORT_SECONDS
+        raise
     finally:
+        deadline = time.monotonic() + seconds
         for pipe in pipes:
             pipe.close()
         try:
             for process in processes:
-                process.join(STOP_SECONDS)
+                process.join(max(0, deadline - time.monotonic()))
         finally:
             for process in processes:
                 process.kill()
@@ -107,9 +125,10 @@ def _work(pipe: Connection, inherited: Sequence[Connection], address: str, workl
     with suppress(EOFError, ConnectionError):
         try:
             asyncio.run(_serve(pipe, address, workload))
-        except StackError as error:
+        except Exception as error:  # noqa: BLE001  the parent reports it, unless it has closed the pipe
+            message = str(error) if isinstance(error, StackError) else f"a worker has failed: {described(error)}"
             while True:
-                pipe.send(StackError(str(error)))
+                pipe.send(StackError(message))
                 pipe.recv()
 
 
