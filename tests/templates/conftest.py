@@ -2,7 +2,6 @@
 
 import os
 import re
-from contextlib import contextmanager
 from dataclasses import replace
 
 import pytest
@@ -34,21 +33,3 @@ def reader(user, wheel, tmp_path_factory):  # noqa: F811  fixtures
             assert block in printed
     shell.types("git add --all && git commit --message 'Payments and email'")
     return reader
-
-
-@contextmanager
-def changed(file, old, new):
-    """Inside, the file has the new text in place of the old one."""
-    before = file.read_text()
-    assert old in before
-    file.write_text(before.replace(old, new))
-    try:
-        yield
-    finally:
-        file.write_text(before)
-
-
-def double_charge(reader):
-    """Inside, each retry of a charge has a new idempotency key."""
-    key = "type(attempt.subject)(int=attempt.subject.int + attempt.tries - 1)"
-    return changed(reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", f"charge({key}")

@@ -1,14 +1,27 @@
 """The project with both copies, without a stack."""
 
 import re
+from contextlib import contextmanager
 
 import pytest
 
-from templates.conftest import PAGE, changed, double_charge
+from templates.conftest import PAGE
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 EXPLORE = ("explore", "--further", "0")
+
+
+@contextmanager
+def changed(file, old, new):
+    """Inside, the file has the new text in place of the old one."""
+    before = file.read_text()
+    assert old in before
+    file.write_text(before.replace(old, new))
+    try:
+        yield
+    finally:
+        file.write_text(before)
 
 
 def test_it_takes_at_most_40_lines():
@@ -34,7 +47,10 @@ def test_explore_passes(reader):
 
 
 def test_explore_finds_a_double_charge(reader):
-    with double_charge(reader):
+    new_key_for_each_retry = "charge(type(attempt.subject)(int=attempt.subject.int + attempt.tries - 1)"
+    with changed(
+        reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", new_key_for_each_retry
+    ):
         assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
 
 

@@ -14,12 +14,11 @@ from installed.conftest import User
 from outside.waiting import eventually
 from quicksand.base.ports import Ports, free_base
 from quicksand.runtimes.docker import images
-from templates.conftest import NAME, double_charge
+from templates.conftest import NAME
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 HOLDS = "every invariant holds"
-native_only = pytest.mark.parametrize("hotel", ["native"], indirect=True, scope="module")
 
 
 @dataclass
@@ -109,10 +108,9 @@ async def test_a_failed_email_can_be_resent(hotel):
 
 async def test_verify_finds_a_double_charge_and_reconcile_refunds_it(hotel):
     types = hotel.operator.types
-    with double_charge(hotel.operator):
-        types("up")
-        await hotel.payment(await hotel.book(payment_token="tok_answer_lost"), "captured")
-    types("up")
+    await hotel.payment(await hotel.book(), "captured")
+    charge = {"amount_cents": 4000, "currency": "EUR", "payment_token": "tok_ok"}
+    await hotel.request("POST", "/v1/charges", charge, to="provider")  # as a retry under a new idempotency key would
 
     assert "the provider keeps 40.00 EUR instead of 0.00 EUR" in types("verify", status=1)
     assert "--apply refunds it" in types("reconcile", status=1)
@@ -120,7 +118,6 @@ async def test_verify_finds_a_double_charge_and_reconcile_refunds_it(hotel):
     assert HOLDS in types("verify")
 
 
-@native_only
 async def test_an_invoice_run_that_waits_for_the_rate_limit_gives_up_no_card(hotel):
     """It takes a minute. The shop gives a charge up after 30 s."""
     await hotel.request("PUT", "/faults", {"requests_per_second": 1}, to="provider")
@@ -131,7 +128,7 @@ async def test_an_invoice_run_that_waits_for_the_rate_limit_gives_up_no_card(hot
         await hotel.request("PUT", "/faults", {}, to="provider")
 
 
-@native_only
+@pytest.mark.parametrize("hotel", ["native"], indirect=True, scope="module")
 async def test_stripe_is_switched_on_as_in_the_shop(hotel, tmp_path):
     """The last test of its stack, whose ledger is incomplete without this account."""
     async with aiohttp.ClientSession() as session:
