@@ -69,7 +69,7 @@ class Caller(Call):
         if expected := self.answers and self.answers.pop():
             raise expected
         with tracer.start_as_current_span("in the effect"):
-            raise ValueError(f"cannot charge {token} of {email}")
+            raise ValueError(f"cannot charge {token} of {email[:3].title()}, {len(email)} {email}")
 
 
 class Scenario(Part):

@@ -1,6 +1,7 @@
 """A bug is one error with its exception, an outage is none, and both go through `logging`."""
 
 import json
+import smtplib
 import socket
 import subprocess
 import sys
@@ -8,6 +9,7 @@ import sys
 import aiohttp
 import asyncpg
 import pytest
+import requests
 from sqlalchemy import event
 from sqlalchemy.exc import DBAPIError
 from structlog.testing import capture_logs
@@ -41,6 +43,8 @@ except ValueError:
 logging.getLogger("aiormq.connection").error("lost")
 logging.getLogger("asyncio").error("never retrieved", exc_info=ConnectionResetError())
 logging.getLogger("asyncio").error("never retrieved", exc_info=KeyError())
+logging.getLogger(__name__).disabled = True  # as by `dictConfig`
+get_logger().error("still printed", exc_info=ValueError("DETAIL:  Failing row contains (1, Ann\\nSmith)."))
 """
 
 
@@ -54,7 +58,8 @@ def test_a_handler_of_the_service_gets_masked_warnings_and_errors_and_each_line_
         ["asyncio", "ERROR", "KeyError", None, "KeyError"],
     ]
     levels = [json.loads(line)["level"] for line in done.stdout.splitlines()]
-    assert levels == ["info", "warning", "error", "warning", "warning", "error"]
+    assert levels == ["info", "warning", "error", "warning", "warning", "error", "error"]
+    assert "Smith" not in done.stdout
 
 
 def test_an_outage_is_told_from_a_bug():
@@ -71,6 +76,8 @@ def test_an_outage_is_told_from_a_bug():
     bugs = [
         KeyError(),
         FileNotFoundError(),
+        requests.exceptions.MissingSchema(),
+        smtplib.SMTPAuthenticationError(535, b""),
         aiohttp.ClientResponseError(None, (), status=401),
         DBAPIError(None, None, asyncpg.UndefinedColumnError()),
         ExceptionGroup("", [TimeoutError(), KeyError()]),

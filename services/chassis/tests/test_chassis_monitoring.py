@@ -98,7 +98,7 @@ async def test_the_standard_variables_are_enough_and_no_event_has_personal_data(
     await assert_monitored(receiver, log, "renamed")
     events = receiver.sentry_events()
     assert [secret for secret in (EMAIL, CARD) if secret in json.dumps(events)] == []
-    assert events[-1]["exception"]["values"][-1]["value"] == "cannot charge *** of ***"
+    assert events[-1]["exception"]["values"][-1]["value"] == "cannot charge *** of ***, *** ***"
     assert events[-1]["tags"].keys() >= {"service", "subject", "correlation_id", "effect", "trace_id"}
     assert [line["level"] for line in log if "a timer failed" in line["event"]] == ["error", "warning", "warning"]
     assert not [line for line in log if "throughput" in line["event"]]
@@ -110,6 +110,20 @@ async def test_the_quickstarts_of_both_sdks_work_and_the_log_names_the_cost(run,
     await assert_monitored(receiver, log, "mine")
     assert CARD in json.dumps(receiver.sentry_events())
     assert "sentry_options()" in log[0]["event"]
+
+
+@pytest.mark.parametrize("event_level", [None, 40])
+def test_an_error_is_one_event_whatever_sentrys_logging_integration_does(receiver, event_level):
+    script = f"""
+import sentry_sdk
+from sentry_sdk.integrations.logging import LoggingIntegration
+sentry_sdk.init(integrations=[LoggingIntegration(event_level={event_level})], auto_enabling_integrations=False)
+{START}
+get_logger().error("parked")
+sentry_sdk.flush(60)
+"""
+    log_of("-c", script, SENTRY_DSN=receiver.sentry_dsn)
+    assert [event["logentry"]["message"] for event in receiver.sentry_events()] == ["parked"]
 
 
 @pytest.mark.parametrize(

@@ -2,13 +2,14 @@
 
 Code that works on something binds its ids once (`bound(subject=..)`). Every line that is logged inside has them.
 
-Warnings and errors are records of the standard library's `logging`, where error trackers find them. Lower levels are
-frequent, and are printed directly.
+Warnings and errors also become records of the standard library's `logging`, where error trackers find them. Lower
+levels are too frequent for that. No configuration of `logging` keeps a line from being printed.
 """
 
 import inspect
 import json
 import logging
+import re
 import sys
 import traceback
 from collections.abc import Callable
@@ -31,6 +32,7 @@ LIBRARIES_THAT_CLEAN_UP = ("asyncio", "sqlalchemy", POOL)  # likewise, but they 
 RECORD_LEVELS = {"warning": logging.WARNING, "error": logging.ERROR, "critical": logging.CRITICAL}
 # `extra` must not overwrite these, or need not repeat them.
 RECORD_ATTRIBUTES = {*vars(logging.makeLogRecord({})), "message", "asctime", "event", "level", "time", "exception"}
+FAILING_ROW = re.compile(r"(?<=Failing row contains )\(.*?\)\.$", re.DOTALL | re.MULTILINE)  # in an error of Postgres
 WRAPPERS = ("structlog", "chassis.telemetry.logging", "chassis.telemetry.failures")  # never the origin of a record
 
 # Each is called with the fields of every line, and the name of the library that wrote it, if one did.
@@ -64,6 +66,8 @@ def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> struc
 def _complete(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
     """Render the exception, mask all fields, and call the listeners."""
     fields = structlog.processors.format_exc_info(None, "", fields)
+    if isinstance(text := fields.get("exception"), str):
+        fields["exception"] = FAILING_ROW.sub("(***).", text)
     record: logging.LogRecord | None = fields.pop("_record", None)
     fields = {name: masked(value) for name, value in fields.items() if name != "_from_structlog"}
     for listener in listeners:
@@ -75,13 +79,12 @@ _render = structlog.processors.JSONRenderer(default=str)
 
 
 def _emit(_: object, method: str, fields: structlog.typing.EventDict) -> str | bytes:
-    """The last processor: returns the line to print, or passes it to `logging` if it is a warning or worse."""
+    """The last processor: returns the line to print, and passes it to `logging` if it is a warning or worse."""
     exc_info = fields.get("exc_info")
     fields = _complete(None, method, fields)
     line = _render(None, method, fields)
     if level := RECORD_LEVELS.get(fields["level"]):
         _log_record(level, fields, exc_info, line)
-        raise structlog.DropEvent
     return line
 
 
@@ -100,13 +103,8 @@ def _log_record(level: int, fields: structlog.typing.EventDict, exc_info: Any, l
     record = logger.makeRecord(logger.name, level, code.co_filename, number, message, (), exc_info, code.co_name)
     record.exc_text = fields.get("exception")  # formatters print this, instead of rendering the exception again
     extra = {name: value for name, value in json.loads(line).items() if name not in RECORD_ATTRIBUTES}
-    vars(record).update(extra, _line=line)
+    vars(record).update(extra, _printed=True)
     logger.handle(record)
-
-
-class _Formatter(structlog.stdlib.ProcessorFormatter):
-    def format(self, record: logging.LogRecord) -> str:
-        return getattr(record, "_line", None) or super().format(record)
 
 
 def _lower_outages(record: logging.LogRecord) -> bool:
@@ -138,16 +136,14 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
         cache_logger_on_first_use=True,
     )
     handler, root = logging.StreamHandler(sys.stdout), logging.getLogger()
-    handler.setFormatter(_Formatter(foreign_pre_chain=shared, processors=[_complete, _render]))
+    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=[_complete, _render]))
+    handler.addFilter(lambda record: not hasattr(record, "_printed"))
     handler.addFilter(_lower_outages)
-    root.handlers = [handler, *(each for each in root.handlers if not _prints(each))]
+    printing = (sys.stdout, sys.stderr)
+    root.handlers = [handler, *(each for each in root.handlers if getattr(each, "stream", None) not in printing)]
     root.setLevel(level.upper())
     for library in LIBRARIES_LOUD_AT_INFO:
         logging.getLogger(library).setLevel(logging.WARNING)
-
-
-def _prints(handler: logging.Handler) -> bool:
-    return isinstance(handler.formatter, _Formatter) or getattr(handler, "stream", None) in (sys.stdout, sys.stderr)
 
 
 def get_logger() -> structlog.typing.FilteringBoundLogger:

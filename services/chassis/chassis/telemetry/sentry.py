@@ -15,7 +15,7 @@ from chassis.telemetry.masking import masked
 TAGS = ("service", "subject", "correlation_id", "event_id", "trace_id", "type", "effect", "timer", "row", "job")
 # A text in quotes, or a word with the punctuation of addresses and tokens.
 TERM = re.compile(r"""(?<!\w)b?(['"])(.*?)\1(?!\w)|\w(?:[\w.@%+/-]*\w)?""")
-PROSE = re.compile(r"[A-Za-z][a-z]{0,19}|[A-Z]{2,6}|\d{1,3}")
+PROSE = re.compile(r"[a-z]{1,20}")
 PYTHON_NAMES = {"NoneType", *dir(builtins)}
 MAX_MESSAGE_CHARACTERS = 500
 
@@ -23,8 +23,8 @@ MAX_MESSAGE_CHARACTERS = 500
 def sentry_options() -> dict[str, Any]:
     """Return the arguments of `sentry_sdk.init` that a service uses by default. Needs `sentry-sdk`.
 
-    Events have no local variables, request data or breadcrumbs, and the values in their messages are redacted. The
-    SDK does not instrument libraries, so requests and statements cost nothing extra.
+    Events have no local variables, request data or breadcrumbs. An exception's message keeps only unquoted lowercase
+    words, a capitalized first word, and names from the code. The SDK instruments no request and no statement.
 
     ```python
     sentry_sdk.init(**sentry_options(), sample_rate=0.5)
@@ -60,11 +60,14 @@ def start(environment: str) -> None:
             "Sentry instruments every statement, which costs throughput and can send personal data:"
             " pass **chassis.telemetry.sentry_options() to sentry_sdk.init"
         )
-    # Version 3 makes no events from log records by default. Its logging integration may, and then the SDK drops the
-    # second event only if it has an exception.
     handler = EventHandler(logging.ERROR)
-    handler.addFilter(lambda record: bool(record.exc_info) or not sentry_sdk.get_client().get_integration("logging"))
+    handler.addFilter(lambda _: not _makes_events(sentry_sdk.get_client().get_integration("logging")))
     logging.getLogger().addHandler(handler)
+
+
+def _makes_events(integration: object) -> bool:
+    """Whether the SDK's logging integration reports errors itself. That is the default only in version 2."""
+    return any(type(each).__name__ == "EventHandler" for each in getattr(integration, "__dict__", {}).values())
 
 
 def _redact_event(event: dict[str, Any], _: object) -> Any:
@@ -84,6 +87,7 @@ def _redacted(message: str, names: Collection[str] = ()) -> str:
     """The first line, with `***` for each term but plain words and `names`. Further lines often quote whole rows."""
 
     def redact(term: re.Match[str]) -> str:
-        return term[0] if (term[2] or term[0]) in names or PROSE.fullmatch(term[0]) else "***"
+        word = term[0] if term.start() else term[0][0].lower() + term[0][1:]
+        return term[0] if (term[2] or term[0]) in names or PROSE.fullmatch(word) else "***"
 
     return TERM.sub(redact, message.partition("\n")[0][:MAX_MESSAGE_CHARACTERS])

@@ -6,7 +6,8 @@ from http import HTTPStatus
 
 # Client libraries have no common base class for an unavailable server, but they name their classes alike.
 OUTAGE = re.compile(r"Timeout|Connect|Disconnect|Transport|Unavailable|RateLimit|Refused|Retryable|AMQP|ChannelInvalid")
-FILE_ERRORS = (FileNotFoundError, FileExistsError, IsADirectoryError, NotADirectoryError, PermissionError)
+# Waiting does not end these, although many are an `OSError`: an invalid URL or certificate, a wrong password.
+LASTING = re.compile(r"^(Value|Type|Lookup|Permission)Error|^File|ADirectory|Authentication|Unsupported")
 
 # Each recognizes further transient errors. The packages above this one add theirs.
 transient_checks: list[Callable[[BaseException], bool]] = []
@@ -20,9 +21,8 @@ def is_transient(error: BaseException) -> bool:
         return True
     if status := _http_status(error):
         return status >= HTTPStatus.INTERNAL_SERVER_ERROR or status in {408, 425, 429}
-    if isinstance(error, OSError):
-        return not isinstance(error, FILE_ERRORS)
-    return any(OUTAGE.search(kind.__name__) for kind in type(error).__mro__)
+    names = [kind.__name__ for kind in type(error).__mro__]
+    return not any(map(LASTING.search, names)) and (isinstance(error, OSError) or any(map(OUTAGE.search, names)))
 
 
 def _http_status(error: Exception) -> int | None:
