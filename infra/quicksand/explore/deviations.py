@@ -34,7 +34,8 @@ class Deviation:
         if not own or (isinstance(own[0], Call) and own[0].fault):
             return self.plan.prefix, own
         delays = (step.at - math.ceil(self.point.seconds) for step in own if isinstance(step, Run) and step.at)
-        return self.kind, self.point.situation, next(delays, own)
+        is_repeated = isinstance(own[0], Act) and own[0] in self.plan.prefix
+        return self.kind, self.point.situation, is_repeated, next(delays, own)
 
 
 def of(history: History, paths: Paths, start: int = 0) -> Iterator[Deviation]:

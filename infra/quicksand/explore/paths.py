@@ -50,10 +50,10 @@ class Paths:
         return [group for group in new if group]
 
     def furthest_first(self) -> list[History]:
-        """By how much happens before the saga ends, and then by the number of actions."""
+        """By the number of events before the saga ends, and then by the number of actions."""
 
         def rank(path: History) -> tuple[int, int]:
-            facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts)]
+            facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts if " emits " in fact)]
             events = (fact.partition(" emits ")[2] for fact in facts)
             ends = (at for at, event in enumerate(events) if endings.is_among(event, self.workload.ends))
             return -next(ends, 0), len(acts(path.points))
