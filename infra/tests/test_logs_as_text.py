@@ -14,12 +14,10 @@ from quicksand.ops.logs import as_text
 HEAD = {"time": "12:00", "level": "error", "service": "order", "event": "failed"}
 LINE = json.dumps(HEAD | {"tries": 2, "why": "a b", "exception": "Traceback:\n  File x\nKeyError: 'é'"}) + "\n"
 TEXT = "12:00 error   order: failed tries=2 why=\"a b\"\n    Traceback:\n      File x\n    KeyError: 'é'\n"
-# The command, on a stack that has only a log.
-LOGS = """
-from quicksand.ops import lifecycle
+# Each process of the command takes a stack that has only a log for a running one.
+SITE = """
 from quicksand.runtimes.native import NativeStack
-lifecycle.running = lambda _: NativeStack("mine")
-lifecycle.main()
+NativeStack.running = True
 """
 
 
@@ -27,9 +25,11 @@ lifecycle.main()
 def logs(tmp_path):
     (tmp_path / "mine" / "logs").mkdir(parents=True)
     (tmp_path / "mine" / "logs" / "order.log").write_text(LINE)
+    (tmp_path / "sitecustomize.py").write_text(SITE)
+    env = os.environ | {"QUICKSAND_STATE": str(tmp_path), "PYTHONPATH": str(tmp_path), "RUNTIME": "native"}
 
     def run(*words, stdout=subprocess.PIPE):
-        command, env = [sys.executable, "-c", LOGS, "logs", *words], os.environ | {"QUICKSAND_STATE": str(tmp_path)}
+        command = [sys.executable, "-m", "quicksand.ops.lifecycle", "logs", "--stack", "mine", *words]
         return subprocess.run(command, env=env, stdout=stdout, stderr=subprocess.PIPE, text=True, check=False)
 
     return run

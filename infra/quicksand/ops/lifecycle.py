@@ -173,7 +173,9 @@ def _age(component: Component) -> str:
 def _logs(arguments: argparse.Namespace) -> None:
     if arguments.subject is None:
         if arguments.format == "text" or (arguments.format is None and sys.stdout.isatty()):
-            print_as_text()
+            options = [f"--lines={arguments.lines}", *(["--follow"] if arguments.follow else [])]
+            options += [f"--stack={arguments.stack}"] if arguments.stack else []
+            sys.exit(print_as_text([*options, *(["--", arguments.component] if arguments.component else [])]))
         running(arguments.stack).show_log(arguments.component, lines=arguments.lines, follow=arguments.follow)
         return
     if arguments.component or arguments.follow:

@@ -3,10 +3,9 @@
 import json
 import os
 import re
-import signal
+import subprocess
 import sys
 import textwrap
-from contextlib import suppress
 
 HEAD = ("time", "level", "service", "event")
 CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a logged value must not steer the terminal
@@ -33,25 +32,19 @@ def _value(value: object) -> str:
     return str(value) if is_word else json.dumps(value, ensure_ascii=False)
 
 
-def print_as_text() -> None:
-    """Pass all further output through `as_text`, also that of other programs, such as `tail` or `kubectl`.
+def print_as_text(options: list[str]) -> int:
+    """Run `logs` with these options, print its lines through `as_text`, and return its exit status.
 
-    It returns in a child process. This one prints the child's output, and exits with its status.
+    It needs a process of its own, because a runtime leaves its output to a program such as `tail` or `kubectl`.
     """
-    reading, writing = os.pipe()
-    if (child := os.fork()) == 0:
-        os.dup2(writing, sys.stdout.fileno())
-        os.close(reading)
-        return
-    os.close(writing)
-    try:
-        with os.fdopen(reading, encoding="utf-8", errors="replace") as lines:
-            for line in lines:
+    command = [sys.executable, "-P", "-m", "quicksand.ops.lifecycle", "logs", "--format=json", *options]
+    env = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}  # the launcher has extended the path
+    with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, encoding="utf-8", errors="replace") as child:  # noqa: S603  our own program
+        try:
+            for line in child.stdout or ():
                 print(as_text(line), end="", flush=True)
-    except (KeyboardInterrupt, BrokenPipeError) as error:
-        with suppress(ProcessLookupError):
-            os.kill(child, signal.SIGTERM)
-        if isinstance(error, BrokenPipeError):
-            raise
-        sys.exit(128 + signal.SIGINT)
-    sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
+            return child.wait()
+        except KeyboardInterrupt:  # the usual end of --follow
+            return 130
+        finally:
+            child.terminate()
