@@ -108,6 +108,7 @@ def test_a_project_without_the_key_commits_every_extra_with_the_same_monitoring(
     file.write_text(file.read_text().replace("extras =", "# extras ="))
     quicksand(project, "generate")
     assert all((project / path).exists() for paths in extras.PATHS.values() for path in paths)
+    assert (project / "infra/postgres/service.sql").exists()
     assert monitoring(project) == monitoring(project / ".monitoring_cache")
     assert unmarked(project) == []
 

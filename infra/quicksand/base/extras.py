@@ -36,6 +36,11 @@ def chosen(file: Path = FILE) -> list[str]:
     return names
 
 
+def are_listed() -> bool:
+    """Whether the project has the key."""
+    return "extras" in toml_file.load(FILE)
+
+
 def add(name: str, file: Path = FILE) -> None:
     """Write this one into the list, unless the project has it. The file's comments stay."""
     if name not in (names := chosen(file)):
