@@ -46,7 +46,7 @@ class Spool:
             if len(buffer) > MEMORY_BYTES:
                 await self._write(buffer)
                 buffer = bytearray()
-        if self.is_on_disk:
+        if self._size:
             await self._write(buffer)
         else:
             self.content = bytes(buffer)
