@@ -103,7 +103,7 @@ def test_the_sidecar_is_developed_like_any_service(joined):
     (project / "services/library/library/models.py").write_text(MODELS)
     assert "loans_loan" not in joined.shell("quicksand new-migration library notes; cat services/library/*/*/0002*")
     assert "2 passed" in joined.shell("quicksand test services/library")
-    assert "PASSED" in joined.shell("quicksand explore --histories 10")
+    assert "PASSED" in joined.shell("quicksand explore --further 0")
 
 
 def test_an_invalid_payload_blocks_its_subject_until_it_is_dropped(joined):
