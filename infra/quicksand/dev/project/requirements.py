@@ -69,7 +69,9 @@ def lock(options: Sequence[str] = ()) -> None:
         raise StackError(f"{min(private)} is a package of this project: to share it, run quicksand lock --workspace")
     extras = members.declared(CHASSIS)["optional-dependencies"].values()
     chassis = [*members.chassis(), *(line for extra in extras for line in extra)]
-    chassis += [f"cryptography; {INTEL_MAC}", f"cryptography>=49; {NOT_INTEL_MAC}"]
+    requested = [*options, *(line for lines in own.values() for line in lines)]
+    if not any(re.search(r"\bcryptography *[<>=~]", line) for line in requested):  # the project's own bound counts
+        chassis += [f"cryptography<49; {INTEL_MAC}", f"cryptography>=49; {NOT_INTEL_MAC}"]
     # Such a project's scripts and tests may import any library of Quicksand's services.
     folders = [*own, *(folder for folder in members.services(KIT) if folder != CHASSIS)]
     tools = [*chassis, *members.tools(), *(line for folder in folders for line in members.libraries(folder))]
