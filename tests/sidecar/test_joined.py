@@ -71,7 +71,7 @@ def example(language, words):
 
 
 def wait_for(joined, condition):
-    assert until(lambda: joined.server.sql(f"SELECT {condition}", "administrator") == "t", 240), condition
+    assert until(lambda: joined.server.sql(f"SELECT {condition}", "administrator") == "t", 240, 1), condition
 
 
 def all_are_approved(joined):

@@ -239,6 +239,13 @@ async def test_concurrent_instances_and_cancellations_keep_a_backlog_in_order(si
     assert await sidecar.published() == [*range(150)]
 
 
+async def test_a_batch_writes_its_subjects_in_one_statement(sidecar, app, owner):
+    for _ in ("new", "known"):
+        await app.executemany(EMIT, [(number % 60, '{"number": 1}') for number in range(180)])
+        await sidecar.intake.move()
+        assert await owner.fetchval("SELECT count(DISTINCT cmin::text) FROM chassis_subjects") == 1
+
+
 async def test_a_batch_is_bounded_in_bytes_and_the_rest_counts_as_pending(sidecar, app, owner):
     for number in range(4):
         await count(app, number, number, padding="a" * 600_000)

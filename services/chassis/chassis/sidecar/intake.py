@@ -3,14 +3,15 @@
 It polls, because `NOTIFY` would make all of the application's commits take one global lock.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
+from uuid import UUID
 
 from pydantic import ValidationError
 from pydantic_core import from_json
 from sqlalchemy import Row, text
 
-from chassis.data import Cause, Database
+from chassis.data import Cause, Database, Transaction
 from chassis.messaging import Contract, Event, Partitions
 from chassis.messaging.payloads import dump, parse
 from chassis.messaging.publishing import invalid
@@ -85,12 +86,11 @@ class Intake(Looping):
             if not is_ours:
                 return False
             rows = await transaction.access.fetch(TAKE, {"batch": self.batch, "bytes": BATCH_BYTES})
-            await transaction.lock(Subject, {row.subject for row in rows})
+            subjects = await self._subjects(transaction, rows)
             for row in rows:
-                subject = await transaction.locked(Subject, row.subject) or transaction.create(self._subject(row))
                 event, data = _checked(self._classes, row)
                 transaction.cause = Cause.new()
-                append(transaction, subject, row.type, row.subject, data, event=event)
+                append(transaction, subjects[row.subject], row.type, row.subject, data, event=event)
         return len(rows) == self.batch or sum(len(row.data.encode()) for row in rows) >= BATCH_BYTES
 
     async def recheck(self) -> None:
@@ -103,7 +103,14 @@ class Intake(Looping):
                 if event is not None:
                     await self._database.fetch(RELEASE, {"id": row.id, "data": data, "checked": row.data, **field})
 
-    def _subject(self, row: Row[Any]) -> Subject:
+    async def _subjects(self, transaction: Transaction, rows: Sequence[Row[Any]]) -> dict[UUID, Subject]:
+        """All are read before any is changed, because `locked` writes a changed row, and reads it again."""
+        by_id = {row.subject: row for row in rows}
+        await transaction.lock(Subject, by_id)
+        known = {id_: await transaction.locked(Subject, id_) for id_ in by_id}
+        return {id_: known[id_] or transaction.create(self._new_subject(row)) for id_, row in by_id.items()}
+
+    def _new_subject(self, row: Row[Any]) -> Subject:
         partition = self._partitions.choose(row.subject, row.key)
         return Subject(id=row.subject, partition=partition, entity=row.type.partition(".")[0], key=row.key)
 
