@@ -8,7 +8,7 @@ import pytest
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts.schema import Schema
-from quicksand.dev.compatibility import release
+from quicksand.dev.compatibility import commands, release
 from quicksand.dev.compatibility.__main__ import breaks, compare, judge
 from quicksand.dev.compatibility.schemas import accepts_less, says_less
 
@@ -208,3 +208,13 @@ def test_a_changed_schema_breaks_whoever_sends_or_reads_it(
     schemas = Schema({}, old), Schema({}, new)
     assert [*accepts_less("x", *schemas)] == asked
     assert [*says_less("x", *schemas)] == answered
+
+
+def test_only_a_new_subcommand_may_require_a_new_argument(tmp_path):
+    old = 'serve = sub.add_parser("serve")\nserve.add_argument("service")\n'
+    new = old + 'serve.add_argument("port")\nrun = sub.add_parser("run")\nrun.add_argument("file")\n'
+    for name, source in (("old", old), ("new", new)):
+        (table := tmp_path / name / commands.TABLES[0]).parent.mkdir(parents=True)
+        table.write_text("[group.up]")
+        (tmp_path / name / "infra/tool.py").write_text(source)
+    assert [*commands.breaks(tmp_path / "old", tmp_path / "new")] == ["python -m tool: port is required"]

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ TABLES = ("infra/quicksand/cli/commands.toml", "loadtest/commands.toml")
 TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in releases without these tables, its help lists the container's
 NOT_OFFERED = {"tests", "templates"}
 OPTIONAL = ("?", "*")
+SUBPARSER = re.compile(r'(\w+) = \w+\.add_parser\("([\w-]+)"')
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
@@ -31,7 +33,9 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
             yield f"{command}: the command is gone"
             continue
         yield from (f"{command}: {word} is gone" for word in sorted(words.all - today.all))
-        yield from (f"{command}: {word} is required" for word in sorted(today.required - words.required))
+        required = {word for subcommand, word in today.required if subcommand in {"", *words.all}}
+        required -= {word for _, word in words.required}
+        yield from (f"{command}: {word} is required" for word in sorted(required))
     yield from (f"docker compose run tools {name}: is gone" for name in sorted(_tools(old) - _tools(new)))
 
 
@@ -74,7 +78,7 @@ class Words:
     """The options, arguments and subcommands of a command."""
 
     all: set[str] = field(default_factory=set)
-    required: set[str] = field(default_factory=set)
+    required: set[tuple[str, str]] = field(default_factory=set)  # with its subcommand, if the source shows that
 
 
 def entry_points(tree: Path) -> dict[str, Words]:
@@ -86,9 +90,11 @@ def entry_points(tree: Path) -> dict[str, Words]:
             if NOT_OFFERED & {*file.relative_to(tree).parts} or "add_argument" not in text:
                 continue
             words = found[f"python -m {_module(source, file)}"]
+            parsers = SUBPARSER.findall(text)
             for node in ast.walk(ast.parse(text)):
                 if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
-                    _note(node, node.func.attr, words)
+                    owners = [name for variable, name in parsers if variable == getattr(node.func.value, "id", "")]
+                    _note(node, node.func.attr, words, owners or [""])
     return {command: words for command, words in found.items() if words.all}
 
 
@@ -110,7 +116,7 @@ def _name(node: ast.expr) -> str:
     return node.value if isinstance(node, ast.Constant) and isinstance(node.value, str) else ""
 
 
-def _note(call: ast.Call, method: str, words: Words) -> None:
+def _note(call: ast.Call, method: str, words: Words, subcommands: list[str]) -> None:
     if method not in ("add_argument", "add_parser"):
         return
     names = [name for name in map(_name, call.args) if name]
@@ -118,4 +124,4 @@ def _note(call: ast.Call, method: str, words: Words) -> None:
     words.all.update(names)
     positional = method == "add_argument" and not any(name.startswith("-") for name in names)
     if given.get("required") or (positional and given.get("nargs") not in OPTIONAL):
-        words.required.update(names)
+        words.required.update(product(subcommands, names))

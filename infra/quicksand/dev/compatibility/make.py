@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
-VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[),=])")  # read in a recipe, or named in a target's help
+VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[)=]|,\S)")  # read in a recipe, or named in a target's help
 SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # by the Makefile itself
 INCLUDE = re.compile(r"^include (.+)$", re.MULTILINE)
 
