@@ -47,9 +47,9 @@ def test_explore_passes(reader):
 
 
 def test_explore_finds_a_double_charge(reader):
-    new_key_for_each_retry = "charge(type(attempt.subject)(int=attempt.subject.int + attempt.tries - 1)"
+    retry_with_new_key = "charge(attempt.subject if attempt.tries == 1 else attempt.id"
     with changed(
-        reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", new_key_for_each_retry
+        reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", retry_with_new_key
     ):
         assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
 
