@@ -21,7 +21,7 @@ lint: dev  ## check style and formatting with ruff
 	@$(PY) -m ruff format --check . || { echo "to format them: $(PY) -m ruff format ." >&2; exit 1; }
 starter := infra/templates/starter
 types: dev  ## type-check the source with strict mypy
-	@$(PY) -m mypy --exclude /tests/ services infra loadtest
+	@$(PY) -m mypy --exclude /tests/ services infra loadtest docs/minimal
 	@MYPYPATH=$(starter)/services/booking:$(starter)/services/slot:$(starter)/loadtest $(PY) -m mypy \
 		$$(find $(starter) -name "*.py" -not -path "*/tests/*")
 compatibility: dev  ## report breaking changes against every release, or against RELEASE=
