@@ -13,7 +13,7 @@ from quicksand.cli.commands import COMMANDS
 from quicksand.runtimes import select
 
 ASKING = {
-    *("demo", "load", "bench", "bench handlers", "bench reads", "contrast", "two-phase", "debug"),
+    *("demo", "load", "bench", "bench handlers", "bench reads", "minimal", "contrast", "two-phase", "debug"),
     *("drill", "drill short", "drill all", "drill without", "drill isolation", "fault", "chaos"),
     *("kill", "freeze", "lose", "stop"),
 }

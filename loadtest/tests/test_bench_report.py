@@ -42,6 +42,13 @@ def test_the_rates_have_their_spread() -> None:
     assert report.split("of 3 rounds")[1].split()[:3] == ["200-320", "-", "400-400"]
 
 
+def test_the_minimal_saga_has_the_last_column_and_its_own_ratio() -> None:
+    report = said(Round(load(300, 3), load(100, 9), Limit(400, 1), minimal=load(60, 11)))
+    assert report.split("last email")[1].split()[:4] == ["300", "100", "400", "60"]
+    assert report.split("milliseconds per order")[1].split()[:4] == ["400.0", "1000.0", "1.0", "1200.0"]
+    assert "has 5.0 (5.0 to 5.0) times the throughput of the minimal saga" in report
+
+
 def sample(rate: float, seconds: float, growth: float = 0.0, rejected: int = 0) -> Sample:
     """400 orders. Their latency grows by `growth` seconds for each second of load."""
     saga = [seconds + growth * number / rate for number in range(400)]

@@ -16,7 +16,7 @@ from shop.bench.shop import PRICE_CENTS
 from shop.experiments.contrast import books, workspace
 from shop.experiments.contrast.books import Books, Count, count
 from shop.experiments.contrast.orders import Customers, draw, shelf
-from shop.experiments.contrast.running import usual_way
+from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 from shop.history.lines import Placed
 
@@ -69,6 +69,7 @@ def test_an_order_that_ended_as_it_should_is_no_fault() -> None:
 )
 def test_each_fault_is_counted_as_what_it_is(found: Books, named: set[str]) -> None:
     assert faults(counted(found)) == named
+    assert counted(found).violations == len(named - {"mailed_twice"})
 
 
 def test_pieces_beyond_the_shelf_are_oversold() -> None:
@@ -76,14 +77,17 @@ def test_pieces_beyond_the_shelf_are_oversold() -> None:
 
 
 @pytest.mark.long
-async def test_the_usual_way_serves_every_order_while_nothing_breaks_and_leaves_nothing(stack: Stack) -> None:
+@pytest.mark.parametrize("kind", [DualWrite, Minimal])
+async def test_a_baseline_serves_every_order_while_nothing_breaks_and_leaves_nothing(
+    stack: Stack, kind: type[Baseline]
+) -> None:
     orders = draw(seed=1, count=40)
-    with usual_way(stack) as usual:
-        usual.stock(shelf(orders), PRICE_CENTS)
-        customers = Customers(usual.addresses["EDGE_URL"], Tokens.load(stack.name), orders)
+    with kind.running(stack) as baseline:
+        baseline.stock(shelf(orders), PRICE_CENTS)
+        customers = Customers(baseline.addresses["EDGE_URL"], Tokens.load(stack.name), orders)
         await customers.place()
-        usual.settle()
-        found = await books.read(stack, workspace.ORDERS, usual.addresses)
+        baseline.settle()
+        found = await books.read(stack, baseline.database("order"), baseline.addresses)
         drift = differences(read_definitions(), workspace.management(stack))
     counts = count(Record(customers.told).accepted, found, shelf(orders))
     assert not faults(counts)
@@ -92,11 +96,11 @@ async def test_the_usual_way_serves_every_order_while_nothing_breaks_and_leaves_
     assert drift == []
     databases = stack.sql("SELECT datname FROM pg_database").split()
     vhosts = {row["name"] for row in workspace.management(stack).get("vhosts")}
-    assert not {*workspace.DATABASES, workspace.VHOST} & {*databases, *vhosts}
+    assert [name for name in (*databases, *vhosts) if name.startswith(baseline.name)] == []
 
 
 def test_beside_containers_the_usual_way_says_what_it_needs() -> None:
-    with pytest.raises(StackError, match="needs the native runtime"), usual_way(compose.Stack("contained")):
+    with pytest.raises(StackError, match="needs the native runtime"), DualWrite.running(compose.Stack("contained")):
         pass
 
 

@@ -41,13 +41,23 @@ def main() -> None:
         help=f"orders/s at which latency is measured; none skips that ({' '.join(f'{r:g}' for r in latency.RATES)})",
     )
     parser.add_argument("--chart", type=Path, metavar="FILE.svg", help="draw latency against throughput into this file")
+    parser.add_argument(
+        "--no-edge", action="store_true", help="order directly from one instance, as with the baselines"
+    )
     parser.add_argument("--stack", help="stack name (default: $STACK)")
     arguments = parser.parse_args()
     if arguments.chart and not (arguments.rates and arguments.chart.parent.is_dir()):
         parser.error("--chart needs at least one rate, and a file in a directory that exists")
     with sentences():
         stack = runtimes.running(arguments.stack)
-        measuring = run(stack, arguments.orders, arguments.concurrency, arguments.rounds, arguments.rates)
+        measuring = run(
+            stack,
+            arguments.orders,
+            arguments.concurrency,
+            arguments.rounds,
+            arguments.rates,
+            edge=not arguments.no_edge,
+        )
         results, told = uvloop.run(measuring)
         print("\n".join(lines(results, arguments.concurrency)), flush=True)
         if arguments.chart:

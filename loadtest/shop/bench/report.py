@@ -15,21 +15,23 @@ CORES = os.cpu_count() or 1
 LEGEND = """
   Quicksand   this stack
   baseline    the same three services with a dual write (commit, then publish): docs/concepts/alternatives.md
-  SQL alone   what Quicksand's services write, by pgbench, without any service: the limit"""
+  SQL alone   what Quicksand's services write, by pgbench, without any service: the limit
+  minimal     the smallest correct form, with an outbox and an inbox: docs/minimal/README.md"""
 
 
 def lines(results: Results, concurrency: int) -> Iterator[str]:
     load = Load.of([each.load for each in results.rounds])
     yield f"{load.accepted} orders, {concurrency} at a time, each paid, confirmed and mailed{_refusals(load)}{LEGEND}"
     yield ""
-    yield _line("", "Quicksand", "baseline", "SQL alone")
+    yield _line("", "Quicksand", "baseline", "SQL alone", "minimal")
     yield from _rates(results)
     yield from _costs(results, load)
     yield ""
     yield from _ratios(results)
     yield ""
     yield _line("Quicksand at saturation, latency in ms", *(f"p{percent}" for percent in PERCENTS))
-    yield _percentiles("placing an order (HTTP, at the edge)", [order.seconds for order in load.orders])
+    where = "at the edge" if results.edge else "without the edge"
+    yield _percentiles(f"placing an order (HTTP, {where})", [order.seconds for order in load.orders])
     yield _percentiles("completing it (placed to confirmed)", results.completions)
     yield _percentiles(f"when idle, POST to confirmed (of {len(results.lone)})", results.lone)
     if results.curves:
@@ -45,7 +47,7 @@ def _refusals(load: Load) -> str:
 
 def _rates(results: Results) -> Iterator[str]:
     """Throughput: the median of the rounds, and their range."""
-    columns = zip(*((each.load, each.usual, each.limit) for each in results.rounds), strict=True)
+    columns = zip(*((each.load, each.usual, each.limit, each.minimal) for each in results.rounds), strict=True)
     rates = [[each.sagas_per_second for each in column if each] for column in columns]
     yield _line("orders/s, from first POST to last email", *(f"{median(r):.0f}" if r else NOTHING for r in rates))
     spreads = (f"{min(r):.0f}-{max(r):.0f}" if r else NOTHING for r in rates)
@@ -53,35 +55,45 @@ def _rates(results: Results) -> Iterator[str]:
 
 
 def _costs(results: Results, load: Load) -> Iterator[str]:
-    found = [each.usual for each in results.rounds if each.usual]
-    sides = (load, Load.of(found) if found else None)
+    usual = [each.usual for each in results.rounds if each.usual]
+    minimal = [each.minimal for each in results.rounds if each.minimal]
+    sides = (load, *(Load.of(turns) if turns else None for turns in (usual, minimal)))
+
+    def row(name: str, cells: list[str], alone: str = "") -> str:
+        return _line(name, *cells[:2], alone, *cells[2:])
+
     totals = [f"{side.cpu_ms:.1f}" if side else NOTHING for side in sides]
-    alone = median(each.limit.postgres_ms for each in results.rounds)
-    yield _line("CPU milliseconds per order", *totals, f"{alone:.1f}")
+    yield row("CPU milliseconds per order", totals, f"{median(each.limit.postgres_ms for each in results.rounds):.1f}")
     for name in load.cpu:
         if name != cpu.ELSEWHERE:
             costs = [f"{1000 * side.cpu[name] / side.accepted:.1f}" if side else NOTHING for side in sides]
-            yield _line(f"  {name}", *costs)
+            yield row(f"  {name}", costs)
     busy = [f"{100 * side.cpu[cpu.ELSEWHERE] / (CORES * side.to_rest):.0f}" if side else NOTHING for side in sides]
-    yield _line(f"{cpu.ELSEWHERE}, % of its {CORES} cores", *busy)
+    yield row(f"{cpu.ELSEWHERE}, % of its {CORES} cores", busy)
 
 
 def _ratios(results: Results) -> Iterator[str]:
     """Each is the median of the rounds' ratios, so that a change of the host's speed affects both sides."""
-    pairs = [(each.load, each.usual) for each in results.rounds if each.usual]
-    if pairs:
-        faster = median_and_range(load.sagas_per_second / usual.sagas_per_second for load, usual in pairs)
-        dearer = median_and_range(usual.cpu_ms / load.cpu_ms for load, usual in pairs)
-        yield f"Quicksand has {faster} times the throughput of the baseline."
-        yield f"The baseline needs {dearer} times the CPU per order."
+    if pairs := [(each.load, each.minimal) for each in results.rounds if each.minimal]:
+        yield from _compared("minimal saga", pairs)
+    if pairs := [(each.load, each.usual) for each in results.rounds if each.usual]:
+        yield from _compared("baseline", pairs)
     else:
         yield "The baseline is measured only on the native runtime: quicksand up --runtime native"
     reached = median_and_range(
         (100 * each.load.sagas_per_second / each.limit.sagas_per_second for each in results.rounds), 0
     )
     yield f"It reaches {reached} % of the SQL alone."
-    relative = median_and_range((each.load.relative_cpu for each in results.rounds), 2)
-    yield f"An order's CPU is {relative} times that of edge, simulators and generator: compare versions by this."
+    if results.edge:
+        relative = median_and_range((each.load.relative_cpu for each in results.rounds), 2)
+        yield f"An order's CPU is {relative} times that of edge, simulators and generator: compare versions by this."
+
+
+def _compared(name: str, pairs: list[tuple[Load, Load]]) -> Iterator[str]:
+    faster = median_and_range(load.sagas_per_second / other.sagas_per_second for load, other in pairs)
+    dearer = median_and_range(other.cpu_ms / load.cpu_ms for load, other in pairs)
+    yield f"Quicksand has {faster} times the throughput of the {name}."
+    yield f"The {name} needs {dearer} times the CPU per order."
 
 
 def median_and_range(ratios: Iterable[float], digits: int = 1) -> str:

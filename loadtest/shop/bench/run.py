@@ -1,13 +1,15 @@
-"""One run: single orders; then Quicksand, the baseline and the SQL alone, in turns."""
+"""One run: single orders; then Quicksand, the baseline, the minimal saga and the SQL alone, in turns."""
 
 import asyncio
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from uuid import UUID
 
 from quicksand.base.errors import StackError
+from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.clients.addresses import Addresses
@@ -20,13 +22,13 @@ from quicksand.verify import checks
 from shop.bench import latency, limit
 from shop.bench.shop import PRICE_CENTS, SHELF, Order, Shop
 from shop.bench.watch import MailWatch, Watch
-from shop.experiments.contrast.running import UsualWay, usual_way
+from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 
 LONE_ORDERS = 10
 WARM_UP_ORDERS = 200
 ROUNDS = 5
-USUAL_SHARE = 3  # the usual way gets a third of the orders, so that its turns take about as long
+USUAL_SHARE = 3  # a baseline gets a third of the orders, so that its turns take about as long
 
 
 @dataclass(frozen=True)
@@ -66,13 +68,15 @@ class Load:
 
 @dataclass(frozen=True)
 class Round:
-    """One turn of each system. `usual` is the baseline; it is `None` beside a stack in containers."""
+    """One turn of each system. `usual`, the dual write, and `minimal` are `None` beside a stack in containers."""
 
     load: Load
     usual: Load | None
     limit: limit.Limit
     curve: list[latency.Sample] = field(default_factory=list)
     usual_curve: list[latency.Sample] = field(default_factory=list)
+    minimal: Load | None = None
+    minimal_curve: list[latency.Sample] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -82,28 +86,35 @@ class Results:
     lone: list[float]
     rounds: list[Round]
     completions: list[float]
+    edge: bool = True  # whether Quicksand's orders passed it
 
     @property
     def curves(self) -> dict[str, list[list[latency.Sample]]]:
         """The latency samples of each round, by system. A system that was not measured is left out."""
-        found = {"Quicksand": [r.curve for r in self.rounds], "baseline": [r.usual_curve for r in self.rounds]}
+        found = {
+            "Quicksand": [r.curve for r in self.rounds],
+            "baseline": [r.usual_curve for r in self.rounds],
+            "minimal": [r.minimal_curve for r in self.rounds],
+        }
         return {name: rounds for name, rounds in found.items() if any(rounds)}
 
 
 async def run(
-    stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS, rates: Sequence[float] = ()
+    stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS, rates: Sequence[float] = (), *, edge: bool = True
 ) -> tuple[Results, list[Line | None]]:
     """Measure saturation, and latency at these `rates`. Returns the results and the whole client history.
 
     Every second round goes backwards, so that a machine that becomes slower favours nobody.
     """
-    shop = Shop(stack)
+    shop = Shop(stack, None if edge else _without_edge(stack))
     await shop.stock()
     own: list[Load] = []
     usual: list[Load | None] = []
+    minimal: list[Load | None] = []
     limits: list[limit.Limit] = []
     curves: list[list[latency.Sample]] = []
     usual_curves: list[list[latency.Sample]] = []
+    minimal_curves: list[list[latency.Sample]] = []
     async with Watch(stack) as watch, shop.slow_provider():
         placed = await settled(shop, watch, WARM_UP_ORDERS, concurrency)
         lone, alone = await _lone(shop, watch)
@@ -117,41 +128,55 @@ async def run(
             curves.append(samples)
             placed.extend(paced)
 
-        async def load_usual_way() -> None:
+        async def load_baseline(
+            kind: type[Baseline], loads: list[Load | None], found: list[list[latency.Sample]]
+        ) -> None:
             saturated: Load | None = None
             samples: list[latency.Sample] = []
             if stack.runtime == "native":
-                saturated, samples = await _usual_way(stack, orders // rounds, concurrency, rates, seed=len(usual))
-            usual.append(saturated)
-            usual_curves.append(samples)
+                saturated, samples = await _baseline(kind, stack, orders // rounds, concurrency, rates, seed=len(loads))
+            loads.append(saturated)
+            found.append(samples)
 
         async def find_limit() -> None:
             limits.append(limit.measure(stack))
 
-        steps = [load, load_usual_way, find_limit]
+        steps: list[Callable[[], Awaitable[None]]] = [
+            load,
+            partial(load_baseline, Minimal, minimal, minimal_curves),
+            partial(load_baseline, DualWrite, usual, usual_curves),
+            find_limit,
+        ]
         for _ in range(rounds):
             for step in steps:
                 await step()
             steps.reverse()
         counted = [order for each in own for order in each.orders]
         completions = await watch.completions(_accepted(counted))
-    turns = zip(own, usual, limits, curves, usual_curves, strict=True)
-    results = Results(lone, [Round(*each) for each in turns], completions)
+    turns = zip(own, usual, limits, curves, usual_curves, minimal, minimal_curves, strict=True)
+    results = Results(lone, [Round(*each) for each in turns], completions, edge)
     return results, [*shop.told, *(order.line for order in [*placed, *alone, *counted])]
 
 
-async def _usual_way(
-    stack: Stack, orders: int, concurrency: int, rates: Sequence[float], seed: int
+def _without_edge(stack: Stack) -> dict[str, str]:
+    """The stack's addresses, with the order service's first instance in place of the edge."""
+    if not isinstance(stack, NativeStack):
+        raise StackError("--no-edge needs the native runtime: quicksand up --runtime native")
+    return stack.addresses | {"EDGE_URL": f"http://{HOST}:{stack.ports['order']}"}
+
+
+async def _baseline(
+    kind: type[Baseline], stack: Stack, orders: int, concurrency: int, rates: Sequence[float], *, seed: int
 ) -> tuple[Load, list[latency.Sample]]:
-    """The same load for the baseline. The stack's services are frozen meanwhile, because idle ones use CPU, too."""
-    with usual_way(stack) as usual:
-        usual.stock(SHELF, PRICE_CENTS)
-        shop = Shop(stack, usual.addresses)
+    """The same load for a baseline. The stack's services are frozen meanwhile, because idle ones use CPU, too."""
+    with kind.running(stack) as baseline:
+        baseline.stock(SHELF, PRICE_CENTS)
+        shop = Shop(stack, baseline.addresses)
         async with session() as client, shop.slow_provider():
-            watch = MailWatch(client, usual.addresses)
+            watch = MailWatch(client, baseline.addresses)
             with stack.frozen(*SERVICES):
                 await settled(shop, watch, WARM_UP_ORDERS, concurrency)
-                load = await under_load(usual, shop, watch, orders // USUAL_SHARE, concurrency)
+                load = await under_load(baseline, shop, watch, orders // USUAL_SHARE, concurrency)
                 samples, _ = await latency.curve(
                     shop, watch, rates, orders, seed=seed, saturation=load.sagas_per_second
                 )
@@ -182,7 +207,7 @@ async def _lone(shop: Shop, watch: Watch) -> tuple[list[float], list[Order]]:
 
 
 async def under_load(
-    stack: Stack | UsualWay, shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int
+    stack: Stack | Baseline, shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int
 ) -> Load:
     """The same, measured."""
     watch.mark()

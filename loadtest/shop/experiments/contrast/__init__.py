@@ -1,5 +1,5 @@
-"""The usual way beside ours: the same three services as most people write them, on the same servers.
+"""Quicksand beside two smaller forms of the same saga, on the same servers.
 
-`usual` holds the services; the rest starts them, breaks them and counts what they did.
-See docs/concepts/alternatives.md.
+`usual` holds the baseline with a dual write, and docs/minimal the minimal saga. The other modules start them, kill them
+and count the outcomes. See docs/concepts/alternatives.md.
 """

@@ -1,6 +1,6 @@
 """The command line: quicksand contrast [--seed 1] [--orders 2000]; a native stack must be up.
 
-Exit status 0 when every order of ours ended as it should, 1 when one did not, 2 when it could not be tried.
+Exit status 0 when Quicksand and the minimal saga kept every invariant, 1 when not, 2 when it could not be tried.
 """
 
 import sys
@@ -16,17 +16,17 @@ from quicksand.stack import Stack
 from quicksand.verify import checks
 from quicksand.verify.report import Report
 from shop.bench.shop import PRICE_CENTS, Shop, Wanted
-from shop.experiments.contrast import books, scenario, workspace
+from shop.experiments.contrast import books, scenario
 from shop.experiments.contrast.books import Count, lines
 from shop.experiments.contrast.orders import draw, shelf
-from shop.experiments.contrast.running import usual_way
+from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 
 ORDERS = 1600
 
 
 def main() -> None:
-    words = "The same orders and kills for Quicksand and a baseline with a dual write."
+    words = "The same orders and kills for Quicksand, a baseline with a dual write, and the minimal saga."
     parser = Parser(prog="quicksand contrast", description=words)
     parser.add_argument("--seed", type=int, default=1, help="random seed (1)")
     parser.add_argument("--orders", type=int, default=ORDERS, help=f"number of orders ({ORDERS})")
@@ -39,24 +39,22 @@ def main() -> None:
 
 async def _contrast(stack: Stack, seed: int, number: int) -> bool:
     orders = draw(seed, number)
-    theirs = await _usual_way(stack, orders)
+    theirs = await _baseline(DualWrite, stack, orders)
+    minimal = await _baseline(Minimal, stack, orders)
     ours, report = await _quicksand(stack, orders)
-    print(
-        "\n".join(
-            ["", *lines(ours, theirs), "", "verify of Quicksand:", *(report.lines[-1:] if report.ok else report.lines)]
-        )
-    )
-    return report.ok
+    verified = report.lines[-1:] if report.ok else report.lines
+    print("", *lines(ours, theirs, minimal), "", "verify of Quicksand:", *verified, sep="\n")
+    return report.ok and not minimal.violations
 
 
-async def _usual_way(stack: Stack, orders: list[Wanted]) -> Count:
-    with usual_way(stack) as usual:
-        usual.stock(shelf(orders), PRICE_CENTS)
-        print("The baseline:", flush=True)
-        async with Shop(stack, usual.addresses).slow_provider():
-            record = await scenario.run(usual, Tokens.load(stack.name), orders)
-            usual.settle()
-        found = await books.read(stack, workspace.ORDERS, usual.addresses)
+async def _baseline(kind: type[Baseline], stack: Stack, orders: list[Wanted]) -> Count:
+    with kind.running(stack) as baseline:
+        baseline.stock(shelf(orders), PRICE_CENTS)
+        print(f"The {kind.title}:", flush=True)
+        async with Shop(stack, baseline.addresses).slow_provider():
+            record = await scenario.run(baseline, Tokens.load(stack.name), orders)
+            baseline.settle()
+        found = await books.read(stack, baseline.database("order"), baseline.addresses)
     return books.count(record.accepted, found, shelf(orders))
 
 

@@ -1,6 +1,6 @@
-"""What became of the orders, in both shops: read in the same way, counted, and told side by side.
+"""What became of the orders, in each shop: read in the same way, counted, and told side by side.
 
-Both keep `orders (id, status)`, begin a charge's key with the order's id, and name the order in the mail's subject.
+All keep `orders (id, status)`, begin a charge's key with the order's id, and name the order in the mail's subject.
 """
 
 import re
@@ -35,8 +35,8 @@ FAULTS = {  # what is counted, and how the usual way came to it
 }
 NOT_NOW = "Not in this run."
 COPIES = """
-Quicksand resends an email if the mail server's reply was late or lost. Its copies have the same Message-ID, by
-which a mailbox can deduplicate them; the baseline's have none."""
+Quicksand and the minimal saga resend an email if the mail server's reply was late or lost. The copies have the same
+Message-ID, by which a mailbox can deduplicate them; the baseline's have none."""
 
 
 @dataclass(frozen=True)
@@ -84,6 +84,11 @@ class Count:
     without_mail: int
     mailed_twice: int
 
+    @property
+    def violations(self) -> int:
+        """A duplicate email is none: SMTP delivers at least once."""
+        return self.lost + self.paid_for_nothing + self.charged_twice + self.oversold + self.without_mail
+
 
 def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int]) -> Count:
     """Hold the books against what customers were told, and against what there was to sell."""
@@ -106,19 +111,19 @@ def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int
     )
 
 
-def lines(ours: Count, theirs: Count) -> Iterator[str]:
-    """Both counts, and what happened, in a sentence for each fault."""
-    yield _line("accepted orders", "Quicksand", "baseline")
+def lines(ours: Count, theirs: Count, minimal: Count) -> Iterator[str]:
+    """The three counts, and what happened, in a sentence for each fault."""
+    yield _line("accepted orders", "Quicksand", "baseline", "minimal")
     for name in ("accepted", *ENDED):
-        yield _line(f"  {name}", getattr(ours, name), getattr(theirs, name))
+        yield _line(f"  {name}", getattr(ours, name), getattr(theirs, name), getattr(minimal, name))
     yield "of them"
     for name, (words, _) in FAULTS.items():
-        yield _line(f"  {words}", getattr(ours, name), getattr(theirs, name))
+        yield _line(f"  {words}", getattr(ours, name), getattr(theirs, name), getattr(minimal, name))
     yield ""
     yield "Causes in the baseline:"
     for name, (words, cause) in FAULTS.items():
         yield f"  {words}: {cause if getattr(theirs, name) else NOT_NOW}"
-    if ours.mailed_twice:
+    if ours.mailed_twice or minimal.mailed_twice:
         yield COPIES
 
 

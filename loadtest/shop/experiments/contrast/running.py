@@ -1,4 +1,4 @@
-"""The usual way as running processes: its three services, and a provider and a mail server that are only its own.
+"""The baselines as running processes: three services, with a separate provider and mail server.
 
 The provider and the mail server are the same programs as the stack's. In the stack's own, `verify` would find charges
 and mails that belong to no order.
@@ -6,16 +6,22 @@ and mails that belong to no order.
 
 import subprocess
 import time
+from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Self
+from urllib.parse import quote
 
 from quicksand import stack
-from quicksand.base.checkout import PYTHON
+from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.ports import ASIDE, HOST
+from quicksand.base.waiting import until
 from quicksand.runtimes import native
 from quicksand.runtimes.native import free_base, jobs, processes, usage
+from quicksand.runtimes.native.program import installed
 from quicksand.stack import READY_SECONDS, StackError, probes
 from quicksand.topology.management import ManagementError
 from shop.experiments.contrast import workspace
@@ -23,36 +29,46 @@ from shop.experiments.contrast import workspace
 SERVERS = ("postgres", "rabbitmq")  # the stack's
 POLL_SECONDS = 0.05
 QUIET_SECONDS = 5.0  # longer than the broker's statistics are old
-SETTLE_SECONDS = 60.0
+SETTLE_SECONDS = 180.0
 
 
-@contextmanager
-def usual_way(beside: stack.Stack) -> Iterator["UsualWay"]:
-    """It runs inside the block, beside a native stack, and leaves nothing there. Raises `StackError`."""
-    if not isinstance(beside, native.NativeStack):
-        raise StackError(
-            f"'{beside.name}' runs in containers, and the baseline needs the native runtime: start another"
-            " stack with: quicksand up --runtime native --stack contrast --base-port 9080"
-        )
-    with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(beside) as variables:
-        usual = UsualWay(beside, Path(data), variables)
-        try:
-            usual.start()
-            yield usual
-        finally:
-            usual.end()
+@cache
+def _ports() -> dict[str, int]:
+    """A block of ports stays reserved until this process ends, so its baselines use the same one in turn."""
+    names = (*workspace.SERVICES, "provider", "mailsink", "smtp")
+    return {name: port for port, name in enumerate(names, free_base(ASIDE))}
 
 
-class UsualWay:
-    """Its processes. `variables` are those of the three services."""
+class Baseline(ABC):
+    """The processes of a shop without the chassis. `variables` are those of its three services."""
 
-    def __init__(self, beside: native.NativeStack, data: Path, variables: dict[str, dict[str, str]]) -> None:
+    title: str
+
+    @classmethod
+    @contextmanager
+    def running(cls, beside: stack.Stack, name: str = "contrast") -> Iterator[Self]:
+        """It runs inside the block, on a native stack's servers, and leaves only logs there. Raises `StackError`."""
+        if not isinstance(beside, native.NativeStack):
+            raise StackError(
+                f"'{beside.name}' runs in containers, and the {cls.title} needs the native runtime: start another"
+                f" stack with: quicksand up --runtime native --stack {name} --base-port 9080"
+            )
+        with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(beside, name) as variables:
+            baseline = cls(beside, name, Path(data), variables)
+            try:
+                baseline.start()
+                yield baseline
+            finally:
+                baseline.end()
+
+    def __init__(self, beside: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
+        self.name = name
         self._stack = beside
         self._running: dict[str, subprocess.Popen[bytes]] = {}
-        http, provider, mailsink, smtp = range(base := free_base(ASIDE), base + 4)
-        self._ports = {"order": http, "provider": provider, "mailsink": mailsink, "smtp": smtp}
+        self._ports = _ports()
+        provider, mailsink, smtp = (self._ports[each] for each in ("provider", "mailsink", "smtp"))
         names = {"EDGE_URL": "order", "PROVIDER_URL": "provider", "MAILSINK_URL": "mailsink"}
-        self.addresses = {name: f"http://{HOST}:{self._ports[component]}" for name, component in names.items()}
+        self.addresses = {variable: self.url(component) for variable, component in names.items()}
         self._variables = variables | {
             "provider": {"QS_HTTP_PORT": str(provider), "QS_DATA_DIR": str(data / "provider")},
             "mailsink": {
@@ -67,6 +83,10 @@ class UsualWay:
     def start(self) -> None:
         for component in self._variables:
             self._start(component)
+        self.supervise()
+
+    def supervise(self) -> None:
+        """Restart the processes that have ended, and wait until all are ready."""
         for component in self._variables:
             self.wait_ready(component)
 
@@ -75,9 +95,24 @@ class UsualWay:
             processes.kill(process.pid)
             process.wait()
 
+    def url(self, component: str) -> str:
+        return f"http://{HOST}:{self._ports[component]}"
+
+    def pid(self, component: str) -> int:
+        return self._running[component].pid
+
+    def log(self, component: str) -> Path:
+        return self._stack.layout.log(f"{self.name}-{component}")
+
+    def database(self, service: str) -> str:
+        return workspace.database(self.name, service)
+
+    def sql(self, service: str, statement: str) -> str:
+        return self._stack.sql(statement, self.database(service))
+
     def stock(self, pieces: Mapping[str, int], price_cents: int) -> None:
         rows = ", ".join(f"('{sku}', {price_cents}, {count})" for sku, count in pieces.items())
-        self._stack.sql(f"INSERT INTO products (sku, price_cents, available) VALUES {rows}", workspace.ORDERS)  # noqa: S608  our own names
+        self.sql("order", f"INSERT INTO products (sku, price_cents, available) VALUES {rows}")  # noqa: S608  our own names
 
     def kill(self, component: str) -> None:
         """SIGKILL it; it is started again at once, as a supervisor does."""
@@ -93,12 +128,51 @@ class UsualWay:
             self._stack.wait_ready(component)
             return
         deadline = time.monotonic() + READY_SECONDS
-        while not self._ready(component):
+        while self._running[component].poll() is not None or not self._ready(component):
             if time.monotonic() > deadline:
-                raise StackError(f"the baseline's {component} does not start: see {self._log(component)}")
+                raise StackError(f"the {self.title}'s {component} does not start: see {self.log(component)}")
             if self._running[component].poll() is not None:
                 self._start(component)
             time.sleep(POLL_SECONDS)
+
+    @abstractmethod
+    def settle(self) -> None:
+        """Wait until no order will make further progress."""
+
+    def cpu_seconds(self) -> dict[str, float]:
+        """What its processes and the stack's servers have used, by component."""
+        own = usage.cpu_seconds({name: process.pid for name, process in self._running.items()})
+        return own | {name: used for name, used in self._stack.cpu_seconds().items() if name.startswith(SERVERS)}
+
+    def _start(self, component: str) -> None:
+        with self.log(component).open("ab") as output:
+            self._running[component] = subprocess.Popen(  # noqa: S603  our own programs
+                self._command(component),
+                env=jobs.environment(self._stack.layout) | self._variables[component],
+                stdout=output,
+                stderr=output,
+                start_new_session=True,  # Ctrl-C is for this process, which then ends them
+            )
+
+    def _command(self, component: str) -> list[str | Path]:
+        return [PYTHON, "-m", component]
+
+    def _uvicorn(self, package: str, service: str) -> list[str | Path]:
+        port = str(self._ports[service])
+        return [PYTHON, "-m", "uvicorn", f"{package}.{service}:app", "--port", port, "--no-access-log"]
+
+    def _ready(self, component: str) -> bool:
+        if component == "provider":
+            return probes.http_ok(self._ports[component], "/healthz")
+        return probes.listens(self._ports[component])
+
+
+class DualWrite(Baseline):
+    """The services in `usual`, which commit and then publish."""
+
+    title = "baseline"
+    package = "shop.experiments.contrast.usual"
+    consumers = ("payment", "notification")  # they serve no HTTP
 
     def settle(self) -> None:
         """Wait until its queues have been empty for a while: what has not ended by then never will."""
@@ -110,41 +184,56 @@ class UsualWay:
                 quiet_since = time.monotonic()
             time.sleep(POLL_SECONDS)
 
-    def cpu_seconds(self) -> dict[str, float]:
-        """What its processes and the stack's servers have used, by component."""
-        own = usage.cpu_seconds({name: process.pid for name, process in self._running.items()})
-        return own | {name: used for name, used in self._stack.cpu_seconds().items() if name.startswith(SERVERS)}
-
     def _waiting(self) -> bool:
         """Whether there are messages in its queues, by statistics that may be seconds old."""
         try:
-            queues = workspace.management(self._stack).get("queues", workspace.VHOST)
+            queues = workspace.management(self._stack).get("queues", self.name)
         except ManagementError:  # the broker is not back yet
             return True
         return any(queue.get("messages") for queue in queues)
 
-    def _start(self, component: str) -> None:
-        usual = "shop.experiments.contrast.usual"
-        serve = ["uvicorn", f"{usual}.order:app", "--port", str(self._ports["order"]), "--no-access-log"]
-        module = {"order": serve, "payment": [f"{usual}.payment"], "notification": [f"{usual}.notification"]}
-        with self._log(component).open("ab") as output:
-            self._running[component] = subprocess.Popen(  # noqa: S603  our own programs
-                [PYTHON, "-m", *module.get(component, [component])],
-                env=jobs.environment(self._stack.layout) | self._variables[component],
-                stdout=output,
-                stderr=output,
-                start_new_session=True,  # Ctrl-C is for this process, which then ends them
-            )
+    def _command(self, component: str) -> list[str | Path]:
+        if component == "order":
+            return self._uvicorn(self.package, component)
+        if component in self.consumers:
+            return [PYTHON, "-m", f"{self.package}.{component}"]
+        return super()._command(component)
 
     def _ready(self, component: str) -> bool:
-        if component == "provider":
-            return probes.http_ok(self._ports[component], "/healthz")
-        if component in self._ports:
-            return probes.listens(self._ports[component])
+        if component not in self.consumers:
+            return super()._ready(component)
         try:
-            return bool(workspace.management(self._stack).get("queues", workspace.VHOST, component).get("consumers"))
+            return bool(workspace.management(self._stack).get("queues", self.name, component).get("consumers"))
         except ManagementError:  # it has not declared its queue yet
             return False
 
-    def _log(self, component: str) -> Path:
-        return self._stack.layout.log(f"contrast-{component}")
+
+class Minimal(Baseline):
+    """The minimal saga. It has a separate Redis, because the stack's admits only the stack's services."""
+
+    title = "minimal saga"
+    source = CHECKOUT / "docs" / "minimal"
+
+    def __init__(self, beside: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
+        super().__init__(beside, name, data, variables | {"redis": {}})
+        self._socket = data / "redis"
+        self._variables["order"]["REDIS_URL"] = f"unix://{quote(str(self._socket))}"
+
+    def settle(self) -> None:
+        """Wait until every order has its email. An order that has none by the deadline counts as a violation."""
+        until(self._all_emailed, SETTLE_SECONDS, poll_seconds=1)
+
+    def _all_emailed(self) -> bool:
+        emailed = self.sql("notification", "SELECT count(*) FROM inbox")
+        return emailed == self.sql("order", "SELECT count(*) FROM orders")
+
+    def _command(self, component: str) -> list[str | Path]:
+        if component in workspace.SERVICES:
+            return [*self._uvicorn(self.source.name, component), "--app-dir", self.source.parent]
+        if component == "redis":
+            files: list[str | Path] = ["--dir", self._socket.parent, "--unixsocket", self._socket]
+            return [installed("redis-server"), "--port", "0", "--save", "", *files]
+        return super()._command(component)
+
+    def _ready(self, component: str) -> bool:
+        return self._socket.exists() if component == "redis" else super()._ready(component)

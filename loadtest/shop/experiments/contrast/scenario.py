@@ -4,7 +4,7 @@
 2. The payment service, after half of them, and again when it has charged the first card since.
 3. The broker, when the first mail since has been sent: what has waited is on its way through all services then.
 
-So both shops are struck at the same point of their work, however fast the machine is.
+So all shops are struck at the same point of their work, however fast the machine is.
 """
 
 import asyncio
@@ -19,17 +19,17 @@ from quicksand.clients.tokens import Tokens
 from quicksand.stack import Stack
 from shop.bench.shop import Wanted
 from shop.experiments.contrast.orders import Customers
-from shop.experiments.contrast.running import UsualWay
+from shop.experiments.contrast.running import Baseline
 from shop.history.client_record import Record
 from shop.invariants.outside import PAGE
 
-COMPONENTS = ("order", "payment", "rabbitmq")
+COMPONENTS = ("rabbitmq", "order", "payment")  # a baseline's service cannot start without the broker
 LOOK_SECONDS = 0.005
 STILL_SECONDS = 0.25
 PATIENCE_SECONDS = 30.0
 
 
-async def run(shop: Stack | UsualWay, tokens: Tokens, orders: list[Wanted]) -> Record:
+async def run(shop: Stack | Baseline, tokens: Tokens, orders: list[Wanted]) -> Record:
     """Place the orders and kill meanwhile. Returns what customers were told."""
     customers = Customers(shop.addresses["EDGE_URL"], tokens, orders)
 
