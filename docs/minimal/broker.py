@@ -1,6 +1,7 @@
 """RabbitMQ: one exchange, and for each service a queue and a dead-letter queue."""
 
 import asyncio
+from typing import Any
 
 from aio_pika import DeliveryMode, Message
 from aio_pika.abc import AbstractChannel, AbstractExchange, AbstractQueue
@@ -8,6 +9,8 @@ from aio_pika.abc import AbstractChannel, AbstractExchange, AbstractQueue
 from .events import SUBSCRIPTIONS
 
 CONFIRM_SECONDS = 10
+# By default, RabbitMQ 4 drops a message after 20 redeliveries, which a service in a crash loop soon reaches.
+QUORUM: dict[str, Any] = {"x-queue-type": "quorum", "x-delivery-limit": 1_000_000_000}
 
 
 async def declare(channel: AbstractChannel) -> tuple[AbstractExchange, dict[str, AbstractQueue]]:
@@ -15,20 +18,8 @@ async def declare(channel: AbstractChannel) -> tuple[AbstractExchange, dict[str,
     exchange = await channel.declare_exchange("events", durable=True)
     queues = {}
     for service, event_type in SUBSCRIPTIONS.items():
-        dead_letters = await channel.declare_queue(
-            f"{service}.dead", durable=True, arguments={"x-queue-type": "quorum"}
-        )
-        queues[service] = await channel.declare_queue(
-            service,
-            durable=True,
-            arguments={
-                "x-queue-type": "quorum",
-                "x-dead-letter-exchange": "",
-                "x-dead-letter-routing-key": dead_letters.name,
-                "x-dead-letter-strategy": "at-least-once",
-                "x-overflow": "reject-publish",  # at-least-once requires it
-            },
-        )
+        await channel.declare_queue(f"{service}.dead", durable=True, arguments=QUORUM)
+        queues[service] = await channel.declare_queue(service, durable=True, arguments=QUORUM)
         await queues[service].bind(exchange, event_type.__name__)
     return exchange, queues
 

@@ -9,7 +9,7 @@ from pydantic import ValidationError
 
 from . import metrics
 from .broker import publish
-from .events import SUBSCRIPTIONS
+from .events import SUBSCRIPTIONS, Event
 from .inbox import Handler, handle_once
 
 CONCURRENCY = 10  # each handler holds a database connection, so this is less than the pool's size
@@ -22,25 +22,32 @@ class PermanentError(Exception):
     """A handler raises this if no retry can succeed."""
 
 
+def parse(event_type: type[Event], body: bytes) -> Event:
+    try:
+        return event_type.model_validate_json(body)
+    except ValidationError as error:
+        raise PermanentError("the message is malformed") from error
+
+
 async def consume(queue: AbstractQueue, handler: Handler) -> None:
     """Subscribe to the queue. aio-pika runs each delivery in a task, and subscribes again after a reconnect."""
 
     async def on_message(message: AbstractIncomingMessage) -> None:
         # Acknowledges at the end of the block, and requeues on an exception.
-        async with message.process(requeue=True, ignore_processed=True):
+        async with message.process(requeue=True):
             # A lost connection cancels this task, which must not stop a handler between its email and its commit.
             outcome = await asyncio.shield(attempt(message.body))
             metrics.DELIVERIES.labels(outcome).inc()
             if outcome == "dead":
-                await message.reject(requeue=False)
+                await publish(queue.channel.default_exchange, f"{queue.name}.dead", message.body)
             elif outcome == "retry":
                 await asyncio.sleep(random.uniform(*BACKOFF_SECONDS))  # noqa: S311  jitter
                 await publish(queue.channel.default_exchange, queue.name, message.body)
 
     async def attempt(body: bytes) -> str:
         try:
-            await handle_once(handler, SUBSCRIPTIONS[queue.name].model_validate_json(body))
-        except (ValidationError, PermanentError):
+            await handle_once(handler, parse(SUBSCRIPTIONS[queue.name], body))
+        except PermanentError:
             log.exception("Moving a message to %s.dead", queue.name)
             return "dead"
         except Exception:

@@ -1,18 +1,18 @@
 """The saga's three events, in the order in which they happen."""
 
 from typing import Literal
-from uuid import UUID, uuid4
+from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import BaseModel
 
 
 class Event(BaseModel, hide_input_in_errors=True):
-    id: UUID = Field(default_factory=uuid4)  # every copy of an event has the same id
+    id: UUID  # every copy of an event has the same id
     order_id: UUID
 
 
 class OrderPlaced(Event):
-    total_cents: int
+    cents: int
     payment_token: str
 
 

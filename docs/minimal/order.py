@@ -84,7 +84,7 @@ async def finish_order(session: AsyncSession, event: PaymentFinished) -> None:
         order.status = "cancelled"
         for sku, quantity in order.items:
             await release(session, sku, quantity)
-    emit(session, OrderFinished(order_id=order.id, status=order.status, email=order.email))
+    emit(session, OrderFinished(id=uuid4(), order_id=order.id, status=order.status, email=order.email))
 
 
 app = create_app("order", finish_order)
@@ -102,7 +102,8 @@ async def place_order(body: OrderRequest, idempotency_key: Annotated[Identifier,
             return await earlier_order(session, idempotency_key, fingerprint)
         for sku, quantity in items:
             order.total_cents += await reserve(session, sku, quantity)
-        emit(session, OrderPlaced(order_id=order.id, total_cents=order.total_cents, payment_token=body.payment_token))
+        event = OrderPlaced(id=uuid4(), order_id=order.id, cents=order.total_cents, payment_token=body.payment_token)
+        emit(session, event)
     return order
 
 

@@ -1,13 +1,14 @@
 """The payment service charges each order's card once."""
 
 import os
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import aiohttp
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import Mapped, mapped_column
 
 from .breaker import CircuitBreaker
+from .consumer import PermanentError
 from .database import Base
 from .events import OrderPlaced, PaymentFinished
 from .outbox import emit
@@ -28,19 +29,24 @@ class Payment(Base):
 async def pay(session: AsyncSession, event: OrderPlaced) -> None:
     with breaker.guard():
         status = await charge(event)
+    if status not in {"captured", "declined", "voided", "refunded"}:
+        raise RuntimeError(f"the charge of order {event.order_id} is still {status}")
     session.add(Payment(order_id=event.order_id, status=status))
-    emit(session, PaymentFinished(order_id=event.order_id, captured=status == "captured"))
+    emit(session, PaymentFinished(id=uuid4(), order_id=event.order_id, captured=status == "captured"))
 
 
 async def charge(event: OrderPlaced) -> str:
-    """Return the charge's final status. After an exception the card may have been charged: only a retry can tell."""
+    """Return the charge's status. After an exception the card may have been charged: only a retry can tell."""
     key = str(event.order_id)
-    body = {"amount_cents": event.total_cents, "currency": "EUR", "payment_token": event.payment_token}
-    async with aiohttp.ClientSession(PROVIDER_URL, timeout=TIMEOUT, raise_for_status=True) as provider:
+    body = {"amount_cents": event.cents, "currency": "EUR", "payment_token": event.payment_token}
+    async with aiohttp.ClientSession(PROVIDER_URL, timeout=TIMEOUT) as provider:
         response = await provider.post("/v1/charges", json=body, headers={"Idempotency-Key": key})
+        if response.status in {400, 422}:
+            raise PermanentError(f"the provider rejected the request for order {event.order_id}")
+        response.raise_for_status()
         if (await response.json())["status"] == "requires_action":
             # 3-D Secure is not supported. An open charge could be captured after the order was cancelled.
-            response = await provider.post(f"/v1/charges/{key}/void")
+            response = await provider.post(f"/v1/charges/{key}/void", raise_for_status=True)
         return str((await response.json())["status"])
 
 

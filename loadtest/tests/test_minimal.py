@@ -213,11 +213,14 @@ def test_a_rejected_order_reserves_nothing(shop: Shop) -> None:
 @pytest.mark.long
 def test_poison_messages_are_dead_lettered(shop: Shop, stack: NativeStack) -> None:
     shop.publish("OrderPlaced", "no JSON")
+    without_id = {"order_id": str(uuid4()), "cents": 1, "payment_token": "tok_ok"}
+    shop.publish("OrderPlaced", json.dumps(without_id))
+    shop.publish("OrderPlaced", json.dumps(without_id | {"id": str(uuid4()), "cents": -1}))  # the provider rejects it
     shop.publish("PaymentFinished", json.dumps({"id": str(uuid4()), "order_id": str(uuid4()), "captured": True}))
     shop.place(email="refused@shop.example")
     shop.drain()
-    broker, queues = workspace.management(stack), [f"{service}.dead" for service in workspace.SERVICES]
-    wait(lambda: all(broker.get("queues", shop.name, queue).get("messages") == 1 for queue in queues))
+    broker, expected = workspace.management(stack), {"order.dead": 1, "payment.dead": 3, "notification.dead": 1}
+    wait(lambda: {queue: broker.get("queues", shop.name, queue).get("messages") for queue in expected} == expected)
 
 
 @pytest.mark.long
