@@ -57,7 +57,7 @@ test-scaffold: dev  # new-service, export-service and the tutorial, in copies of
 	@$(PY) -m pytest tests/scaffold
 
 .PHONY: test-explore
-test-explore: dev  # explore finds twelve planted bugs, raises no false alarm in 2,000 histories, and replays; its tutorial and benchmark
+test-explore: dev  # explore finds 28 planted bugs, and raises no false alarm in three projects; its tutorial and benchmark
 	@tests/run explore
 
 .PHONY: test-faults
