@@ -45,6 +45,7 @@ SETTING = re.compile(r"\bQS_[A-Z_]+[A-Z]\b")
 
 # Made when something runs, or the reader's own.
 ELSEWHERE = (
+    "infra/packages",
     *("services/library/", "loans/"),  # of the sidecar's tutorial
     *("grafana/preview", "loadtest/runs", "services/shipping", "shipping/", "tests/test_shipping"),
     *("docker-compose.override.yml", "edge.cfg", "panels.yml", "pip.conf", "test_notification_placed.py"),
