@@ -28,7 +28,10 @@ class Paths:
         for point in history.points:
             # A follow-up that changes nothing leads nowhere, unless other actions wait for it.
             is_empty = isinstance(point.step, Act) and point.step is not own[0] and not point.facts[1:]
-            facts.update(fact for fact in point.facts if not is_empty and " ignores " not in fact)
+            # What a helper does is new once more when a saga does it, such as a change of a balance.
+            is_helper = isinstance(point.step, Act) and self.workload.is_helper(point.step.action)
+            origin = "helper: " if is_helper else ""
+            facts.update(origin + fact for fact in point.facts if not is_empty and " ignores " not in fact)
             if len(own) == 1 and not point.is_idle:
                 self.parties.setdefault(own[0].action, set()).update(point.parties)
         if own and facts - self._facts:
