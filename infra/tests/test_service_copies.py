@@ -121,7 +121,8 @@ def test_a_copy_passes_its_own_tests(project, database_address, monkeypatch):
 def test_a_field_that_is_absent_or_of_another_type_is_named_and_not_guessed():
     made = plan("billing", "payment", Issued, Ended)
     assert made.advice == (
-        "invoice.issued.v1 charges a card\nsubscription.ended.v2 voids or refunds the charge of its subject\n"
+        "invoice.issued.v1 charges each subject once\n"
+        "subscription.ended.v2 voids or refunds the charge of its subject\n"
         "invoice.issued.v1 lacks customer (str), amount_cents (int), payment_token (str): fill in the TODO lines of"
         " services/billing/billing/mapping.py"
     )

@@ -47,6 +47,9 @@ def copy(plan: Plan, *, dry_run: bool) -> None:
             f"{plan.name} would need fields that the committed events lack: run quicksand generate and commit first"
         ) from None
     _say(plan.advice)
+    optional = {event.type for one in load() if one.service in SERVICES for event in one.without_subscribers}
+    for event in (each for each in plan.events if each.type in optional):
+        _say(f"take {event.type} out of without_subscribers in {event.publisher}: a missing queue could lose it")
 
 
 def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str = "services") -> None:
