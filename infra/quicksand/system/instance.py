@@ -25,9 +25,11 @@ from chassis.http.peers import Peer
 from chassis.messaging import Consumer, Contract, Envelope
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.parked.retries import Retries
+from chassis.messaging.publishing.invalid import MayBeInvalid, hold_back
 from chassis.runtime import Loop, Looping, Part, Stage
 from chassis.schema.migrations import check_migrated
 from chassis.service import Clients, Service
+from quicksand.system.errors import ViolationError
 from quicksand.system.network import fresh_context
 from quicksand.system.state import OpenEffect, State
 from quicksand.system.storage import Storage
@@ -82,7 +84,10 @@ class Instance:
         """The state of its database. A sidecar first moves its application's events into the outbox."""
         for intake in (part for part in self._parts if hasattr(part, "move") and _of_chassis(part)):
             await _drain(intake.move)  # importing `Intake` would declare its table for all services
-        return await self.storage.read()
+        state = await self.storage.read()
+        if MayBeInvalid in self.database.shared and (reasons := hold_back(state.published)[1]):
+            raise ViolationError(f"The application of {self.contract.service} emits invalid data", [*reasons.values()])
+        return state
 
     async def retry_events(self) -> None:
         await Retries(_patient(self.shared.get(Consumer)), self.database).step()
