@@ -6,10 +6,9 @@ Quicksand's own repository, and projects that were created before 1.3, have requ
 import re
 import tomllib
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from quicksand.base.checkout import CHECKOUT, KIT
 
@@ -21,8 +20,7 @@ CONFLICT = re.compile(r"^<{7} .*?\n(.*?)(?:^\|{7}.*?)?^={7}\n(.*?)^>{7} .*?\n", 
 WHEEL = re.compile(r"^ +\{ url = .*\},\n", re.MULTILINE)
 
 
-@dataclass(frozen=True)
-class Package:
+class Package(NamedTuple):
     """An entry of the lock. `requires` lists its dependencies for each extra, and the unconditional ones for ""."""
 
     name: str
