@@ -22,6 +22,7 @@ from sqlalchemy.sql import Executable
 from chassis.data import Database
 from chassis.effects import leases
 from chassis.messaging.publishing import relay
+from chassis.schema import sidecar
 from chassis.testing.databases import settings_at
 from chassis.timers.table import StoredTimer
 
@@ -42,6 +43,8 @@ READ_ALL = {
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
     "UNPAID": "reads what is pending, which load shedding limits; only with a quota",
+    "BACKLOG": "counts what is pending",
+    "INVALID_IDS": "reads what is pending, every 15 s",
     "BOOKED": "a whole day",
     "ADVANCE": "for tests",
     "DROP_SUSPECTS": "once an hour",
@@ -69,6 +72,7 @@ ROWS = {
         "key(n), 'x', 'x', key(n), '', '', CASE WHEN done IS NULL THEN 'retrying' ELSE 'dead' END, 'x',"
         " CASE WHEN done IS NULL THEN now() END"
     ),
+    "chassis_intake (type, subject, key, data)": "'x', key(n), 'x', '{}'",
     "quarantine (subject)": "key(n)",
     "invalidations (cache, key, version)": "'x', CAST(n AS text), 1",
     "products (sku, name, price_cents, currency, version)": "CAST(n AS text), 'x', 1, 'EUR', 1",
@@ -220,6 +224,9 @@ async def test_a_statement_reads_no_more_rows_because_its_table_has_grown(
     async with database.engines["primary"].connect() as connection:
         sql: Any = (await connection.get_raw_connection()).driver_connection
         await sql.execute(KEY.format(day=datetime.now(UTC).date()))
+        await sql.execute(
+            ";".join(each for each in sidecar.STATEMENTS if re.search("CREATE (TABLE|FUNCTION subject_of)", each))
+        )
         for row in await sql.fetch(OWN_TABLES):  # autovacuum would change the statistics at a random moment
             await sql.execute(f"ALTER TABLE {row['name']} SET (autovacuum_enabled = off)")
         tables, found = Tables(sql), dict(statements(*packages))
