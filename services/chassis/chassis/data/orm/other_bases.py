@@ -5,6 +5,7 @@ A base whose tables the service does not own opts out with `MetaData(info={"exte
 
 import sys
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from sqlalchemy import MetaData, Table, inspect
@@ -18,16 +19,23 @@ def mappers(service: str) -> set[Mapper[Any]]:
 
     SQLModel has one base for the whole process, so a model of another service is left out.
     """
-    named: Iterator[Any] = (inspect(each, raiseerr=False) for each in _globals(service) if isinstance(each, type))
-    registries = {each.registry for each in named if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)}
+    registries = {each.registry for each in _named(service, len(sys.modules)) if isinstance(each, Mapper)}
     siblings = (mapper for registry in registries for mapper in registry.mappers)
     return {each for each in siblings if service_of_model(each.class_) in (service, None)}
 
 
 def tables(service: str) -> dict[str, Table]:
     """The tables of `mappers`, and the plain tables that the service's modules name, by their qualified names."""
-    candidates = (*(each.local_table for each in mappers(service)), *_globals(service))
+    candidates = (*(each.local_table for each in mappers(service)), *_named(service, len(sys.modules)))
     return {each.key: each for each in candidates if isinstance(each, Table) and _is_wanted(each.metadata)}
+
+
+@lru_cache
+def _named(service: str, _module_count: int) -> list[Any]:
+    """The wanted mappers and tables. The search takes milliseconds, so it is repeated only after an import."""
+    found: list[Any] = [inspect(each, raiseerr=False) for each in _globals(service)]
+    models = [each for each in found if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)]
+    return [*models, *(each for each in found if isinstance(each, Table) and _is_wanted(each.metadata))]
 
 
 def _is_wanted(metadata: MetaData) -> bool:
