@@ -352,17 +352,17 @@ Tools:
   Explore:
     - command: pytest -s tests/explore
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "8defafd"
+      commit: "04740c3"
       results: |
-        | | starter | shop |
+        | | starter | delivery (four services) |
         |---|---:|---:|
-        | CPU time of a history, with Postgres | 0.13 to 0.18 s | 0.32 to 0.48 s |
-        | memory, constant over half an hour | 147 MB | 159 MB |
-        | CPU time of one saga test from a cold start | 7.0 s | |
-        | planted bugs found, and the most histories that one needed | 5 of 5; 18 | 7 of 7; 52 |
+        | paths; single faults | 3; 67 | 11; 776 |
+        | CPU time of all single faults, with the start and Postgres | 9 s | 133 s |
+        | CPU time of 300 further histories | 59 s | 109 s |
+        | memory at the end | 158 MB | 200 MB |
 
-        The ranges are those between runs on a busy host. A model wrote the twelve bugs without seeing the search. The first run
-        found eleven; the twelfth needed a slower refund in the shop's actions. Their regression tests have 2 to 6 steps.
+        The host was overloaded. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
+        five and the shop's seven. Its first version found 15 of the delivery's 16; the other one led to a correction.
   Backfill:
     - command: pytest -s -m long services/chassis/tests/test_chassis_backfill.py
       hardware: two cores, model not recorded

@@ -15,7 +15,6 @@ PATCHES = sorted(Path(__file__).with_name("bugs").glob("*.patch"))
 SEARCH = ("explore", "--seed", "0", "--further", "150", "--workers", "1")  # the suite has two lanes
 STRIP = {"shop": "-p1", "starter": "-p4"}
 MAX_STEPS = 12  # of the printed test, and of its story
-LONGER_STORIES = {"shop-poll-only-once": 14}  # a shorter one needs another action, and shrinking adds none
 
 
 @pytest.mark.parametrize("patch", PATCHES, ids=lambda patch: patch.stem)
@@ -29,7 +28,7 @@ def test_the_bug_is_found_and_shrunk(request, patch):
         run(project, "git", "apply", "--reverse", STRIP[name], str(patch))
     steps = re.findall(r"^ {8}[A-Z]\w+\(.*\),$", said, re.MULTILINE)
     assert 0 < len(steps) <= MAX_STEPS, said
-    assert shrunk_story(patch.stem, said) <= LONGER_STORIES.get(patch.stem, MAX_STEPS), said
+    assert shrunk_story(patch.stem, said) <= MAX_STEPS, said
 
 
 @pytest.mark.parametrize("bug", BUGS)
