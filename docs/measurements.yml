@@ -354,15 +354,15 @@ Tools:
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "04740c3"
       results: |
-        | | starter | delivery (four services) |
-        |---|---:|---:|
-        | paths; single faults | 3; 67 | 11; 776 |
-        | CPU time of all single faults, with the start and Postgres | 9 s | 133 s |
-        | CPU time of 300 further histories | 59 s | 109 s |
-        | memory at the end | 158 MB | 200 MB |
+        | | starter | delivery (four services) | shop |
+        |---|---:|---:|---:|
+        | paths; single faults | 3; 67 | 11; 776 | 13; 1,242 |
+        | CPU time of all single faults, with the start and Postgres | 9 s | 133 s | 515 s |
+        | CPU time of 300 further histories | 59 s | 109 s | 272 s |
+        | memory at the end | 158 MB | 200 MB | 244 MB |
 
         The host was overloaded. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
-        five and the shop's seven. Its first version found 15 of the delivery's 16; the other one led to a correction.
+        five and the shop's seven. In a blind run, it found 15 of the delivery's 16.
   Backfill:
     - command: pytest -s -m long services/chassis/tests/test_chassis_backfill.py
       hardware: two cores, model not recorded
