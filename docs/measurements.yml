@@ -88,6 +88,18 @@ Performance:
         | chassis, `Changes` only | up to 100 events each, with set-wise statements | 1,393 | 4.84 (4.67 to 5.25) |
         | chassis, SQLAlchemy session | one for each event | 150 | 0.51 (0.51 to 0.54) |
         | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 289 | 1 |
+  Sidecar:
+    - command: infra/offline/compose .venv/bin/pytest -s tests/sidecar/test_benchmark.py
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "80e3837"
+      results: |
+        Under Compose, with other tests running on the host:
+
+        | | result |
+        |---|---:|
+        | a transaction with one INSERT; with `emit_event`, too | 0.74 ms; 1.02 ms |
+        | from the commit to the subscriber, median and p95 | 68 ms, 115 ms |
+        | publishing a backlog of 10,000 events; of 100,000 | 3.4 s; 35.1 s |
   Reporting queries:
     - command: EXPLAIN (ANALYZE, BUFFERS)
       hardware: one core, model not recorded

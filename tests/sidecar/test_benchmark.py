@@ -7,7 +7,11 @@ import pytest
 
 from quicksand.base.waiting import attempts
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(1800), pytest.mark.parametrize("joined", ["native"], indirect=True)]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.timeout(1800),
+    pytest.mark.parametrize("joined", ["compose"], indirect=True),
+]
 
 EMIT = "library_sidecar.emit_event('loan.requested.v1', {}, '{{\"book\": \"Emma\"}}')"
 INSERT = "INSERT INTO loans_loan VALUES (DEFAULT, 'Emma', '') RETURNING"
