@@ -303,22 +303,20 @@ Failures:
 Alternatives:
   Dual write:
     - command: quicksand contrast
-      hardware: two cores, model not recorded
-      commit: "f9ef210"
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "5b4c28b"
       results: |
-        1,600 orders at 40 orders/s, while order, payment and the broker are killed. The broker was down for about 25 s.
+        1,600 orders, while order, payment and the broker are killed. Other tests shared the host.
 
-        | | Quicksand | baseline |
-        |---|---:|---:|
-        | orders accepted | 1,370 | 1,478 |
-        | neither confirmed nor cancelled | 0 | 776 |
-        | paid, but not confirmed | 0 | 1 |
-        | charged twice | 0 | 6 |
-        | units oversold | 0 | 0 |
-        | finished without an email | 0 | 98 |
-        | duplicate emails | 15 | 1 |
-
-        Most lost orders were accepted while the broker was down. Quicksand resent emails whose SMTP reply had timed out.
+        | | Quicksand | [minimal saga](../minimal/README.md) | dual write |
+        |---|---:|---:|---:|
+        | orders accepted | 1,592 | 1,482 | 1,523 |
+        | neither confirmed nor cancelled | 0 | 0 | 605 |
+        | paid, but not confirmed | 0 | 0 | 46 |
+        | charged twice | 0 | 0 | 6 |
+        | units oversold | 0 | 0 | 0 |
+        | finished without an email | 0 | 0 | 5 |
+        | duplicate emails | 0 | 0 | 1 |
   Asynchronous replication:
     - command: quicksand replication
       hardware: two cores, model not recorded
