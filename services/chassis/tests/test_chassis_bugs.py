@@ -9,6 +9,7 @@ from prometheus_client import REGISTRY
 from sqlalchemy.exc import DBAPIError
 
 from chassis.data.ids import uuid7
+from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import Consumer
 from chassis.messaging.publishing import outbox
 from chassis.service import bugs
@@ -93,11 +94,11 @@ async def test_a_busy_handler_holds_the_event_loop_and_then_succeeds(monkeypatch
     await other_work
 
 
-async def test_wrong_sql_fails_with_42883(lone):
+async def test_wrong_sql_fails_with_42883_without_leaving_its_batch(lone):
     process = Process(kind="sql")
     with pytest.raises(DBAPIError) as raised:
-        async with lone.transaction("consumer") as transaction:
-            await process.consumer.call(envelope(uuid7()), transaction)
+        async with lone.transaction("consumer") as batch:
+            await run_batch(batch, range(2), lambda _: process.consumer.call(envelope(uuid7()), batch), Progress())
     assert raised.value.orig.sqlstate == "42883"
 
 
