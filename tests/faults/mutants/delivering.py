@@ -76,7 +76,7 @@ def remembered_only(hits: Hits) -> None:
 def inbox_forgets(hits: Hits) -> None:
     async def forgotten(handle: Handle, consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
         await handle(consumer, transaction, envelope)
-        await transaction.execute(FORGET, {"subject": envelope.subject})
+        await transaction.access.fetch(FORGET, {"subject": envelope.subject})
 
     _handled(hits, forgotten)
 

@@ -56,7 +56,7 @@ def attempts_raised(hits: Hits) -> None:
         async def settled(sender: MailSender, attempt: Attempt, outcome: Outcome, session: Any) -> None:
             await settle(sender, attempt, outcome, session)
             if hits.order(attempt.subject):
-                await session.execute(COUNT_AN_ATTEMPT, {"id": attempt.id})
+                await session.access.fetch(COUNT_AN_ATTEMPT, {"id": attempt.id})
 
         return settled
 

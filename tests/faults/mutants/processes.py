@@ -5,7 +5,7 @@ import signal
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from sqlalchemy import func, select, text
+from sqlalchemy import text
 
 from chassis.data import ParkError, SystemicError
 from chassis.data.transaction import Transaction
@@ -25,6 +25,7 @@ from payment.events import ChargeVoided, OrderPlaced
 from payment.handlers import consumer
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
+NOW = text("SELECT now()")
 FAILS_EVERY = 10
 POISON = "poison"
 
@@ -79,7 +80,7 @@ def inbox_off() -> None:
     """Remember nothing: every delivery is a first one."""
 
     async def forgetful(transaction: Transaction, envelopes: Sequence[Envelope]) -> inbox.Inbox:
-        transaction.now = (await transaction.execute(select(func.now()))).scalar_one()
+        [[transaction.now]] = await transaction.access.fetch(NOW, {})
         return inbox.Inbox({envelope.id for envelope in envelopes}, set())
 
     inbox.record = forgetful
