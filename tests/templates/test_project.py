@@ -81,4 +81,5 @@ def test_a_removed_copy_can_be_made_again(reader):
         assert "no field is missing" in said
         reader.types("test", "services/letters/tests/test_letters_mapping.py")
     finally:
-        reader.having("bash", "-ec").types("git reset --hard && git clean -fd && git clean -fdx services")
+        # With the reader's umask, the containers of later tests could not read the restored files.
+        reader.having("bash", "-ec").types("umask 022 && git reset --hard && git clean -fd && git clean -fdx services")
