@@ -17,7 +17,16 @@ LIMIT = "max-connections"
 AGAIN_SECONDS = 2.0  # the list of connections is made from statistics, and may lack the newest
 
 
-class Closed(Fault):
+class BrokerFault(Fault):
+    @property
+    def components(self) -> Sequence[str]:
+        return (BROKER,)
+
+    def check(self, stack: Stack) -> None:
+        named(stack, [BROKER])
+
+
+class Closed(BrokerFault):
     """The broker runs, closes the connections to the services' vhosts, and refuses new ones."""
 
     closed: Literal["rabbitmq"]
@@ -26,15 +35,8 @@ class Closed(Fault):
         return f"{self.closed}: close all connections, and reject new ones"
 
     @property
-    def components(self) -> Sequence[str]:
-        return (BROKER,)
-
-    @property
     def cuts(self) -> Sequence[tuple[str, str]]:
         return [(service, BROKER) for service in SERVICES]
-
-    def check(self, stack: Stack) -> None:
-        named(stack, [BROKER])
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -54,7 +56,7 @@ class Closed(Fault):
         await each(lambda vhost: api.delete("vhost-limits", vhost, LIMIT), [one.vhost for one in DECLARED.values()])
 
 
-class Unbound(Fault):
+class Unbound(BrokerFault):
     """A queue loses its binding for the routing key `unbound`."""
 
     vhost: str
@@ -63,13 +65,6 @@ class Unbound(Fault):
 
     def __str__(self) -> str:
         return f"{BROKER}: unbind {self.queue} in {self.vhost} from {self.unbound}"
-
-    @property
-    def components(self) -> Sequence[str]:
-        return (BROKER,)
-
-    def check(self, stack: Stack) -> None:
-        named(stack, [BROKER])
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -89,7 +84,7 @@ class Unbound(Fault):
         return "bindings", self.vhost, "e", EXCHANGE, "q", self.queue
 
 
-class Wiped(Fault):
+class Wiped(BrokerFault):
     """The broker loses the services' vhosts with all messages, `after` so many seconds. Its topology is declared again.
 
     To the services this is a broker that has started with an empty data directory, on any runtime.
@@ -102,15 +97,8 @@ class Wiped(Fault):
         return f"{self.wiped}: delete all queues and messages, and declare the topology again"
 
     @property
-    def components(self) -> Sequence[str]:
-        return (BROKER,)
-
-    @property
     def lasts(self) -> bool:
         return False
-
-    def check(self, stack: Stack) -> None:
-        named(stack, [BROKER])
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
