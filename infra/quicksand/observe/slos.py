@@ -139,7 +139,6 @@ OBJECTIVES = read(CHECKOUT / "services" / service / "slos.yml" for service in SE
 REQUEST_LATENCY = next((slo for slo in OBJECTIVES if slo.histogram == REQUESTS), None)
 
 SHORT_WINDOWS, LONG_WINDOWS = ("1m", "5m", "30m", "1h"), ("2h", "6h", "1d", "3d")
-WINDOWS = (*SHORT_WINDOWS, *LONG_WINDOWS)
 # A rule reads every sample of its window, so these would cost the more the longer a stack runs. They change slowly.
 LONG_INTERVAL_SECONDS = 30
 MINUTES = {"m": 1, "h": 60, "d": 24 * 60}

@@ -155,10 +155,8 @@ class Fakes:
 
 async def unheard(call: Callable[[], Awaitable[Any]]) -> None:
     """Make a call whose response nobody receives."""
-    try:
+    with suppress(Exception):  # a rejection is a response, too
         await call()
-    except Exception:  # noqa: BLE001  a rejection is a response, too
-        return
 
 
 def _declared() -> Iterator[type]:
