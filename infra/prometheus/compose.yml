@@ -1,11 +1,11 @@
-# prometheus.yml for Compose: the same jobs, found by Docker's DNS instead of target files, because replicas come and go.
-# tests/containers compares the two; what is asked of whom, and how often, has its reasons there.
+# prometheus.yml for Compose: the same jobs, discovered through Docker's DNS, because instances are added and removed.
+# prometheus.yml explains the jobs and their intervals. tests/containers compares the two files.
 
 global:
   scrape_interval: 5s
   scrape_timeout: 4s
   evaluation_interval: 5s
-  external_labels: {grafana_url: "http://127.0.0.1:8094"}  # what the alerts' links to dashboards begin with
+  external_labels: {grafana_url: "http://127.0.0.1:8094"}  # the base URL of the alerts' links to dashboards
 
 rule_files: [rules/*.yml]
 
@@ -30,7 +30,7 @@ scrape_configs:
     static_configs: [{targets: ["rabbitmq:15692"], labels: {instance: rabbitmq}}]
 
   - job_name: edge
-    params: {no-maint: [empty]}  # without the unused slots for instances
+    params: {no-maint: [empty]}  # omits unused server slots
     static_configs: [{targets: ["edge:8404"], labels: {instance: edge}}]
 
   - job_name: prometheus
@@ -46,14 +46,14 @@ scrape_configs:
     honor_labels: true
     static_configs: [{targets: ["pushgateway:9091"], labels: {instance: pushgateway}}]
 
-  # Found by name, so that nobody misses it while it is not there.
+  # Discovered through DNS, so that it does not count as down between load tests.
   - job_name: load
     scrape_interval: 2s
     scrape_timeout: 1s
     dns_sd_configs: [{names: [loadtest-worker], type: A, port: 9646, refresh_interval: 5s}]
     file_sd_configs: [{files: [/loadtest/targets-*.json], refresh_interval: 5s}]  # from `docker compose run tools load`
 
-  # Only here: natively nobody runs these.
+  # The native runtime has no Postgres exporters.
   - job_name: postgres
     scrape_interval: 30s  # each scrape opens new connections; a node's failure shows in the job patroni
     scrape_timeout: 20s   # a busy host needs seconds; the window in TargetDown depends on both times

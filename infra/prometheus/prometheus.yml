@@ -1,7 +1,7 @@
-# Who is asked for metrics. The targets are in targets/*.json beside this file, written by whoever starts the stack.
+# The scrape configuration. The native runtime writes the targets to targets/*.json when it starts the stack.
 
 global:
-  scrape_interval: 5s       # fast enough to see a failover of some seconds; slower hides what the drills show
+  scrape_interval: 5s       # a longer interval would miss a failover of a few seconds, and the drills' symptoms
   scrape_timeout: 4s
   evaluation_interval: 5s
 
@@ -16,29 +16,29 @@ scrape_configs:
   - job_name: services
     file_sd_configs: [{files: [targets/services.json]}]
 
-  # The broker as a whole: memory, alarms, the Raft log, what could not be routed.
+  # Broker-wide metrics: memory, alarms, the Raft log, unroutable messages.
   - job_name: rabbitmq
     file_sd_configs: [{files: [targets/rabbitmq.json]}]
 
-  # Its queues one by one: a stuck partition must not hide in a sum. Only these two families, because every other one
-  # has a series for each connection and channel. The same on 3.10 and 4.x.
+  # Per-queue metrics, because a sum would hide a stuck partition. Only two metric families are scraped: the others have
+  # a series for each connection and channel. Both exist in RabbitMQ 3.10 and 4.x.
   - job_name: rabbitmq-queues
     metrics_path: /metrics/detailed
     params: {family: [queue_coarse_metrics, queue_consumer_count]}
     file_sd_configs: [{files: [targets/rabbitmq.json]}]
 
   - job_name: edge
-    params: {no-maint: [empty]}  # without the unused slots for instances
+    params: {no-maint: [empty]}  # omits unused server slots
     file_sd_configs: [{files: [targets/edge.json]}]
 
   - job_name: redis
     file_sd_configs: [{files: [targets/redis.json]}]
 
-  # Who leads, who follows, how far behind. Nobody, where the two nodes are a plain pair.
+  # Each Postgres node's role and replication lag. There are no targets if Postgres runs without Patroni.
   - job_name: patroni
     file_sd_configs: [{files: [targets/patroni.json]}]
 
-  # How old the backups are, from the primary; and each Postgres node's free disk space.
+  # The age of the backups, from the primary, and each Postgres node's free disk space.
   - job_name: backups
     file_sd_configs: [{files: [targets/backups.json]}]
 
@@ -48,18 +48,18 @@ scrape_configs:
     file_sd_configs: [{files: [targets/provider.json]}]
   # end of generated
 
-  # What programs that end have left behind: the last verify's result, the faults of a drill.
+  # Metrics of short-lived jobs: the last result of `verify`, and a drill's active faults.
   - job_name: pushgateway
     honor_labels: true
     file_sd_configs: [{files: [targets/pushgateway.json]}]
 
-  # The load generator, while one runs; its absence is no fault.
+  # The load generator. It runs only during a test, so its absence raises no alert.
   - job_name: load
     scrape_interval: 2s
     scrape_timeout: 1s
     file_sd_configs: [{files: [targets/load.json]}]
 
-  # Less often, because no alert could report the failure of one of these two.
+  # These two are scraped less often, because no alert could report their failure.
   - job_name: prometheus
     scrape_interval: 15s
     file_sd_configs: [{files: [targets/prometheus.json]}]

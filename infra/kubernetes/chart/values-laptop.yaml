@@ -1,4 +1,4 @@
-# For kind, minikube or Docker Desktop: one node with 3 GB. As many of everything as under Compose, so no node may be lost.
+# For kind, minikube or Docker Desktop: one node with 3 GB. It has Compose's replica counts, and tolerates no node failure.
 service: {minReplicas: 1}
 edge: {replicas: 1}
 postgres: {members: 2, storage: 2Gi, backupStorage: 2Gi, resources: {requests: {cpu: 250m}}}
