@@ -5,6 +5,7 @@ project made by `quicksand init`, the pinned version of Quicksand is installed i
 """
 
 import sys
+import tomllib
 from pathlib import Path
 
 INSTALLED = ".quicksand"
@@ -17,3 +18,9 @@ VENV = CHECKOUT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if sys.platform == "win32" else "bin/python")
 RUNS = CHECKOUT / "loadtest" / "runs"  # a folder for each load test or drill
 UNPACKED = CHECKOUT / ".unpacked"  # a clone has no such file
+
+
+def version(checkout: Path = KIT) -> str:
+    """Quicksand's version in this directory. The tools and the chassis have the same one."""
+    declared = tomllib.loads((checkout / "services/chassis/pyproject.toml").read_text(encoding="utf-8"))
+    return str(declared["project"]["version"])

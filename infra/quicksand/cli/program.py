@@ -3,14 +3,13 @@
 import os
 import runpy
 import sys
-import tomllib
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from importlib.util import find_spec
 from pathlib import Path
 
 from quicksand.base import output
-from quicksand.base.checkout import CHASSIS, CHECKOUT
+from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.parser import CANNOT, Parser
 from quicksand.cli import commands, environment, guard, hints
@@ -41,7 +40,7 @@ def _dispatch(words: Sequence[str], *, in_container: bool) -> None:
         if commands.MISTAKE:
             print(f"the project's commands are not listed: {commands.MISTAKE}", file=sys.stderr)
     elif words[0] == "--version":
-        print(_version())
+        print(f"quicksand {version()}")
     elif words[0] == commands.COMPLETE:
         from quicksand.cli.completion import candidates  # noqa: PLC0415  as a command, it must not be imported yet
 
@@ -134,8 +133,3 @@ def _help(*, everything: bool, in_container: bool) -> str:
     if everything and not in_container:
         lines.append(f"The stack's files are in {CHECKOUT}")
     return "\n".join(lines)
-
-
-def _version() -> str:
-    project = tomllib.loads((CHASSIS / "pyproject.toml").read_text(encoding="utf-8"))
-    return f"quicksand {project['project']['version']}"

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from launcher import write
 from quicksand.base import extras
-from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.checkout import CHECKOUT, KIT, version
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
@@ -23,7 +23,6 @@ from quicksand.contracts import committed
 from quicksand.dev.generate import conflicts, merged_ports
 from quicksand.dev.project import dependencies
 from quicksand.dev.project import files as project_files
-from quicksand.dev.scaffold import dependency
 
 COMMAND = "quicksand generate"
 ACCEPT = "allow a breaking change of this event, effect or timer; repeatable"
@@ -135,7 +134,7 @@ def generated() -> tuple[dict[Path, bytes], set[Path]]:
     }
     static = project_files.static(patterns)
     if "kubernetes" in extras.chosen():
-        made |= chart_files.files(_written() | static | made, dependency.version(KIT))
+        made |= chart_files.files(_written() | static | made, version())
     if KIT == CHECKOUT:
         found = {path for pattern in patterns for path in CHECKOUT.glob(pattern) if path.is_file()}
     else:

@@ -1,9 +1,10 @@
 """Merge conflicts that generated text causes: both sides have run `quicksand generate`, for different services."""
 
 import re
-import subprocess
 import tempfile
 from pathlib import Path
+
+from quicksand.dev.git import git
 
 MARKER = re.compile(rb"^<{7} ", re.MULTILINE)
 OURS, BASE, THEIRS = 2, 1, 3  # git's stages of a file that is being merged
@@ -30,14 +31,6 @@ def resolve(checkout: Path) -> None:
             copies = [Path(directory, str(number)) for number in range(len(sides))]
             for copy, side in zip(copies, sides, strict=True):
                 copy.write_text(REGION.sub(r"\g<begin>\g<end>", side), encoding="utf-8", newline="")
-            merged = git(checkout, "merge-file", "--stdout", *map(str, copies))
+            merged = git(checkout, "merge-file", "--stdout", *copies)
         if merged is not None and any(map(REGION.search, sides)):
             file.write_text(merged, encoding="utf-8", newline="")
-
-
-def git(checkout: Path, *words: str) -> str | None:
-    """Its output; None if it fails, or is not installed."""
-    try:
-        return subprocess.run(["git", *words], cwd=checkout, capture_output=True, check=True).stdout.decode()  # noqa: S603, S607  no shell; the user's git
-    except (OSError, UnicodeError, subprocess.CalledProcessError):
-        return None

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from quicksand.base import text
 from quicksand.base.port_offsets import first_free
-from quicksand.dev.generate.conflicts import git
+from quicksand.dev.git import git
 
 BRANCHES = ("origin/HEAD", "origin/main", "origin/master", "main", "master", "HEAD")  # by precedence
 OFFSET = re.compile(r"^([ \t]*port_offset[ \t]*[=:][ \t]*)(\d+)", re.MULTILINE)  # in TOML and YAML

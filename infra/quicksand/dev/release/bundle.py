@@ -8,10 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.base import text
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.compose_files import merged
 from quicksand.base.plain_yaml import dump
-from quicksand.dev.release.images import version
 from quicksand.runtimes.docker.images import OFFICIAL
 
 Document = dict[str, Any]

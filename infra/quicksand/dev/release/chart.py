@@ -7,9 +7,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import StackError
-from quicksand.dev.release.images import version
 from quicksand.runtimes.kubernetes import chart_files, lab
 
 NAMESPACE = "quicksand"  # of the manifests, and their release's name

@@ -2,12 +2,11 @@
 
 import json
 import os
-import tomllib
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from string import Template
 
-from quicksand.base.checkout import CHASSIS
+from quicksand.base.checkout import version
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker.images import BUILT, choose
@@ -16,12 +15,6 @@ from quicksand.stack import StackError
 OWN = "${COMPOSE_PROJECT_NAME}-"  # so docker-compose.yml names what is built here
 PUSH_SECONDS = 1200.0
 PUSHED_AT_ONCE = 4  # the engine compresses each layer on one core
-
-
-def version() -> str:
-    """That of the stack and the chassis."""
-    project = tomllib.loads((CHASSIS / "pyproject.toml").read_text())["project"]
-    return str(project["version"])
 
 
 def push(stack: str, registry: str) -> None:

@@ -2,7 +2,6 @@
 
 import re
 import shutil
-import subprocess
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
@@ -11,6 +10,7 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARATION, DECLARED, SERVICES, Service
 from quicksand.cli.environment import find_packages
+from quicksand.dev.git import git
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
 from quicksand.dev.scaffold.copies import writing
@@ -185,17 +185,11 @@ def _refuse_loss(trial: Trial, folder: Path) -> None:
 
 def _unsaved(paths: Iterable[Path]) -> list[Path] | None:
     """Those that differ from the last commit, or `None` if git cannot tell."""
-    try:
-        prefix = _git("rev-parse", "--show-prefix").removesuffix("\n")  # a project may be below its repository's root
-        status = _git("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *map(str, paths))
-    except (FileNotFoundError, subprocess.CalledProcessError):
+    prefix = git(CHECKOUT, "rev-parse", "--show-prefix")  # a project may be below its repository's root
+    status = git(CHECKOUT, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *paths)
+    if prefix is None or status is None:
         return None
-    return [CHECKOUT / line[3:].removeprefix(prefix) for line in status.split("\0") if line]
-
-
-def _git(*words: str) -> str:
-    command = ("git", *words)
-    return subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True).stdout  # noqa: S603  git itself
+    return [CHECKOUT / line[3:].removeprefix(prefix.rstrip()) for line in status.split("\0") if line]
 
 
 def _show(changes: Changes, names: Sequence[str]) -> None:

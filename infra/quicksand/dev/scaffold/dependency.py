@@ -1,13 +1,12 @@
 """The chassis as a dependency of an exported service: where it comes from, and a wheel of it."""
 
 import re
-import subprocess
-import tomllib
 from pathlib import Path
 
 from quicksand.base import home
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import StackError
+from quicksand.dev.git import git
 
 FOLDER = "services/chassis"
 REQUIRED = re.compile(r'"(quicksand-chassis(?:\[[\w,]*\])?)"')
@@ -19,11 +18,6 @@ FROM ${IMAGE_PYTHON} AS chassis
 COPY wheels /wheels
 RUN python3 -m zipfile --extract /wheels/quicksand_chassis-*.whl /wheel
 """
-
-
-def version(checkout: Path = CHECKOUT) -> str:
-    found: str = tomllib.loads((checkout / FOLDER / "pyproject.toml").read_text())["project"]["version"]
-    return found
 
 
 def address(repository: str | None = None, checkout: Path = CHECKOUT) -> str:
@@ -70,8 +64,5 @@ def _url(repository: str) -> str:
 
 def _git(checkout: Path, *words: str) -> str | None:
     """What it prints; `None` if it fails, or is not installed."""
-    try:
-        done = subprocess.run(("git", *words), cwd=checkout, capture_output=True, text=True, check=True)  # noqa: S603, S607  git itself
-    except (OSError, subprocess.CalledProcessError):
-        return None
-    return done.stdout.strip()
+    output = git(checkout, *words)
+    return output and output.strip()

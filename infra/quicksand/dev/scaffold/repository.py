@@ -17,7 +17,7 @@ import copier
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.compose_files import ROOT
 from quicksand.dev.generate import services
 from quicksand.dev.scaffold import dependency, documents, pruned, sources
@@ -64,7 +64,7 @@ def main() -> None:
         "shown_at": documents.shown_at(name),
         "first_steps": documents.first_steps(name),
         "chassis": chassis,
-        "version": dependency.version(),
+        "version": version(),
     }
     copier.run_copy(str(TEMPLATE), out, data=answers, defaults=True, quiet=True, overwrite=True)
     for page in out.rglob("*.md"):
