@@ -199,7 +199,7 @@ def test_help_and_drills_are_shown_despite_a_bad_manifest(copy):
     listed = quicksand(copy, "drill", "list")
     assert listed.returncode == 1
     assert {"provider-down", "broker-gone", "order-killed"} <= set(listed.stdout.split())
-    assert "service.toml is no TOML" in listed.stderr
+    assert "service.toml is not valid TOML" in listed.stderr
     done = quicksand(copy, "up", "--help")
     assert (done.returncode, done.stdout.split()[:3]) == (0, ["usage:", "quicksand", "up"])
-    assert "service.toml is no TOML" in done.stderr
+    assert "service.toml is not valid TOML" in done.stderr

@@ -150,7 +150,7 @@ def test_whoever_reads_the_declarations_needs_nothing_else(copy: Path) -> None:
         (("port_offset = 60", "port_offset = 20"), "2 services declare the same port_offset, 20"),
         (('["/shipments"]', '["/orders"]'), "2 services declare the same path, /orders"),
         (("cpus", "cpu"), "service.toml: cpu, cpus is missing or unknown"),
-        (("= 60", "= sixty"), "service.toml is no TOML"),
+        (("= 60", "= sixty"), "service.toml is not valid TOML"),
         (("= 60", "= 50"), "port_offset must be one of 20, 30"),
         (("environment.native", "environment.docker"), r"\[environment.docker\] is no runtime: choose one of native"),
         (("{host}", "{localhost}"), "QS_CARRIER_URL must be a text in quotes, which may name {host}, {edge}"),

@@ -1,8 +1,6 @@
 """The project, as its `quicksand.toml` declares it, and the modules by which it extends the tools."""
 
 import json
-import re
-import tomllib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from importlib import import_module
@@ -10,7 +8,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from quicksand.base import text
+from quicksand.base import toml_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError, StackError
 
@@ -58,17 +56,12 @@ class Project:
 
 def read(file: Path) -> Project:
     """Raises `DeclarationError` naming what is wrong."""
-    try:
-        declared = tomllib.loads(text.read(file))
-    except StackError as error:
-        raise DeclarationError(str(error)) from None
-    except tomllib.TOMLDecodeError as error:
-        raise DeclarationError(f"{file} is not valid TOML: {error}") from None
+    declared = toml_file.load(file)
     if unknown := sorted(declared.keys() - {*KEYS}):
         raise DeclarationError(f"{file}: {unknown[0]} is unknown: choose from {', '.join(KEYS)}")
     for field, (pattern, example) in FIELDS.items():
         value = declared.get(field)
-        if not (isinstance(value, str) and re.fullmatch(pattern, value)):
+        if not toml_file.matches(pattern, value):
             found = "is missing" if value is None else f"cannot be {json.dumps(value, default=str)}"
             raise DeclarationError(
                 f'{file}: {field} {found}: write a word in lower case, such as {field} = "{example}"'

@@ -36,7 +36,7 @@ def load(file: Path) -> dict[str, Any]:
     except StackError as error:
         raise DeclarationError(str(error)) from None
     except tomllib.TOMLDecodeError as error:
-        raise DeclarationError(f"{file} is no TOML: {error}") from None
+        raise DeclarationError(f"{file} is not valid TOML: {error}") from None
 
 
 def check(file: Path, declared: Mapping[str, Any], rules: Mapping[str, Rule]) -> None:

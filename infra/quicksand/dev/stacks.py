@@ -1,6 +1,5 @@
 """Stacks for a pytest run. `TEST_STACK` names one, and `KEEP_STACK=1` leaves it running for the next run."""
 
-import fcntl
 import os
 import subprocess
 from collections.abc import Callable, Iterator
@@ -9,6 +8,7 @@ from contextlib import contextmanager
 import pytest
 
 from quicksand.base.checkout import PYTHON
+from quicksand.base.locks import try_lock
 from quicksand.base.ports import Ports
 from quicksand.runtimes.native import NativeStack, free_base
 
@@ -23,10 +23,8 @@ def alone(stack: NativeStack, variable: str) -> Iterator[None]:
     """
     states = stack.layout.root.parent
     states.mkdir(parents=True, exist_ok=True)
-    with (states / f".{stack.name}.suite").open("w") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
+    with try_lock(states / f".{stack.name}.suite") as held:
+        if not held:
             pytest.exit(
                 f"another test run uses the stack '{stack.name}': wait for it, or set {variable} to another name"
             )

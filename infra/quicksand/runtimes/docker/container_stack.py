@@ -157,10 +157,7 @@ class ContainerStack(stack.Stack):
         return self.postgres
 
     def archive(self, node: str, command: str) -> list[str]:
-        one = self.find(node)
-        if one.state != "running":
-            raise StackError(f"{node} does not run: start it with: quicksand start {node}")
-        return docker.words(*one.engine, "exec", "--interactive", one.id, *ARCHIVE, command)
+        return docker.words(*self.find(node).exec_arguments(*ARCHIVE, command))
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
         return self.find(self.primary).execute(program, *arguments, options=SUPERUSER, stdin=stdin)
