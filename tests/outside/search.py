@@ -4,8 +4,9 @@ from collections.abc import Iterable
 
 from quicksand.runtimes.native import Stack
 
-# A row's text shows `bytea` in hexadecimal.
+# A row's text shows `bytea` in hexadecimal. A slow search must not write its own text into the server's log.
 TABLES = """
+    SET log_min_duration_statement = -1;
     SELECT relname FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND CASE relkind WHEN 'r'
     THEN query_to_xml(format('SELECT t::text FROM %s AS t', oid::regclass), false, false, '')::text ~* '{}|{}' END
 """
@@ -22,8 +23,9 @@ KEYS = """
 def places_with(text: str, stack: Stack, databases: Iterable[str]) -> set[str]:
     """The tables, Redis keys and logs that have this text."""
     query = TABLES.format(text, text.encode().hex())
+    tables = {name: stack.sql(query, name).removeprefix("SET").split() for name in databases}
     return {
-        *(f"{name}.{table.rstrip('_0123456789')}" for name in databases for table in stack.sql(query, name).split()),
+        *(f"{name}.{table.rstrip('_0123456789')}" for name in tables for table in tables[name]),
         *(f"redis {key}" for key in stack.control("redis", "EVAL", KEYS, "0", text).split()),
         *(file.name for file in stack.layout.logs.rglob("*") if file.is_file() and text.encode() in file.read_bytes()),
     }
