@@ -1,6 +1,6 @@
 """`python -m released.dump DIRECTORY` writes what a stack of this version stores, with orders in every state.
 
-The stack is made for it and removed again.
+The stack is made for it and removed again. `sidecar.sql` has a sidecar's schema.
 """
 
 import argparse
@@ -14,6 +14,7 @@ import aio_pika
 from quicksand.base.checkout import INFRA
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.topology.files import is_marker
+from released import sidecar
 from released.asynchronous import leave_payments
 from released.orders import DATABASES, SETTINGS, Customer, finish_orders, leave_orders, until
 
@@ -90,6 +91,7 @@ def main() -> None:
     customer.ask("POST", "/erasures", "admin", {"user": "paid"}, key="pending")
     write(chosen.directory, stack, customer, messages)
     stack.down(volumes=True)
+    (chosen.directory / "sidecar.sql").write_text(asyncio.run(sidecar.dump(DROP_EMPTY_DAYS)))
 
 
 if __name__ == "__main__":

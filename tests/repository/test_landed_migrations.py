@@ -2,15 +2,15 @@
 
 import hashlib
 import re
+from collections.abc import Callable
 from io import StringIO
 from pathlib import Path
 
 import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
-from alembic.script import Script
 
-from chassis.schema import chassis_migrations
+from chassis.schema import chassis_migrations, create_sidecar_tables
 from chassis.schema.migrations import _scripts
 from quicksand.base.services import SERVICES
 
@@ -34,12 +34,12 @@ SLOW = {
 }
 
 
-def sql(script: Script) -> str:
+def sql(upgrade: Callable[[], None]) -> str:
     """What a migration executes, with the chassis' part."""
     written = StringIO()
     context = MigrationContext.configure(dialect_name="postgresql", opts={"as_sql": True, "output_buffer": written})
     with Operations.context(context):
-        script.module.upgrade()
+        upgrade()
     return written.getvalue()
 
 
@@ -51,7 +51,8 @@ def slow(statements: str) -> list[str]:
 
 def test_landed_migrations_are_as_they_were() -> None:
     landed = {name: digest for digest, name in (line.split("  ") for line in LANDED.read_text().splitlines())}
-    statements = {name: sql(script) for name, script in MIGRATIONS.items()} | OF_CHASSIS
+    statements = {name: sql(script.module.upgrade) for name, script in MIGRATIONS.items()} | OF_CHASSIS
+    statements["chassis sidecar"] = sql(lambda: create_sidecar_tables("depot"))
     found = {name: hashlib.sha256(each.encode()).hexdigest() for name, each in statements.items()}
     changed = [name for name, digest in landed.items() if found.get(name) != digest]
     assert not changed, "a database may have it: undo the edit, and write a new migration"
@@ -62,7 +63,7 @@ def test_landed_migrations_are_as_they_were() -> None:
 
 @pytest.mark.parametrize("name", [name for name, script in MIGRATIONS.items() if script.down_revision])
 def test_a_migration_locks_no_table_for_long(name: str) -> None:
-    assert slow(sql(MIGRATIONS[name])) == []
+    assert slow(sql(MIGRATIONS[name].module.upgrade)) == []
 
 
 def test_the_chassis_migrations_lock_no_table_for_long() -> None:

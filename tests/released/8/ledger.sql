@@ -1,0 +1,53 @@
+BEGIN TRANSACTION;
+CREATE TABLE charges (
+    key TEXT PRIMARY KEY, status TEXT NOT NULL, amount_cents INTEGER NOT NULL,
+    currency TEXT, decline_reason TEXT, fingerprint TEXT,
+    id TEXT, card TEXT, failed_refunds INTEGER, refund_due REAL, refund_fails INTEGER, changed_at TEXT
+) STRICT, WITHOUT ROWID;
+INSERT INTO "charges" VALUES('01a2d666-09f4-76b5-b6ce-91387fb696ed','captured',4500,'EUR',NULL,'3d17545530a6f30714dbc8bad0750126','ch_fea0428c91bfed206c4526d7',NULL,0,NULL,0,'2027-01-02T12:35:43.330+00:00');
+INSERT INTO "charges" VALUES('01a2d666-0dee-717a-976b-4b8bb93afe45','declined',4500,'EUR','card_declined','1831d936f2ba5924d82014e58521cdb9','ch_ed7034ee668559f7e0b0667a',NULL,0,NULL,0,'2027-01-02T12:35:43.330+00:00');
+INSERT INTO "charges" VALUES('01a2d666-1055-73bf-a87d-c39bf72fa2a7','captured',4500,'EUR',NULL,'3d17545530a6f30714dbc8bad0750126','ch_c8cb98d55d3dcd94b8893ccd',NULL,0,NULL,0,'2027-01-02T12:35:43.392+00:00');
+INSERT INTO "charges" VALUES('01a2d666-116b-72f1-8bea-6b501cbdad1d','refunded',4500,'EUR',NULL,'3d17545530a6f30714dbc8bad0750126','ch_2ec8618a8d75205408916115',NULL,0,NULL,0,'2027-01-02T12:35:45.866+00:00');
+INSERT INTO "charges" VALUES('01a2d666-11fc-7089-8e1b-27f856dbfbdc','voided',0,NULL,NULL,NULL,NULL,NULL,0,NULL,0,'2027-01-02T12:35:45.266+00:00');
+INSERT INTO "charges" VALUES('01a2d666-5e9a-7788-9a16-193d6a400e27','captured',4500,'EUR',NULL,'2038b4e5d86987822c3c06aa3b77ac4f','ch_aabe4b2db23de422afafd787','tok_3ds',0,NULL,0,'2027-01-02T12:36:04.262+00:00');
+INSERT INTO "charges" VALUES('01a2d666-5efd-73b4-b52d-85ce6fbbe0cb','requires_action',4500,'EUR',NULL,'2038b4e5d86987822c3c06aa3b77ac4f','ch_ff3595371d5fc46c47cb79fc','tok_3ds',0,NULL,0,'2027-01-02T12:36:03.341+00:00');
+INSERT INTO "charges" VALUES('01a2d666-5f5e-73b7-9b00-6b1bec3f621f','refund_pending',4500,'EUR',NULL,'3d17545530a6f30714dbc8bad0750126','ch_0cff4da845b17558238bfc85',NULL,0,1.79889342559997320175e+09,0,'2027-01-02T12:36:05.599+00:00');
+INSERT INTO "charges" VALUES('01a2d666-6bb8-712d-9b33-ea6deee58336','captured',4500,'EUR',NULL,'3d17545530a6f30714dbc8bad0750126','ch_fa3dfd54f2af5d5252bc4d3a',NULL,0,NULL,0,'2027-01-02T12:36:06.415+00:00');
+CREATE TABLE ledger (
+    n INTEGER PRIMARY KEY, key TEXT NOT NULL, kind TEXT NOT NULL,
+    amount_cents INTEGER NOT NULL, currency TEXT, at TEXT NOT NULL
+) STRICT;
+INSERT INTO "ledger" VALUES(1,'01a2d666-09f4-76b5-b6ce-91387fb696ed','capture',4500,'EUR','2027-01-02T12:35:43.330+00:00');
+INSERT INTO "ledger" VALUES(2,'01a2d666-0dee-717a-976b-4b8bb93afe45','decline',4500,'EUR','2027-01-02T12:35:43.330+00:00');
+INSERT INTO "ledger" VALUES(3,'01a2d666-1055-73bf-a87d-c39bf72fa2a7','capture',4500,'EUR','2027-01-02T12:35:43.392+00:00');
+INSERT INTO "ledger" VALUES(4,'01a2d666-116b-72f1-8bea-6b501cbdad1d','capture',4500,'EUR','2027-01-02T12:35:43.393+00:00');
+INSERT INTO "ledger" VALUES(5,'01a2d666-11fc-7089-8e1b-27f856dbfbdc','void',0,NULL,'2027-01-02T12:35:45.266+00:00');
+INSERT INTO "ledger" VALUES(6,'01a2d666-116b-72f1-8bea-6b501cbdad1d','refund',4500,'EUR','2027-01-02T12:35:45.866+00:00');
+INSERT INTO "ledger" VALUES(7,'01a2d666-5f5e-73b7-9b00-6b1bec3f621f','capture',4500,'EUR','2027-01-02T12:36:03.421+00:00');
+INSERT INTO "ledger" VALUES(8,'01a2d666-5e9a-7788-9a16-193d6a400e27','capture',4500,'EUR','2027-01-02T12:36:04.262+00:00');
+INSERT INTO "ledger" VALUES(9,'01a2d666-6bb8-712d-9b33-ea6deee58336','capture',4500,'EUR','2027-01-02T12:36:06.415+00:00');
+CREATE TABLE requests (
+    n INTEGER PRIMARY KEY, key TEXT NOT NULL, command TEXT NOT NULL, amount_cents INTEGER NOT NULL, currency TEXT,
+    payment_token TEXT, status INTEGER NOT NULL, outcome TEXT NOT NULL, fault TEXT, seconds REAL NOT NULL,
+    at TEXT NOT NULL
+) STRICT;
+INSERT INTO "requests" VALUES(1,'01a2d666-09f4-76b5-b6ce-91387fb696ed','charge',4500,'EUR','tok_ok',201,'captured',NULL,0.0008,'2027-01-02T12:35:43.330+00:00');
+INSERT INTO "requests" VALUES(2,'01a2d666-0dee-717a-976b-4b8bb93afe45','charge',4500,'EUR','tok_declined',201,'declined',NULL,0.0005,'2027-01-02T12:35:43.330+00:00');
+INSERT INTO "requests" VALUES(3,'01a2d666-1055-73bf-a87d-c39bf72fa2a7','charge',4500,'EUR','tok_ok',201,'captured',NULL,0.0128,'2027-01-02T12:35:43.392+00:00');
+INSERT INTO "requests" VALUES(4,'01a2d666-116b-72f1-8bea-6b501cbdad1d','charge',4500,'EUR','tok_ok',201,'captured',NULL,0.0004,'2027-01-02T12:35:43.393+00:00');
+INSERT INTO "requests" VALUES(5,'01a2d666-11fc-7089-8e1b-27f856dbfbdc','void',0,NULL,NULL,200,'voided',NULL,0.0004,'2027-01-02T12:35:45.266+00:00');
+INSERT INTO "requests" VALUES(6,'01a2d666-116b-72f1-8bea-6b501cbdad1d','refund',0,NULL,NULL,200,'refunded',NULL,0.0004,'2027-01-02T12:35:45.866+00:00');
+INSERT INTO "requests" VALUES(7,'01a2d666-11fc-7089-8e1b-27f856dbfbdc','charge',4500,'EUR','tok_slow',200,'voided',NULL,3.067,'2027-01-02T12:35:47.901+00:00');
+INSERT INTO "requests" VALUES(8,'01a2d666-5e9a-7788-9a16-193d6a400e27','charge',4500,'EUR','tok_3ds',201,'requires_action',NULL,0.0005,'2027-01-02T12:36:03.231+00:00');
+INSERT INTO "requests" VALUES(9,'01a2d666-5efd-73b4-b52d-85ce6fbbe0cb','charge',4500,'EUR','tok_3ds',201,'requires_action',NULL,0.0071,'2027-01-02T12:36:03.341+00:00');
+INSERT INTO "requests" VALUES(10,'01a2d666-5f5e-73b7-9b00-6b1bec3f621f','charge',4500,'EUR','tok_ok',201,'captured',NULL,0.0109,'2027-01-02T12:36:03.421+00:00');
+INSERT INTO "requests" VALUES(11,'01a2d666-5f5e-73b7-9b00-6b1bec3f621f','refund',0,NULL,NULL,200,'refund_pending',NULL,0.0004,'2027-01-02T12:36:05.599+00:00');
+INSERT INTO "requests" VALUES(12,'01a2d666-6bb8-712d-9b33-ea6deee58336','charge',4500,'EUR','tok_ok',201,'captured',NULL,0.0005,'2027-01-02T12:36:06.415+00:00');
+CREATE TABLE webhooks (
+    n INTEGER PRIMARY KEY, id TEXT NOT NULL, body BLOB NOT NULL, due REAL NOT NULL
+) STRICT;
+CREATE UNIQUE INDEX challenged ON charges (id) WHERE card = 'tok_3ds';
+CREATE INDEX pending_refunds ON charges (refund_due) WHERE refund_due IS NOT NULL;
+CREATE UNIQUE INDEX each_kind_once_per_key ON ledger (key, kind);
+CREATE INDEX by_day ON ledger (substr(at, 1, 10), n);
+COMMIT;
