@@ -71,6 +71,7 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
         "QS_REDIS_PORT": str(published["redis"]),
         "QS_TOKEN_KEYS_FILE": str(stack.secrets / "token-keys" / "token_keys.json"),
         **login.given(*login.EVERY_SERVICE),
+        **SERVICES[name].passed("native"),
         **{f"QS_{file.upper()}": stack.secret(user) for file, user in of_service(name).items()},
         **SERVICES[name].variables("native", **{key: Address(HOST, published[port]) for key, port in reached.items()}),
     }
