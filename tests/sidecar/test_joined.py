@@ -96,16 +96,6 @@ def test_the_reply_lands_in_the_applications_table(joined):
     assert "library" not in joined.shell("quicksand admin primary -Atc 'SELECT datname FROM pg_database'")
 
 
-def test_the_sidecar_is_developed_like_any_service(joined):
-    project = joined.project
-    (project / "services/library/tests/test_approval.py").write_text(example("python", "deliver"))
-    (project / "loadtest/scenarios/actions.py").write_text(example("python", "@action"))
-    (project / "services/library/library/models.py").write_text(MODELS)
-    assert "loans_loan" not in joined.shell("quicksand new-migration library notes; cat services/library/*/*/0002*")
-    assert "2 passed" in joined.shell("quicksand test services/library")
-    assert "PASSED" in joined.shell("quicksand explore --further 0")
-
-
 def test_an_invalid_payload_blocks_its_subject_until_it_is_dropped(joined):
     subject = joined.server.sql(EMIT.format(1, "NULL"))
     joined.server.sql(BORROW)
@@ -133,6 +123,17 @@ def test_a_subscriber_is_rebuilt_from_the_applications_events_but_the_sidecar_is
 
 def test_the_sidecar_gets_new_partitions(joined):
     assert re.search(r"library +4 +active", joined.shell("quicksand partitions --count 5"))
+
+
+def test_the_sidecar_is_developed_like_any_service(joined):
+    """The next test deploys its migration. Until then, commands that open the sidecar's database reject it."""
+    project = joined.project
+    (project / "services/library/tests/test_approval.py").write_text(example("python", "deliver"))
+    (project / "loadtest/scenarios/actions.py").write_text(example("python", "@action"))
+    (project / "services/library/library/models.py").write_text(MODELS)
+    assert "loans_loan" not in joined.shell("quicksand new-migration library notes; cat services/library/*/*/0002*")
+    assert "2 passed" in joined.shell("quicksand test services/library")
+    assert "PASSED" in joined.shell("quicksand explore --further 0")
 
 
 def test_every_committed_event_is_applied_once_and_in_order_across_kills(joined):
