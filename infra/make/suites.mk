@@ -80,6 +80,10 @@ test-upgrade: dev  # each release: its services beside today's while orders flow
 test-first-year: dev  # a project of init changes its events, tables, services and jobs under load; each unsafe change is stopped
 	@$(PY) -m pytest tests/first_year
 
+.PHONY: test-templates-short
+test-templates-short: dev  # test-templates on the native runtime
+	@$(PY) -m pytest tests/templates -k "not compose"
+
 .PHONY: test-templates
 test-templates: dev  # the starter gets payment and email by new-service --from: tests, types, explore, a double charge; natively and under Compose
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/templates
@@ -147,6 +151,10 @@ test-restore: dev  # backups, and DELETE FROM orders under load, on a stack of i
 .PHONY: test-managed
 test-managed: dev  # the shop on servers that behave as managed ones: TLS, a pooler, other names; a Postgres server per service
 	@$(PY) -m pytest tests/managed
+
+.PHONY: test-sidecar-short
+test-sidecar-short: dev  # test-sidecar on the native runtime, without the benchmark
+	@$(PY) -m pytest tests/sidecar/test_joined.py -k native
 
 .PHONY: test-sidecar
 test-sidecar: dev  # a Django application joins by the tutorial, natively and under Compose; kills under load; a benchmark
