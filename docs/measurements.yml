@@ -4,53 +4,65 @@
 
 Performance:
   Maximum throughput:
-    - command: quicksand bench
-      hardware: two cores of an AMD EPYC
-      commit: "f640d2e"
+    - command: quicksand bench --rounds 3 --orders 3600
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "7dc93a3"
       results: |
-        A closed loop of 64 concurrent orders, from the first POST to the last email. The median of five rounds, with the range:
+        A closed loop of 64 concurrent orders, from the first POST to the last email. Medians of the rounds, with the range:
 
-        | | result |
-        |---|---:|
-        | throughput at saturation | 239 orders/s (234 to 254) |
-        | relative to the [baseline](../concepts/alternatives.md#dual-write), which saturates at 77 orders/s | 3.1 times (3.0 to 3.5) |
-        | relative to the same SQL alone | 61 % (58 to 63) |
+        | | orders/s | Quicksand relative to it, per round |
+        |---|---:|---:|
+        | Quicksand | 158 (130–179) | |
+        | [minimal saga](../minimal/README.md) | 34 (34–42) | 3.8 (3.8–5.2) |
+        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 54 (47–65) | 2.4 (2.4–3.8) |
+        | the same SQL alone | 238 (237–244) | 0.65 (0.55–0.76) |
   Latency:
-    - command: quicksand bench --chart docs/latency.svg
-      hardware: two cores of an AMD EPYC
-      commit: "f640d2e"
+    - command: quicksand bench --rounds 3 --orders 3600 --chart docs/latency.svg
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "7dc93a3"
       results: |
         ![Latency against throughput, for the POST and for the whole saga](../latency.svg)
 
-        Milliseconds under open-loop load with Poisson arrivals, as the median of five rounds with the range. At 2 orders/s a
-        round has 40 orders, so its p99 is its slowest order. It directly follows the run at saturation.
+        Milliseconds under open-loop load with Poisson arrivals, as medians of the rounds with the range. At 2 orders/s a
+        round has 40 orders, so its p99 is its slowest order. A rate that was not sustained has no row.
 
         | orders/s | | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
         |---:|---|---:|---:|---:|---:|---:|
-        | 2 | Quicksand | 200 | 9 (9–10) | 17 (14–74) | 56 (54–60) | 317 (135–416) |
-        | | baseline | 200 | 10 (9–11) | 14 (13–15) | 31 (29–33) | 41 (33–54) |
-        | 20 | Quicksand | 1,500 | 13 (11–15) | 72 (69–87) | 65 (62–70) | 138 (117–192) |
-        | | baseline | 1,500 | 10 (10–11) | 25 (24–32) | 33 (32–35) | 68 (62–79) |
-        | 50 | Quicksand | 1,500 | 49 (39–55) | 106 (99–163) | 130 (110–132) | 221 (188–394) |
-        | | baseline | 1,500 | 16 (15–19) | 80 (53–121) | 50 (47–60) | 174 (141–311) |
-        | 100 | Quicksand | 2,000 | 77 (66–82) | 157 (143–255) | 210 (197–255) | 424 (324–463) |
-        | 200 | Quicksand | 4,000 | 118 (111–137) | 266 (254–367) | 580 (465–728) | 866 (769–1,144) |
+        | 2 | Quicksand | 120 | 14 (13–14) | 23 (23–47) | 71 (64–72) | 116 (89–144) |
+        | | minimal saga | 120 | 14 (13–15) | 22 (19–23) | 63 (60–66) | 87 (85–95) |
+        | | baseline | 120 | 14 (13–14) | 22 (19–25) | 43 (40–43) | 60 (57–60) |
+        | 20 | Quicksand | 900 | 46 (41–51) | 160 (131–180) | 142 (124–149) | 272 (240–399) |
+        | | minimal saga | 900 | 23 (19–26) | 70 (46–88) | 122 (99–144) | 301 (246–388) |
+        | | baseline | 900 | 17 (15–18) | 55 (53–59) | 53 (46–55) | 144 (137–153) |
+        | 50 | Quicksand | 900 | 88 (83–92) | 267 (190–277) | 230 (213–235) | 494 (413–610) |
+        | | baseline, in two rounds | 600 | 42 (35–50) | 242 (143–341) | 126 (100–152) | 696 (479–912) |
+        | 100 | Quicksand | 1,200 | 101 (95–210) | 210 (210–433) | 282 (270–899) | 505 (471–1,285) |
+    - command: quicksand bench --no-edge --rounds 3 --orders 1800 --rates 20
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "7dc93a3"
+      results: |
+        Without the edge, at 20 orders/s:
+
+        | | POST to email p50 | POST to email p99 |
+        |---|---:|---:|
+        | Quicksand | 155 (130–167) | 297 (264–359) |
+        | minimal saga | 122 (119–213) | 571 (381–665) |
   CPU time per order:
-    - command: quicksand bench
-      hardware: two cores of an AMD EPYC
-      commit: "f640d2e"
+    - command: quicksand bench --rounds 3 --orders 3600
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "7dc93a3"
       results: |
         Milliseconds at saturation, with full batches and no browsing:
 
-        | | Quicksand | baseline | SQL alone |
+        | | Quicksand | minimal saga | baseline |
         |---|---:|---:|---:|
-        | order service | 2.0 | 7.5 | |
-        | payment service | 1.0 | 3.5 | |
-        | notification service | 1.1 | 3.1 | |
-        | Postgres, both nodes | 1.5 | 4.2 | 3.8 |
-        | RabbitMQ | 0.4 | 2.4 | |
-        | provider, mail server, edge, generator, the rest | 1.8 | 3.8 | |
-        | all | 7.7 | 24.5 | 3.8 |
+        | order service | 3.2 | 14.8 | 10.3 |
+        | payment service | 1.7 | 8.6 | 5.1 |
+        | notification service | 2.0 | 7.8 | 4.7 |
+        | Postgres, both nodes | 2.7 | 7.5 | 5.5 |
+        | RabbitMQ | 0.5 | 3.6 | 2.7 |
+        | provider, mail server, edge, generator, the rest | 2.2 | 5.5 | 4.4 |
+        | all | 12.3 | 47.7 | 32.7 |
   One handler:
     - command: quicksand bench handlers
       hardware: two cores of a 2.0 GHz Intel Xeon
@@ -95,19 +107,12 @@ Resources:
         | etcd | 18 | 25 | edge | 20 | 22 |
         | redis | 12 | 9 | alertmanager, pushgateway, exporters | 64 | 76 |
         | | | | **sum** | **1,046** | **1,313** |
-    - command: null
-      hardware: two cores, model not recorded
-      commit: "55b90b4"
-      results: |
-        Natively, order, payment and notification use 150, 113 and 115 MB. Both Postgres nodes with Patroni use 618 MB, and
-        RabbitMQ 149 MB.
   Startup time:
-    - command: make up
-      hardware: two cores, model not recorded
-      commit: "8278619"
+    - command: quicksand up --runtime native
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "7dc93a3"
       results: |
-        The first native start on a bare Debian 12 takes 33 to 38 s, including the installation of all packages. Slower downloads
-        add to that. A later start takes about 20 s.
+        With all packages installed, the first start takes 45 s, and a later one 34 s.
     - command: docker compose up --wait
       hardware: two cores, model not recorded
       commit: "f640d2e"
@@ -116,27 +121,6 @@ Resources:
         `tools` for 2 more.
 
 Failures:
-  Postgres failover:
-    - command: pytest -s tests/faults/test_switchover.py tests/faults/test_lost_node.py
-      hardware: two cores, model not recorded
-      commit: "a4fd5fe"
-      results: |
-        | event | write downtime | synchronous standby is back after |
-        |---|---|---|
-        | planned switchover (`quicksand failover`) | 1.5 to 2.0 s | 7 to 9 s |
-        | the primary's server crashes, and its Patroni survives | 1.4 s | 8 s |
-        | Patroni alone is killed, which ends its server | 2.4 s | 9 s |
-        | the primary's node is killed and restarted (`quicksand kill`) | 2 s | 9 s |
-        | the primary's node is lost | 20.6 s, for the leader key's TTL | its return, and a rewind of some seconds |
-        | the primary's node hangs (`quicksand freeze`) | 22 s | 15 s after `quicksand resume` |
-        | the standby is killed | 1 s | 6 s |
-        | etcd is down, for any time | none (`failsafe_mode`) | it stays |
-    - command: quicksand drill primary-killed
-      hardware: two cores, model not recorded
-      commit: "ec2d8db"
-      results: |
-        At 19 orders/s, the longest gap between accepted orders is 2.0 to 2.5 s. In the drill `primary-lost` it is 21.4 to
-        23.3 s (five runs each).
   Backup and restore:
     - command: make test-restore RESTORE_GB=10
       hardware: two cores, model not recorded
@@ -154,18 +138,18 @@ Alternatives:
   Dual write:
     - command: quicksand contrast
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "5b4c28b"
+      commit: "7dc93a3"
       results: |
-        1,600 orders, while order, payment and the broker are killed. Other tests shared the host.
+        1,600 orders, while order, payment and the broker are killed:
 
         | | Quicksand | [minimal saga](../minimal/README.md) | dual write |
         |---|---:|---:|---:|
-        | orders accepted | 1,592 | 1,482 | 1,523 |
-        | neither confirmed nor cancelled | 0 | 0 | 605 |
+        | orders accepted | 1,593 | 1,496 | 1,523 |
+        | neither confirmed nor cancelled | 0 | 0 | 549 |
         | paid, but not confirmed | 0 | 0 | 46 |
-        | charged twice | 0 | 0 | 6 |
+        | charged twice | 0 | 0 | 17 |
         | units oversold | 0 | 0 | 0 |
-        | finished without an email | 0 | 0 | 5 |
+        | finished without an email | 0 | 0 | 0 |
         | duplicate emails | 0 | 0 | 1 |
 
 Tools:

@@ -14,11 +14,11 @@ SOURCE = CHECKOUT / "docs" / "measurements.yml"
 
 
 class Run(BaseModel):
-    """Results as Markdown, with their origin. `command` is `None` if it was not recorded."""
+    """Results as Markdown, with their origin."""
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
-    command: str | None
+    command: str = Field(min_length=1)
     hardware: str = Field(min_length=1)
     commit: str = Field(pattern=r"^[0-9a-f]{7,40}$")
     results: str
