@@ -14,6 +14,7 @@ import pytest
 
 from quicksand.base.checkout import INFRA
 from quicksand.base.compose_files import merged
+from quicksand.stack import READY_SECONDS
 
 
 class Check:
@@ -163,3 +164,9 @@ def test_the_engine_starts_no_check_for_each_run_of_a_command():
     found = {name: (*check["test"][:3], check["timeout"]) for name, check in checks.items()}
     assert found == dict.fromkeys(checks, ("CMD", "sh", "/health", "6m"))
     assert not [name for name, check in checks.items() if "python" in " ".join(check["test"])]
+
+
+def test_a_container_has_as_long_to_start_as_a_native_process():
+    checks = {name: one["healthcheck"] for name, one in merged()["services"].items() if "healthcheck" in one}
+    del checks["edge"]  # it waits for all the others
+    assert {check["start_period"] for check in checks.values()} == {f"{READY_SECONDS:.0f}s"}

@@ -26,7 +26,6 @@ services:
     healthcheck:
       test: [CMD, sh, /health, "10", sh, -c, "wget -q -T 3 -t 1 -O /dev/null http://127.0.0.1:8025/readyz 2> /dev/null || bash /probe --repeat http://127.0.0.1:8025/readyz"]
       retries: 5
-      start_period: 30s
     stop_grace_period: 30s
     mem_limit: 160m
     cpus: 1.0

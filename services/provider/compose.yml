@@ -17,7 +17,7 @@ services:
     networks: [provider, monitoring]
     ports: ["127.0.0.1:${PROVIDER_PORT}:8080"]
     mem_limit: 160m
-    healthcheck: {test: [CMD, sh, /health, "10", bash, /probe, --repeat, "http://127.0.0.1:8080/healthz"], retries: 5, start_period: 30s}
+    healthcheck: {test: [CMD, sh, /health, "10", bash, /probe, --repeat, "http://127.0.0.1:8080/healthz"], retries: 5}
 
 networks:
   provider:  # of the services payment alone reaches it

@@ -126,6 +126,14 @@ def test_what_a_health_check_says_is_shown(docker: Path) -> None:
     assert said[1:] == ["    booted", "    answered 503: disk space"]
 
 
+def test_a_start_that_times_out_does_not_blame_the_containers_that_wait(docker):
+    state = {"Status": "running", "ExitCode": 0, "Health": {"Status": "starting", "Log": []}}
+    names = ("edge", "postgres-exporter-1", "postgres-1")
+    rows = [{"Id": name, "Config": {"Labels": {"com.docker.compose.service": name}}, "State": state} for name in names]
+    answers(docker, ps="\n".join(names), inspect=json.dumps(rows), logs="booted\n")
+    assert containers.culprit("x").startswith("postgres-1, starting")
+
+
 def test_too_little_memory(docker: Path) -> None:
     answers(docker, info=f"28.0\t{2 * GIB}\n")
     with pytest.raises(StackError, match=r"has 2\.0 GiB of memory, the stack needs 3 GiB: give it more"):

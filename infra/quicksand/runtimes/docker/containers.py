@@ -193,8 +193,13 @@ def inspected(label: str, *engine: str) -> list[Row]:
 
 def culprit(project: str) -> str:
     """Which container, jobs included, has failed or is not healthy, and what it and its check said last."""
-    # What is still starting may only wait for another one, as the edge does for the services.
-    for row in sorted(_rows(project), key=lambda row: _health(row["State"]) == "starting"):
+
+    def may_be_waiting(row: Row) -> tuple[bool, bool, bool]:
+        """The edge waits for the services, and an exporter for its server."""
+        service = row["Config"]["Labels"][f"{LABEL}.service"]
+        return _health(row["State"]) == "starting", service == "edge", "-exporter" in service
+
+    for row in sorted(_rows(project), key=may_be_waiting):
         state = row["State"]
         failed = state["Status"] == "exited" and state["ExitCode"] != 0
         if failed or _health(state) not in {"healthy", ""}:
