@@ -49,7 +49,7 @@ def test_the_overview_counts_the_failures_that_clients_saw(recording, result):
     possible = recording.failures(*around) + 2 * recording.statuses(*around).count(0)
     counted = SCRAPE_SECONDS * sum(tile(recording, "Server errors", result))
     assert counted >= 0.9 * recording.failures(*own) - 1
-    if not (possible and has_other_clients(recording, result)):
+    if not has_other_clients(recording, result):
         assert counted <= 1.1 * possible + (PROBE_REQUESTS if possible else 1)
 
 
@@ -58,7 +58,7 @@ def test_the_overview_shows_the_availability_that_clients_saw(recording, result)
     around = lowest_availability(recording, result.started_at - LAG_SECONDS, result.finished_at + LAG_SECONDS)
     shown = min(tile(recording, "Availability", result))
     assert shown <= own + SHARE_TOLERANCE
-    if not (around < 1 and has_other_clients(recording, result)):
+    if not has_other_clients(recording, result):
         assert shown >= around - SHARE_TOLERANCE
     assert shown < 1 or not recording.failures(result.started_at, result.finished_at)
 

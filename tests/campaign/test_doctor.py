@@ -21,7 +21,8 @@ def test_it_names_the_fault(drill, result):
 
 
 def test_it_reports_an_outage_that_clients_saw(recording, drill, result):
-    failures = recording.failures(max(result.started_at, result.fault_ended_at - RECENT_SECONDS), result.fault_ended_at)
-    lasts = recording.failures(result.fault_ended_at - SCRAPE_SECONDS, result.fault_ended_at)  # shedding comes in waves
+    scraped_at = result.fault_ended_at - SCRAPE_SECONDS  # doctor may not know of later failures
+    failures = recording.failures(max(result.started_at, result.fault_ended_at - RECENT_SECONDS), scraped_at)
+    lasts = recording.failures(scraped_at, result.fault_ended_at)  # shedding comes in waves
     if failures >= OUTAGE_FAILURES and lasts and not drill.stand_in:
         assert "broken requests" in screen(result)
