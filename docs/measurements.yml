@@ -92,47 +92,27 @@ Performance:
 
 Resources:
   Memory:
-    - command: make test-compose-all
-      hardware: two cores, model not recorded
-      commit: "1e5c5e7"
+    - command: docker stats --no-stream
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "bb6dd1c"
       results: |
-        MiB under Compose, with the offline images and without Grafana: idle after the demo, and after faults at 16 orders/s.
+        Under Compose, after the demo and load at 5 orders/s, with the offline images and without Grafana. Active page cache counts.
 
-        | | idle | load | | idle | load |
-        |---|---:|---:|---|---:|---:|
-        | Postgres, primary | 262 | 372 | order | 98 | 125 |
-        | Postgres, standby | 125 | 166 | payment | 93 | 109 |
-        | rabbitmq | 124 | 137 | notification | 99 | 103 |
-        | prometheus | 61 | 87 | provider, mail | 70 | 82 |
-        | etcd | 18 | 25 | edge | 20 | 22 |
-        | redis | 12 | 9 | alertmanager, pushgateway, exporters | 64 | 76 |
-        | | | | **sum** | **1,046** | **1,313** |
+        | server | MiB | container | MiB |
+        |---|---:|---|---:|
+        | Postgres, primary | 534 | order | 108 |
+        | Postgres, standby | 157 | payment | 98 |
+        | RabbitMQ | 129 | notification | 99 |
+        | Prometheus | 76 | provider, mail | 91 |
+        | etcd | 19 | control room | 102 |
+        | Redis | 6 | edge, exporters, the rest | 84 |
+        | | | **sum** | **1,503** |
   Startup time:
     - command: quicksand up --runtime native
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "7dc93a3"
       results: |
         With all packages installed, the first start takes 45 s, and a later one 34 s.
-    - command: docker compose up --wait
-      hardware: two cores, model not recorded
-      commit: "f640d2e"
-      results: |
-        With all images present, the start takes 34 to 70 s. The first start builds images for 3 minutes, and the first use of
-        `tools` for 2 more.
-
-Failures:
-  Backup and restore:
-    - command: make test-restore RESTORE_GB=10
-      hardware: two cores, model not recorded
-      commit: "77e8ec1"
-      results: |
-        The large databases have rows that compress to a quarter. These runs replayed seconds of WAL; a day's can take far longer.
-
-        | databases | runtime | full backup | downtime of a restore in place |
-        |---:|---|---:|---:|
-        | 55 MB | native | | 28 s |
-        | 1.1 GB | native | 13 s | 38 s |
-        | 10 GB | native | 174 s | 157 s |
 
 Alternatives:
   Dual write:

@@ -81,8 +81,8 @@ test-first-year: dev  # a project of init changes its events, tables, services a
 	@$(PY) -m pytest tests/first_year
 
 .PHONY: test-templates-short
-test-templates-short: dev  # test-templates on the native runtime
-	@$(PY) -m pytest tests/templates -k "not compose"
+test-templates-short: dev  # the copies of payment and email on a native stack
+	@$(PY) -m pytest tests/templates/test_stack.py -k native
 
 .PHONY: test-templates
 test-templates: dev  # the starter gets payment and email by new-service --from: tests, types, explore, a double charge; natively and under Compose
