@@ -136,14 +136,14 @@ Tools:
   Explore:
     - command: pytest -s tests/explore
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "04740c3"
+      commit: "b9d5f0f"
       results: |
         | | starter | delivery (four services) | shop |
         |---|---:|---:|---:|
-        | paths; single faults | 3; 67 | 11; 776 | 13; 1,242 |
-        | CPU time of all single faults, with the start and Postgres | 9 s | 133 s | 515 s |
-        | CPU time of 300 further histories | 59 s | 109 s | 272 s |
-        | memory at the end | 158 MB | 200 MB | 244 MB |
+        | paths; single faults | 3; 67 | 11; 776 | 13; 1,272 |
+        | CPU time of all single faults, with the start and Postgres | 11 s | 176 s | 494 s |
+        | CPU time of 300 further histories | 75 s | 151 s | 219 s |
+        | memory at the end | 158 MB | 200 MB | 235 MB |
 
         The host was overloaded. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
         five and the shop's seven. In a blind run, it found 15 of the delivery's 16.
