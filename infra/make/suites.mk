@@ -69,8 +69,8 @@ test-faults-all: dev  # test-faults at full length
 	@FAULTS_LENGTH=full tests/run faults
 
 .PHONY: test-upgrade-last
-test-upgrade-last: dev  # test-upgrade for the last release
-	@$(PY) -m pytest -k d407c4c tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
+test-upgrade-last: dev  # test-upgrade for the last release, without running two versions side by side
+	@$(PY) -m pytest -k d407c4c tests/released/test_released_services.py tests/released/test_upgraded_project.py
 
 .PHONY: test-upgrade
 test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
@@ -153,8 +153,8 @@ test-managed: dev  # the shop on servers that behave as managed ones: TLS, a poo
 	@$(PY) -m pytest tests/managed
 
 .PHONY: test-sidecar-short
-test-sidecar-short: dev  # test-sidecar on the native runtime, without the benchmark
-	@$(PY) -m pytest tests/sidecar/test_joined.py -k native
+test-sidecar-short: dev  # test-sidecar on the native runtime, without the restore and the benchmark
+	@$(PY) -m pytest tests/sidecar/test_joined.py -k "native and not after_a_restore"
 
 .PHONY: test-sidecar
 test-sidecar: dev  # a Django application joins by the tutorial, natively and under Compose; kills under load; a benchmark
