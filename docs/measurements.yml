@@ -113,6 +113,11 @@ Resources:
       commit: "7dc93a3"
       results: |
         With all packages installed, the first start takes 45 s, and a later one 34 s.
+    - command: docker compose up --wait
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "bb6dd1c"
+      results: |
+        With all images built and existing data, the start takes 68 s.
 
 Alternatives:
   Dual write:
