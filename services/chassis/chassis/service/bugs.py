@@ -17,7 +17,7 @@ from chassis.service import metrics
 LONGEST_SECONDS = 300.0
 BURN_SECONDS = 1.0
 LOOK_SECONDS = 0.1
-WRONG_SQL = text("SELECT gen_random_uuid() = CAST('' AS text)")  # 42883: there is no such operator
+WRONG_SQL = "SELECT gen_random_uuid() = CAST('' AS text)"  # 42883: there is no such operator
 
 
 class Bug(BaseModel):
@@ -103,7 +103,7 @@ class Bugs:
                 raise InjectedError("this bug was injected")
             case "sql":
                 # Using the ORM session would end the batching of this handler until the process restarts.
-                await session.access.fetch(WRONG_SQL, {})
+                await session.access.fetch(text(WRONG_SQL), {})
             case "hang":
                 while self._hits(envelope):  # noqa: ASYNC110  a renewal replaces the bug, and must not end the wait
                     await asyncio.sleep(LOOK_SECONDS)
