@@ -15,6 +15,7 @@ from packaging.utils import canonicalize_name
 
 from chassis.runtime.settings import DEV_SECRET_MARK
 from outside import as_on_windows
+from outside.checkout import copy_code
 from quicksand.base import secret_files
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.cli import environment
@@ -197,9 +198,7 @@ def test_the_command_line_knows_development_secrets_as_the_services_do() -> None
 
 def test_no_help_installs_anything(tmp_path: Path) -> None:
     for folder in ("infra", "services", "loadtest"):
-        shutil.copytree(
-            CHECKOUT / folder, tmp_path / folder, ignore=shutil.ignore_patterns("tests", "runs", "node_modules")
-        )
+        copy_code(CHECKOUT / folder, tmp_path / folder, "tests", "runs", "node_modules")
     for name in ("quicksand.toml", ".env", *environment.LOCKS["dev"]):
         shutil.copy(CHECKOUT / name, tmp_path)
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 import yaml
 
+from outside.checkout import copy_code
 from quicksand.base import services
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -169,7 +170,7 @@ def test_a_file_of_comments_has_no_panels(tmp_path):
 def copy(tmp_path):
     """The tools and the declarations, which a test may spoil."""
     for part in ("infra/quicksand", "infra/rabbitmq", "infra/redis", "loadtest/shop"):
-        shutil.copytree(CHECKOUT / part, tmp_path / part)
+        copy_code(CHECKOUT / part, tmp_path / part)
     manifests = (CHECKOUT / "quicksand.toml", *CHECKOUT.glob("services/*/s*.toml"))
     for file in (*manifests, files.OWN / "provider-down.yml"):
         (tmp_path / file.relative_to(CHECKOUT)).parent.mkdir(parents=True, exist_ok=True)

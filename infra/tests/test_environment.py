@@ -11,6 +11,7 @@ from hashlib import sha256
 import pytest
 from packaging.requirements import Requirement
 
+from outside.checkout import copy_code
 from quicksand.base.checkout import CHECKOUT
 
 pytestmark = pytest.mark.slow
@@ -34,7 +35,7 @@ def checkout(tmp_path_factory):
         for name, text in files.items():
             archive.writestr(name, text)
     (root / "requirements.txt").write_text(f"small==1 --hash=sha256:{sha256(wheel.read_bytes()).hexdigest()}\n")
-    shutil.copytree(CHECKOUT / "infra/quicksand", root / "infra/quicksand")
+    copy_code(CHECKOUT / "infra/quicksand", root / "infra/quicksand")
     (root / "infra/quicksand/runtimes/__init__.py").write_text("")
     (root / "infra/quicksand/ops/lifecycle.py").write_text(STATUS)
     assert "installing" in run(root, sys.executable, "-m", "quicksand.cli.environment", "tools")

@@ -1,13 +1,13 @@
 """A project's own commands (loadtest/commands.toml), in a project that has Quicksand in `.quicksand` and no shop."""
 
 import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from outside.checkout import copy_code
 from quicksand.base.checkout import INSTALLED, PACKAGE
 from quicksand.base.errors import StackError
 from quicksand.cli import table
@@ -34,7 +34,7 @@ program.main()"""
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     project = tmp_path_factory.mktemp("hotel")
-    shutil.copytree(PACKAGE, project / INSTALLED / "infra" / "quicksand")
+    copy_code(PACKAGE, project / INSTALLED / "infra" / "quicksand")
     for name, text in {
         f"{INSTALLED}/.unpacked": "",
         "quicksand.toml": 'name = "hotel"\npackage = "scenarios"\nsubject = "booking"\nsubjects = "bookings"\n',

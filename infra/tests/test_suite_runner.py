@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -10,6 +9,7 @@ from contextlib import suppress
 
 import pytest
 
+from outside.checkout import copy_code
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 
@@ -52,7 +52,7 @@ def test_it():
 
 @pytest.fixture
 def start(tmp_path):
-    shutil.copytree(CHECKOUT / "tests" / "outside", tmp_path / "tests" / "outside")
+    copy_code(CHECKOUT / "tests" / "outside", tmp_path / "tests" / "outside")
     (tmp_path / "pyproject.toml").write_text(PYPROJECT)
     (tmp_path / ".ci").mkdir()
     (tmp_path / ".ci" / "revision").write_text("#!/bin/sh\necho ${REVISION:-one}\n")

@@ -150,11 +150,11 @@ def test_chaos_is_the_same_for_the_same_seed_and_has_every_kind_in_it() -> None:
         (("without", "order-killed"), "no setting switches off the pattern of 'order-killed': choose"),
     ],
 )
-def test_what_cannot_be_done_is_refused_in_a_sentence(words: tuple[str, ...], sentence: str, drill: Call) -> None:
-    before = sorted(RUNS.glob("*"))
+def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, drill, tmp_path, monkeypatch):
+    monkeypatch.setattr("quicksand.load.runs.RUNS", tmp_path)  # parallel tests write to the checkout's
     status, said = drill(*words)
     assert (status, sentence in said) == (2, True), said
-    assert sorted(RUNS.glob("*")) == before
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_down_means_gone_unless_there_is_such_a_drill() -> None:

@@ -163,11 +163,11 @@ def test_a_run_is_not_overwritten_and_serves_others(stack: Stack, finished: Path
         (("compare", "never-was", "never-was"), "there is no finished run 'never-was'"),
     ],
 )
-def test_what_cannot_be_done_is_refused_in_a_sentence(words: tuple[str, ...], sentence: str, load: Load) -> None:
-    before = sorted(RUNS.glob("*"))
+def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, load, tmp_path, monkeypatch):
+    monkeypatch.setattr("quicksand.load.runs.RUNS", tmp_path)  # parallel tests write to the checkout's
     status, said = load(*words)
     assert (status, sentence in said) == (2, True), said
-    assert sorted(RUNS.glob("*")) == before
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_a_stack_is_loaded_by_one_run_at_a_time(stack: Stack, load: Load) -> None:

@@ -2,12 +2,12 @@
 
 import asyncio
 import os
-import shutil
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 
+from outside.checkout import copy_code
 from outside.flowing import orders_flowing
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT, PYTHON
@@ -40,7 +40,7 @@ UNDO = """
 def migrate(stack: Stack, tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Runs the next version's job, whose migration has this line in it; undone at the end. Returns what it prints."""
     before = stack.sql("SELECT version_num FROM alembic_version", "orders")
-    shutil.copytree(CHECKOUT / "services" / "order" / "order", tmp_path / "order")
+    copy_code(CHECKOUT / "services" / "order" / "order", tmp_path / "order")
     secrets = passwords.directory(stack.layout, "migrate-order")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(stack.plan), "QS_SECRETS_DIR": str(secrets)}
 

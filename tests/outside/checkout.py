@@ -25,6 +25,11 @@ def copied(directory: Path) -> Iterator[Path]:
     shutil.rmtree(checkout)
 
 
+def copy_code(source: Path, target: Path, *ignored: str) -> None:
+    """Copy a directory with its bytecode, without the temporary files of a process that is importing from it."""
+    shutil.copytree(source, target, ignore=shutil.ignore_patterns("*.pyc.*", *ignored))
+
+
 def with_environment(checkout: Path) -> Path:
     """Give it a `.venv` that borrows this one's libraries. Returns its site-packages."""
     make("dev")  # the copy takes over its stamps; without current ones it would install everything again

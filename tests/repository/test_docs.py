@@ -19,8 +19,15 @@ from quicksand.dev.generate.reference.settings import of_processes, of_stack
 from quicksand.observe.boards import grafana
 from quicksand.runtimes.swarm import nodes
 
-ALL = [path for top in CHECKOUT.glob("[!.]*") for path in (top, *top.rglob("*"))]
-FILES = [path for path in ALL if not {"runs", "node_modules"} & {*path.parts}]
+
+def tree(path: Path) -> list[Path]:
+    """A path and all below it. Parallel tests delete directories in `runs`, so that is not entered."""
+    if path.name in {"runs", "node_modules"}:
+        return []
+    return [path, *(below for child in path.glob("*") for below in tree(child))]
+
+
+FILES = [path for top in CHECKOUT.glob("[!.]*") for path in tree(top)]
 PAGES = sorted([*(path for path in FILES if path.suffix == ".md"), *CHECKOUT.glob(".github/**/*.md")])
 RULES = "".join(path.read_text() for path in CHECKOUT.glob("infra/prometheus/rules/*.yml"))
 

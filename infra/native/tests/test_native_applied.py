@@ -38,3 +38,11 @@ def test_every_file_changes_a_fingerprint(monkeypatch):
         for file in files:
             changed.add(file)
             assert before != (before := fingerprints()), file
+
+
+def test_bytecode_that_is_being_written_changes_no_fingerprint(tmp_path):
+    (tmp_path / "app.py").write_text("app = None")
+    before = lifecycle.fingerprint([tmp_path])
+    (tmp_path / "__pycache__").mkdir()
+    (tmp_path / "__pycache__" / "app.cpython-311.pyc.140230").write_text("not renamed yet")
+    assert lifecycle.fingerprint([tmp_path]) == before

@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shutil
 import subprocess
 import zipfile
 from base64 import urlsafe_b64encode
@@ -12,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from outside.checkout import copy_code
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.compatibility.make import makefile
 
@@ -118,7 +118,7 @@ def test_packages_are_installed_here_whatever_pip_is_told_elsewhere(tmp_path: Pa
         (tmp_path / place).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / place).write_text(lock)
     (tmp_path / "infra" / "native").symlink_to(CHECKOUT / "infra" / "native")
-    shutil.copytree(CHECKOUT / "infra" / "quicksand", tmp_path / "infra" / "quicksand")
+    copy_code(CHECKOUT / "infra" / "quicksand", tmp_path / "infra" / "quicksand")
     elsewhere = "".join(f"{place} = {tmp_path / 'elsewhere'}\n" for place in ("target", "prefix", "root"))
     (tmp_path / "pip.conf").write_text(f"[install]\nuser = true\n{elsewhere}")
     pip = {"PIP_CONFIG_FILE": str(tmp_path / "pip.conf"), "PIP_FIND_LINKS": str(tmp_path), "PIP_NO_INDEX": "1"}

@@ -45,7 +45,7 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
         file.relative_to(KIT / "services" / name).as_posix(): file.read_bytes()
         for name in ("chassis", "simulator")
         for file in sorted((KIT / "services" / name / name).rglob("*"))
-        if file.is_file() and file.suffix != ".pyc"
+        if file.is_file() and "__pycache__" not in file.parts
     }
     return _wheel(wheel_directory, files, "")
 

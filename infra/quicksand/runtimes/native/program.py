@@ -57,6 +57,6 @@ def fingerprint(places: Iterable[Path]) -> str:
     digest = sha256()
     for place in places:
         for file in sorted(place.rglob("*.*")) if place.is_dir() else [place]:
-            if file.is_file() and file.suffix != ".pyc":
+            if file.is_file() and "__pycache__" not in file.parts:
                 digest.update(file.read_bytes())
     return digest.hexdigest()[:16]
