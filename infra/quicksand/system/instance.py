@@ -114,9 +114,8 @@ class Instance:
     async def lease(self, effect: OpenEffect) -> Attempt:
         """Begin an attempt at an effect that is due, and the first of its subject."""
         only_this = Selection(newest_first=True, before=effect.seq + 1)
-        retry_for = {kind: performer.retry_for_seconds for kind, performer in self.performers.items()}
         async with self.database.query("primary") as query:
-            [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this, retry_for=retry_for)
+            [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this, performers=self.performers)
         return attempt
 
     async def perform(self, attempt: Attempt) -> Result:

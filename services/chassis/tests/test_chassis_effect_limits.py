@@ -46,6 +46,16 @@ async def test_retries_end_at_the_earlier_limit_and_that_is_counted(lone, lone_s
     assert given_up() == before + 1
 
 
+async def test_an_effect_from_a_process_without_performers_is_called_and_then_given_up(lone, lone_sql):
+    call = Call(give_up_seconds=0.2)
+    call.answers = [RetryableError("later", alive=True, pause_seconds=HOUR)] * 10
+    await ask(lone)  # as `parked replay` and `backfill` do
+    await lone_sql.execute("UPDATE effects SET created_at = now() - interval '1 hour'")
+    async with start(lone, call, DEFAULTS):
+        await eventually(lambda: lone_sql.fetchval(ENDED, 1, "given up"))
+    assert len(call.performed) == 1
+
+
 async def test_a_call_that_kills_its_process_is_not_retried_for_ever(lone, lone_sql):
     call = Call(timeout_seconds=HOUR)
     call.retry_for_seconds, call.answers = HOUR, [asyncio.Event()]

@@ -16,6 +16,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import TextClause, text
@@ -24,6 +25,7 @@ from chassis.data import Database, Query, Transaction
 from chassis.data.driver.access import DriverAccess
 from chassis.effects.effect import Attempt, Token
 from chassis.effects.failing import Group
+from chassis.effects.performer import Performer
 
 
 class Lane(Enum):
@@ -95,8 +97,11 @@ IN_LANE = {
 # of them to join them.
 LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease),
-        give_up_at = least(give_up_at, CASE WHEN attempt > untried THEN now() + make_interval(
-            secs => (CAST(:retry_for AS float8[]))[array_position(CAST(:kinds AS text[]), kind)]) END)
+        give_up_at = least(
+            coalesce(give_up_at, now() + make_interval(
+                secs => (CAST(:give_up AS float8[]))[array_position(CAST(:kinds AS text[]), kind)])),
+            CASE WHEN attempt > untried THEN now() + make_interval(
+                secs => (CAST(:retry_for AS float8[]))[array_position(CAST(:kinds AS text[]), kind)]) END)
     WHERE id = ANY(ARRAY(
         SELECT first.id FROM unnest(CAST(:kinds AS text[])) AS wanted (name), LATERAL (
             SELECT id, seq FROM effects AS due
@@ -185,13 +190,14 @@ async def lease(
     seconds: float,
     selection: Selection = OLDEST_FIRST,
     *,
-    retry_for: Mapping[str, float | None] | None = None,
+    performers: Mapping[str, Performer[Any, Any]] | None = None,
 ) -> Sequence[Attempt]:
     """Lease up to `room` due effects of these kinds for so many seconds.
 
     Every selection follows the index on `seq`. Another order would read a whole backlog for each batch.
 
-    `retry_for` has each kind's `retry_for_seconds`. If a first call has left no result, they count from its retry.
+    The `performers`, by kind, set the deadlines that are missing: `give_up_seconds` if the requesting process did not
+    know it, and `retry_for_seconds` if a first call has left no result. Both then count from this lease.
     """
     parameters = {
         "kinds": kinds,
@@ -204,7 +210,8 @@ async def lease(
         "tenant": selection.tenant,
         "without_tenants": selection.without_tenants,
         "without_ids": selection.without_ids,
-        "retry_for": [retry_for.get(kind) for kind in kinds] if retry_for else [],
+        "give_up": [performers[kind].give_up_seconds for kind in kinds] if performers else [],
+        "retry_for": [performers[kind].retry_for_seconds for kind in kinds] if performers else [],
     }
     fetch = query.fetch if isinstance(query, DriverAccess) else query.execute
     leased_at = time.monotonic()

@@ -131,7 +131,10 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     effect: type[EffectT]
     """The class of the effects that this performer handles."""
     give_up_seconds: float | None = None
-    """The deadline, counted from the effect's request. Then `give_up` runs. `None` means no deadline."""
+    """The deadline, counted from the effect's request. Then `give_up` runs. `None` means no deadline.
+
+    For an effect that `parked replay` or `backfill` has requested, it counts from the first attempt.
+    """
     retry_for_seconds: float | None = None
     """How long an effect is retried, counted from its first call. Then `give_up` runs. `None` means no limit.
 

@@ -55,7 +55,6 @@ class Polling:
         self._calls = calls
         self._results = results
         self._lease_seconds = lease_seconds
-        self._retry_for = {kind: performer.retry_for_seconds for kind, performer in calls.performers.items()}
         self._starting = True
         self._recovered: set[Dependency] = set()
         self._limited_first = dict.fromkeys(dependencies, False)
@@ -194,7 +193,7 @@ class Polling:
         access = DriverAccess(self._database.engines["primary"], autocommit=True)
         try:
             await access.connect()  # it may have to wait for a connection, which is no part of the lease
-            found = await lease(access, kinds, room, self._lease_seconds, selection, retry_for=self._retry_for)
+            found = await lease(access, kinds, room, self._lease_seconds, selection, performers=self._calls.performers)
         finally:
             await access.close()
         for attempt in found:
