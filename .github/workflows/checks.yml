@@ -16,13 +16,14 @@ jobs:
       matrix:
         part:
           # generated: suites, by `make generate`
-          - lint types compatibility test-grafana test-conda
+          - compatibility test-grafana test-conda test-chart
+          - lint
+          - types
           - test
           - test-tools
           - test-slow
-          - test-first-use
+          - test-init
           - test-compose
-          - test-kubernetes
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -21,6 +21,8 @@ jobs:
       matrix:
         part:
           # generated: suites, by `make generate`
+          - test-first-use
+          - test-kubernetes
           - test-compose-all
           - test-installed
           # end of generated

@@ -24,6 +24,10 @@ test-tools: dev  # the tools, the simulators, the dashboards, the manual and the
 test-slow: dev  # crashes, outages, migrations, released data, alert rules
 	@tests/run slow
 
+.PHONY: test-init
+test-init: dev  # quicksand init from the wheel, the new project's checks, and its upgrade
+	@$(PY) -m pytest -m "not long" tests/project/test_init.py
+
 .PHONY: test-first-use
 test-first-use:  # test-project and test-bare side by side, as ordinary users
 	@infra/native/bootstrap browser && tests/run first-use
@@ -32,8 +36,12 @@ test-first-use:  # test-project and test-bare side by side, as ordinary users
 test-compose: axe  # one Compose stack, with today's servers and Compose: the README, a drill, the control room
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest -m "not long" tests/containers
 
+.PHONY: test-chart
+test-chart: dev  # the rendered Helm chart, without a cluster
+	@$(PY) -m pytest -m "not long" infra/kubernetes/tests
+
 .PHONY: test-kubernetes
-test-kubernetes: dev  # the rendered chart, and one installation in the lab, with helm test
+test-kubernetes: dev  # test-chart, and one installation in the lab, with helm test
 	@infra/offline/engine start && $(PY) -m pytest -m "not long" infra/kubernetes/tests tests/kubernetes
 
 .PHONY: test-long
