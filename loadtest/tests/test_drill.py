@@ -152,6 +152,7 @@ def test_chaos_is_the_same_for_the_same_seed_and_has_every_kind_in_it() -> None:
 )
 def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, drill, tmp_path, monkeypatch):
     monkeypatch.setattr("quicksand.load.runs.RUNS", tmp_path)  # parallel tests write to the checkout's
+    monkeypatch.setattr("quicksand.drill.__main__.RUNS", tmp_path)
     status, said = drill(*words)
     assert (status, sentence in said) == (2, True), said
     assert list(tmp_path.iterdir()) == []

@@ -165,6 +165,7 @@ def test_a_run_is_not_overwritten_and_serves_others(stack: Stack, finished: Path
 )
 def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, load, tmp_path, monkeypatch):
     monkeypatch.setattr("quicksand.load.runs.RUNS", tmp_path)  # parallel tests write to the checkout's
+    monkeypatch.setattr("quicksand.load.__main__.RUNS", tmp_path)
     status, said = load(*words)
     assert (status, sentence in said) == (2, True), said
     assert list(tmp_path.iterdir()) == []
