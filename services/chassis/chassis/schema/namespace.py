@@ -22,6 +22,16 @@ def sidecar_schema(service: str) -> str:
     return f"{service}_sidecar"
 
 
+def sidecar_role(service: str, owner: str, kind: str) -> str:
+    """The name of a sidecar's `verifier` or `emitter` role, given the role that migrates.
+
+    Roles belong to the whole server, so a second environment needs its own: beside `library_staging_owner`, they are
+    `library_staging_verifier` and `library_staging_emitter`.
+    """
+    environment = re.fullmatch(rf"{service}(_\w+)_owner", owner)
+    return f"{service}{environment[1] if environment else ''}_{kind}"
+
+
 def schema_of(service: str) -> str:
     return sidecar_schema(service) if is_sidecar(service) else PUBLIC
 
