@@ -234,7 +234,7 @@ async def test_the_callers_search_path_does_not_reach_into_the_function(sidecar,
 @pytest.mark.parametrize(
     ("role", "statement"),
     [
-        ("web", "TABLE depot_sidecar.chassis_intake"),
+        ("web", "DELETE FROM depot_sidecar.chassis_intake"),
         ("web", "SELECT depot_sidecar.drop_day('outbox', current_date)"),
         ("depot_verifier", "SELECT emit_event('item.counted.v1', 1, '{}')"),
         ("depot_verifier", "TABLE public.items"),

@@ -13,7 +13,7 @@ import importlib
 from alembic import op
 from sqlalchemy import Connection, text
 
-from chassis.schema.namespace import sidecar_schema
+from chassis.schema.namespace import sidecar_role, sidecar_schema
 from chassis.schema.tables import create_in
 
 MAX_PAYLOAD_BYTES = 2**20
@@ -95,7 +95,7 @@ STATEMENTS = (
     """,
     "ALTER TABLE chassis_intake ENABLE ALWAYS TRIGGER position_at_commit",
     f"REVOKE ALL ON FUNCTION {FUNCTIONS}, chassis_position_at_commit() FROM PUBLIC",
-    f'GRANT EXECUTE ON FUNCTION {FUNCTIONS}, subject_of(text, text) TO "{{service}}_emitter"',
+    f'GRANT EXECUTE ON FUNCTION {FUNCTIONS}, subject_of(text, text) TO "{{emitter}}"',
 )
 DECLARE_TYPES = text("INSERT INTO chassis_event_types SELECT unnest(CAST(:types AS text[])) ON CONFLICT DO NOTHING")
 
@@ -106,9 +106,11 @@ def create_sidecar_tables(service: str) -> None:
     Call it once, in the sidecar's first migration, instead of `create_chassis_tables`.
     """
     schema = sidecar_schema(service)
+    owner = "" if op.get_context().as_sql else op.get_bind().execute(text("SELECT current_user")).scalar_one()
+    emitter = sidecar_role(service, owner, "emitter")
     create_in(schema)
     for statement in STATEMENTS:
-        op.execute(statement.format(schema=schema, service=service))
+        op.execute(statement.format(schema=schema, service=service, emitter=emitter))
 
 
 def declare_types(connection: Connection, service: str) -> None:
