@@ -67,3 +67,9 @@ async def test_a_check_of_the_outside_world_runs_only_where_it_gets_that(databas
     [result] = await check_own(databases, tmp_path, **{offered: "given"})
     assert {name: [*found] for name, found in result.findings.items()} == {f"check_{offered}": ["given"]}
     assert result.counts == {"checks": 1}
+
+
+async def test_a_live_check_gets_no_limits_when_everything_is_checked(databases, tmp_path):
+    write(tmp_path, "async def check_all(databases, subjects, since): return [(subjects, since)]")
+    [result] = await check_own(databases, tmp_path)
+    assert result.findings == {"check_all": ["(None, None)"]}

@@ -4,12 +4,14 @@ A check is an `async def check_..(databases)`. It gets a read-only connection to
 service's name, and returns whatever breaks the rule. The first line of its docstring says what is wrong with those.
 
 To compare them with the outside world, a check takes one of `OUTSIDE`, too. It runs only where that is available.
+A check runs in `verify --live` only if it takes one of `LIVE`. Everywhere else they are `None`: it then checks all.
 """
 
 import inspect
 import runpy
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
 import asyncpg
@@ -25,37 +27,58 @@ OUTSIDE = (
     "addresses",  # on a stack: its `Addresses`, with the simulators' URLs
     "fake",  # in the in-process system: `System.fake`
 )
+LIVE = (
+    "subjects",  # the ids of up to 500 sagas that are at rest
+    "since",  # the window's start. Without `subjects`, the check runs once, beside sagas in flight
+)
 
-Check = Callable[..., Awaitable[Iterable[object]]]
+
+@dataclass(frozen=True)
+class Check:
+    """One function of a service's checks. `needs` has those of its parameters that `verify` fills."""
+
+    name: str
+    file: Path
+    function: Callable[..., Awaitable[Iterable[object]]]
+    needs: frozenset[str]
+
+    async def run(self, databases: Node, arguments: Mapping[str, object], result: Result) -> None:
+        """Add its violations to the result. Raises `StackError` if it cannot be run."""
+        with _naming(f"{self.name} in {self.file}"):
+            found = await self.function(databases, **{name: arguments[name] for name in self.needs})
+            wrong = [shown(each) for each in found]
+        result.blame((inspect.getdoc(self.function) or self.name).splitlines()[0].removesuffix("."), wrong)
 
 
 async def check_own(
     databases: Node, services: Path = CHECKOUT / "services", first: int = FIRST_NUMBER, **outside: object
 ) -> list[Result]:
-    """A result for each service that has checks. Raises `StackError` if one of them cannot be run."""
-    results: list[Result] = []
-    for service in [*databases, *EXTERNAL]:
-        if files := sorted((services / service).glob("checks/[!_]*.py")):
-            result = Result(first + len(results), service, {"checks": 0})
-            for file in files:
-                await _run(file, databases, outside, result)
-            results.append(result)
+    """A result for each service that has checks, over all subjects. Raises `StackError` if one cannot be run."""
+    arguments = dict.fromkeys(LIVE) | outside
+    results = []
+    for number, (service, checks) in enumerate(load(databases, services).items(), first):
+        runnable = [check for check in checks if check.needs <= arguments.keys()]
+        results.append(Result(number, service, {"checks": len(runnable)}))
+        for check in runnable:
+            await check.run(databases, arguments, results[-1])
     return results
 
 
-async def _run(file: Path, databases: Node, outside: Mapping[str, object], result: Result) -> None:
+def load(names: Iterable[str], services: Path = CHECKOUT / "services") -> dict[str, list[Check]]:
+    """The checks of these services and the external ones, if they have any. Raises `StackError` for a broken file."""
+    files = {service: sorted((services / service).glob("checks/[!_]*.py")) for service in [*names, *EXTERNAL]}
+    return {service: [check for file in found for check in _read(file)] for service, found in files.items() if found}
+
+
+def _read(file: Path) -> Iterator[Check]:
     with _naming(str(file)):
         defined = runpy.run_path(str(file))
-    checks: dict[str, Check] = {name: each for name, each in defined.items() if name.startswith("check_")}
-    for name, check in checks.items():
-        with _naming(f"{name} in {file}"):
-            others = [*inspect.signature(check).parameters.values()][1:]
-            needed = {each.name for each in others if each.name in OUTSIDE and each.default is each.empty}
-            if not needed <= outside.keys():
-                continue
-            wrong = [shown(each) for each in await check(databases, **{key: outside[key] for key in needed})]
-        result.blame((inspect.getdoc(check) or name).splitlines()[0].removesuffix("."), wrong)
-        result.counts["checks"] += 1
+    for name, function in defined.items():
+        if name.startswith("check_"):
+            with _naming(f"{name} in {file}"):
+                others = [*inspect.signature(function).parameters.values()][1:]
+            required = {each.name for each in others if each.default is each.empty}
+            yield Check(name, file, function, frozenset(required & {*OUTSIDE, *LIVE}))
 
 
 @contextmanager

@@ -1,0 +1,27 @@
+"""Finds emails by their Message-ID, at the mail simulator or at Mailpit."""
+
+from collections.abc import Iterable
+from typing import Any
+
+import aiohttp
+
+from quicksand.clients.http import NotThereError, ask
+
+AT_A_TIME = 1_000  # the simulator's limit
+
+
+async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]) -> list[dict[str, Any]]:
+    """The emails whose Message-ID has one of `ids` before its `@`, as the server lists them. Raises `StackError`.
+
+    The copies of one email come newest first. Only the simulator adds each one's `Source`.
+    """
+    wanted, found = [*map(str, ids)], []
+    try:
+        for start in range(0, len(wanted), AT_A_TIME):
+            page = await ask(client, "POST", f"{url}/api/v1/lookup", {"IDs": wanted[start : start + AT_A_TIME]})
+            found += page["messages"]
+    except NotThereError:  # Mailpit needs a search for each
+        for id_ in wanted:
+            page = await ask(client, "GET", f"{url}/api/v1/search", query=f"message-id:{id_}", limit=AT_A_TIME)
+            found += [mail for mail in page["messages"] if mail["MessageID"].startswith(f"{id_}@")]
+    return found
