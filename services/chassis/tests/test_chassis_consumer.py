@@ -2,6 +2,7 @@
 
 import asyncio
 from typing import Any
+from uuid import UUID, uuid4
 
 import pytest
 from chassis_kit import REFUSED, Noted, SettingsOf, Sql, Thing, contract_of, envelope, eventually, round_trips
@@ -277,3 +278,20 @@ def test_an_event_that_is_not_declared_cannot_be_handled() -> None:
 def test_a_declared_event_without_a_handler_is_named() -> None:
     with pytest.raises(ValueError, match=r"without a handler: thing\.noted\.v1"):
         Consumer(contract_of("alone"), Thing).check()
+
+
+@pytest.mark.parametrize("skip", [True, False])
+async def test_history_is_skipped_on_request_with_one_query_and_in_one_batch(
+    database: Database, sql: Sql, listening: Listening, *, skip: bool
+) -> None:
+    await sql.execute("CREATE TABLE applied_migrations AS SELECT now() - interval '1 day' AS applied_at")
+    listening.consumer.on(Noted, skip_history=skip)(listening._handle)
+    ids = {"old": UUID(int=uuid7().int - (365 * 86_400_000 << 80)), "new": uuid7(), "without a time": uuid4()}
+
+    with round_trips() as statements:
+        await listening.process(database, [envelope(word=word, id=id_) for word, id_ in ids.items()])
+
+    await sql.execute("DROP TABLE applied_migrations")
+    assert await noted(sql) == [*ids][skip:]
+    assert await sql.fetchval("SELECT count(DISTINCT xmin::text) FROM notes") == 1
+    assert sum("applied_migrations" in each for each in statements) == skip

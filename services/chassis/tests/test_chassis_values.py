@@ -1,11 +1,14 @@
 """What people type is taken as they mean it, or what does not fit is named; amounts have their decimals."""
 
+from datetime import UTC, date, datetime, timedelta
 from typing import Annotated, Any
+from uuid import UUID
+from zoneinfo import ZoneInfo
 
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
-from chassis.values import MINOR_UNITS, Code, Currency, amount, line, plain
+from chassis.values import MINOR_UNITS, Code, Currency, amount, derived_id, line, plain
 
 CODE: TypeAdapter[str] = TypeAdapter(Annotated[str, Code("._-")])
 CURRENCY: TypeAdapter[str] = TypeAdapter(Currency)
@@ -85,3 +88,33 @@ def test_only_currencies_that_exist_are_taken() -> None:
     for wrong in ("EURO", "EUE", "XXX", "XAU", "\u20ac", ""):
         with pytest.raises(ValidationError, match="is no currency"):
             CURRENCY.validate_python(wrong)
+
+
+def test_a_derived_id_never_changes_and_has_the_time_of_its_start() -> None:
+    member = UUID(int=1)
+    in_berlin = datetime(2026, 3, 1, 1, tzinfo=ZoneInfo("Europe/Berlin"))
+
+    id_ = derived_id(date(2026, 3, 1), "fee", member)
+
+    assert id_ == derived_id(in_berlin, "fee", str(member)) == UUID("019ca6b1-dc00-7946-9eef-3863cb601177")
+    assert (id_.version, id_.int >> 80) == (7, 1000 * in_berlin.timestamp())
+
+
+def test_other_periods_and_parts_give_other_ids() -> None:
+    parts = [(), ("ab",), ("a", "b"), ("b", "a"), ("a", "b", 2)]
+    assert len({derived_id(date(2026, month, 1), *each) for month in (3, 4) for each in parts}) == 10
+
+
+@pytest.mark.parametrize(
+    ("start", "part", "message"),
+    [
+        (datetime(2026, 3, 1, tzinfo=UTC).replace(tzinfo=None), "fee", "has no time zone"),
+        (datetime.now(UTC) + timedelta(days=1), "fee", "is in the future"),
+        (date(1969, 12, 31), "fee", "before 1970"),
+        (date(2026, 3, 1), object(), "cannot be derived from"),
+    ],
+    ids=range(4),
+)
+def test_no_id_is_derived_from_what_could_lead_to_a_second_charge(start: date, part: Any, message: str) -> None:
+    with pytest.raises((TypeError, ValueError), match=message):
+        derived_id(start, part)

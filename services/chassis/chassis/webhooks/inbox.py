@@ -4,7 +4,6 @@ Such a row has the source `webhook:<sender>` and the sequence 0. No outbox has i
 writes (`seen`), so that its response waits until the first commit has reached the standby.
 """
 
-import hashlib
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
@@ -13,10 +12,10 @@ from sqlalchemy import text
 from chassis.data import Transaction
 from chassis.schema.tables import INBOX_RETENTION_DAYS
 from chassis.values import printable
+from chassis.values.ids import hashed_uuid7
 from chassis.webhooks.senders import Delivery
 
 SOURCE = "webhook:"  # before the sender's name
-EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 MAX_AGE = timedelta(days=INBOX_RETENTION_DAYS - 1)  # the row of an older delivery may have been dropped
 MAX_AHEAD = timedelta(days=1)  # a row of a day without a partition would prevent that partition's creation
 
@@ -37,10 +36,7 @@ def id_of(sender: str, delivery: Delivery) -> UUID:
         raise ValueError(f"it was created at {created}, and duplicates are recognized for {MAX_AGE.days} days only")
     if -age > MAX_AHEAD:
         raise ValueError(f"it was created at {created}, which is in the future")
-    milliseconds = (delivery.created - EPOCH) // timedelta(milliseconds=1)
-    digest = hashlib.sha256(f"{sender}\0{delivery.id}".encode(errors="surrogatepass")).digest()
-    high, low = divmod(int.from_bytes(digest) % 2**74, 2**62)
-    return UUID(int=milliseconds << 80 | 7 << 76 | high << 64 | 0b10 << 62 | low)
+    return hashed_uuid7(delivery.created, sender, delivery.id)
 
 
 async def record(transaction: Transaction, id_: UUID, sender: str, delivery: Delivery) -> bool:

@@ -17,13 +17,14 @@ from chassis.messaging.events import Contract, Envelope, Event, MalformedEventEr
 from chassis.messaging.parked.parking import WAITING, Outcome, Parked, store
 from chassis.runtime import crash_points
 from chassis.runtime.loop import failing_on_foreign_cancellation
-from chassis.telemetry import bound
+from chassis.telemetry import bound, get_logger
 from chassis.telemetry.metrics import OTHER
 
 EventT = TypeVar("EventT", bound=Event)
 Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
 NOW = text("SELECT now()")
+CREATED_MS = text("SELECT floor(1000 * extract(epoch FROM min(applied_at))) FROM applied_migrations")
 # `handled_at` is the time of the replay, not of the parking: from then on the event has had its effect.
 HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 
@@ -51,13 +52,21 @@ class Consumer:
         self.aggregate = aggregate
         self.key = key
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
+        self._skips_history: dict[str, bool] = {}  # by event type
+        self._created_ms: int | None = None  # the time of the service's first migration
 
-    def on(self, *event_types: type[EventT]) -> Callable[[Handler[EventT]], Handler[EventT]]:
+    def on(
+        self, *event_types: type[EventT], skip_history: bool = False
+    ) -> Callable[[Handler[EventT]], Handler[EventT]]:
         """Register the decorated function as the handler of these events.
 
         The handler takes the event, and `Changes` or a `Transaction`. Its changes are committed once, however often the
         event is delivered. If it raises, the event is retried while other subjects continue; `ParkError` dead-letters
         it at once. Raises `ValueError` for an event that the contract does not consume.
+
+        With `skip_history`, an event from before this service's first migration is logged and not handled. A backfill
+        sends such events, and so does a publisher after the broker's data loss. An event whose id is no UUIDv7 has no
+        age, and is always handled.
 
         ```python
         consumer = Consumer(CONTRACT, Booking, timeout_seconds=1)
@@ -74,6 +83,7 @@ class Consumer:
                 if event_type.type not in self.contract.homes:
                     raise ValueError(f"{event_type.type} is handled but not declared in the contract's 'consumes'")
                 self._handlers[event_type.type] = (event_type, handler)
+                self._skips_history[event_type.type] = skip_history
             return handler
 
         return register
@@ -87,8 +97,17 @@ class Consumer:
         """Call the event's handler. Raises `MalformedEventError`, or what the handler raises."""
         if envelope.type not in self._handlers:
             raise MalformedEventError(f"there is no handler for {envelope.type}")
+        if self._skips_history[envelope.type] and await self._is_history(envelope.id, session):
+            get_logger().info("skipped an event that is older than this service")
+            return
         event_type, handler = self._handlers[envelope.type]
         await handler(read(envelope, event_type), session)
+
+    async def _is_history(self, event_id: UUID, transaction: Transaction) -> bool:
+        if self._created_ms is None:
+            [[created_ms]] = await transaction.access.fetch(CREATED_MS, {})
+            self._created_ms = int(created_ms or 0)
+        return event_id.version == 7 and event_id.int >> 80 < self._created_ms
 
 
 async def handle(

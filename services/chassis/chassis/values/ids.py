@@ -1,0 +1,41 @@
+"""UUIDv7 ids (RFC 9562) whose random bits are a hash, so that the same arguments always give the same id."""
+
+import hashlib
+from datetime import UTC, date, datetime, time, timedelta
+from uuid import UUID
+
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+MAX_AHEAD = timedelta(hours=12)  # a charge looks for its earlier attempt only if its subject is this old
+
+
+def derived_id(start: date | datetime, *parts: str | int | UUID) -> UUID:
+    """Return the id of what exists once for each period, such as a member's monthly invoice.
+
+    It is a UUIDv7 of the period's `start` and a hash of `parts`, and never changes between releases. So a job that runs
+    again, as after a restore, creates the same subjects, and an external system recognizes their idempotency keys.
+    A `date` means its midnight in UTC.
+
+    Raises `TypeError` for a part of another type. Raises `ValueError` for a time without a zone, or more than 12 hours
+    ahead: to bill in advance, pass the start of the current period, and the billed period as a part.
+
+    ```python
+    invoice_id = derived_id(due.date().replace(day=1), "fee", member.id)
+    ```
+    """
+    moment = start if isinstance(start, datetime) else datetime.combine(start, time(), UTC)
+    if moment.utcoffset() is None:
+        raise ValueError(f"the start {start} has no time zone: pass a date, or a datetime with tzinfo")
+    if not EPOCH <= moment <= datetime.now(UTC) + MAX_AHEAD:
+        raise ValueError(f"the start {start} is in the future or before 1970: pass that of a period that has begun")
+    for part in parts:
+        if not isinstance(part, str | int | UUID):  # its text might differ in the next process
+            raise TypeError(f"an id cannot be derived from a {type(part).__name__}: pass a str, an int or a UUID")
+    return hashed_uuid7(moment, *map(str, parts))
+
+
+def hashed_uuid7(moment: datetime, *parts: str) -> UUID:
+    """A UUIDv7 with this time, and 74 bits of the parts' SHA-256. Stored ids depend on every detail of it."""
+    milliseconds = (moment - EPOCH) // timedelta(milliseconds=1)
+    digest = hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).digest()
+    high, low = divmod(int.from_bytes(digest) % 2**74, 2**62)
+    return UUID(int=milliseconds << 80 | 7 << 76 | high << 64 | 0b10 << 62 | low)
