@@ -1,8 +1,8 @@
-# The mail server. docker-compose.yml includes this file. Its paths are relative to infra/compose.
+# The SMTP server. docker-compose.yml includes this file. Its paths are relative to infra/compose.
 services:
 
   # Mailpit, or the project's own SMTP sink (services/mailsink) where IMAGE_MAILPIT names that: each reads the variables
-  # that are meant for it. `verify` compares all mails ever sent with the orders, so none may be thrown away.
+  # that are meant for it. `verify` looks for every email that was sent, so none may be thrown away.
   mail:
     extends: {file: common.yml, service: checked}
     image: ${IMAGE_MAILPIT}

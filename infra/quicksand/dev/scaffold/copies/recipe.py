@@ -1,10 +1,14 @@
-"""How a service is copied: its `template/template.toml`. The Jinja files beside that one exist only in a copy."""
+"""How a service is copied: whole files, and its `template/template.toml`.
+
+The other files of `template` exist only in a copy, where they replace the service's files of the same path. In those
+paths, NAME stands for the package, and KIND for each of the user's events. A file that ends in `.jinja` is rendered.
+"""
 
 import io
 import re
 import tokenize
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Self
@@ -20,18 +24,19 @@ ANYTHING = "[..]"  # in the old text of an edit
 
 @dataclass(frozen=True)
 class Recipe:
-    """Paths of sources are relative to the service's folder. Every new text and new path is a Jinja template."""
+    """The fields of template.toml. Paths are relative to the service's folder."""
 
     name: str
-    subject: str  # what the source's events are about; a copy has the word of the user's event instead
     needs: Mapping[str, str | int]  # the fields that the user's event must be mapped to, each with a sample value
     optional: Mapping[str, str | int]  # those that are mapped if the event has them
     first_event: str  # what it does
     other_events: str  # if they do something else, they need no fields
     without: Sequence[str]  # patterns of files that are not copied
-    also: Mapping[str, str]  # files from elsewhere, and their paths in the project
-    words: Mapping[str, str]  # regular expressions, and what replaces them in every file
-    edits: Mapping[str, Sequence[tuple[str, str]]]  # by file: pairs of an old text and a new one
+    names: Mapping[str, str] = field(default_factory=dict)  # whole tokens, and Jinja templates of what replaces them
+    subject: str = ""
+    also: Mapping[str, str] = field(default_factory=dict)
+    words: Mapping[str, str] = field(default_factory=dict)
+    edits: Mapping[str, Sequence[tuple[str, str]]] = field(default_factory=dict)
 
     @classmethod
     def load(cls, name: str) -> Self:
@@ -48,13 +53,24 @@ class Recipe:
     @property
     def copied(self) -> list[str]:
         """The files of its own folder that a copy has, too."""
-        return sorted(name for name in sources.files(self.folder) if not any(map(Path(name).match, self.without)))
+        replaced = {name.removesuffix(".jinja").replace("NAME", self.name) for name in self.templates}
+        files = sources.files(self.folder).keys() - replaced
+        return sorted(name for name in files if not any(map(Path(name).match, self.without)))
+
+    @property
+    def templates(self) -> list[str]:
+        """The files that only a copy has, by their paths in the folder `template`."""
+        return sorted(sources.files(self.folder / sources.TEMPLATE).keys() - {Path(FILE).name})
+
+    @cached_property
+    def sources(self) -> list[str]:
+        """The text of each Python file that is copied."""
+        return [self.read(name) for name in (*self.copied, *self.also) if name.endswith(".py")]
 
     @cached_property
     def identifiers(self) -> list[set[str]]:
         """Those of each Python file that is copied."""
-        texts = (self.read(name) for name in (*self.copied, *self.also) if name.endswith(".py"))
-        files = (tokenize.generate_tokens(io.StringIO(text).readline) for text in texts)
+        files = (tokenize.generate_tokens(io.StringIO(text).readline) for text in self.sources)
         return [{token.string for token in tokens if token.type == tokenize.NAME} for tokens in files]
 
     def read(self, name: str) -> str:

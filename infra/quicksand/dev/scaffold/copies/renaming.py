@@ -1,17 +1,19 @@
-"""Replaces a service's name and its subject in a text. It takes one pass, so a user's word is never replaced again."""
+"""Replaces a service's name and its recipe's `names` in a text, in one pass: a user's word is never replaced again."""
 
 import builtins
 import re
 from collections.abc import Mapping
 from keyword import iskeyword
 
+from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold.copies.recipe import Recipe
 from quicksand.dev.scaffold.words import forms
 
 NEUTRAL = "subject"
 # Where the word is the service's name. Elsewhere it is a row of its table, and stays.
-BEFORE = ("from ", "import ", "quicksand-", "services/", "-m ", "serve ", "check ", "exec ", "env ", "logs ", "test_")
-AFTER = ("_app", "_owner", " service", ":8080")
+BEFORE = ("quicksand-", "services/", "-m ", "serve ", "check ", "exec ", "env ", "logs ", "test_")
+AFTER = ("_app", "_owner", " service", " alone", ":8080")
+BEFORE_PLURAL = ('vhost="', 'vhost = "', 'database = "', 'DATABASE = "', r'databases\["', r'\(name="')
 VOWEL_SOUND = re.compile("[aeio]|u[^sn]")
 
 
@@ -30,14 +32,34 @@ def of_service(recipe: Recipe, name: str) -> dict[str, str]:
     """The rules that give a copy this name: as its package, its accounts, its vhost, its database and its path."""
     one, several = forms(recipe.name)
     modules = "|".join(file.stem for file in (recipe.folder / one).iterdir())
+    published = "|".join(re.findall(rf'type="{one}\.([\w.]+)\.v\d+"', "".join(recipe.sources))) or "(?!)"
     places = [
+        rf"(?<=from ){one}(?=(?:\.\w+)* import )|\b{one}(?=_ops\b)",
         *(rf"(?<={before}){one}(?![a-z])" for before in BEFORE),
-        rf"\b{one}(?={'|'.join(AFTER)}|\.(?:{modules})\b)",
+        rf"\b{one}(?={'|'.join(AFTER)})",
+        rf"(?<=[\"`']){one}(?=\.(?:{modules}|{published})\b)",
         rf'(?<="){one}(?=")|(?<=^  ){one}(?=:$)|(?<=\A# ){one}$',
-        *(rf"(?<={before}){several}\b" for before in ('vhost="', 'vhost = "', 'database = "', r'\(name="', "`")),
+        *(rf"(?<={before}){several}\b" for before in BEFORE_PLURAL),
         rf"(?<=/){several}\b(?!\.md)",
     ]
+    if recipe.subject:
+        places += [rf"(?<=from |port ){one}(?![a-z])", rf"\b{one}(?=\.(?:{modules})\b)", rf"(?<=`){several}\b"]
     return dict.fromkeys(places, name)
+
+
+def of_tokens(names: Mapping[str, str]) -> dict[str, str]:
+    """The rules that replace these literal texts, unless they are part of a longer identifier."""
+    return {rf"(?<!\w){re.escape(old)}(?!\w)": new for old, new in names.items()}
+
+
+def of_simulator(simulator: Simulator) -> dict[str, str]:
+    """The rules for a simulator's manifests. Its container gets the folder's name, which leaves `mail` to the copy."""
+    old, new = simulator.container, simulator.name
+    return {
+        rf"\b{old}\b": new,
+        rf"\b{old.upper()}(?=_)": new.upper(),
+        r"(?<=build: \{)(?=args)": "target: pinned, ",  # its code stays in the pinned version
+    }
 
 
 def of_subject(old: str, new: str) -> dict[str, str]:
@@ -56,6 +78,8 @@ def subject(recipe: Recipe, event_type: str) -> str:
     noun = forms(event_type.partition(".")[0])[0]
     if not re.fullmatch("[a-z][a-z0-9]+", noun) or noun == recipe.name:
         return NEUTRAL
+    if not recipe.subject:
+        return NEUTRAL if any(f"{noun}_id" in names - recipe.names.keys() for names in recipe.identifiers) else noun
     rename = Renaming(of_subject(recipe.subject, noun))
     for names in recipe.identifiers:
         changed = {new for name in names if (new := rename(name)) != name}

@@ -1,4 +1,4 @@
-"""A copy's files: the source's, edited and renamed; those of its template; its runbooks; its simulators' manifests."""
+"""A copy's files: the source's, renamed; those of its template; its runbooks; its simulators' manifests."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -21,6 +21,8 @@ from quicksand.dev.scaffold.copies.wrapping import wrapped
 MACROS = FileSystemLoader(Path(__file__).parent)
 JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, keep_trailing_newline=True)  # noqa: S701  it writes code
 PAGE = r"(?<![\w/])docs/(?=how-to/)"  # of the manual, in a comment or a message
+MARKER = r"^@pytest\.mark\.(?:slow|long)\n"  # a project does not have our suites
+TRIALS = r", and its trials in \S+yml"  # in alerts.yml
 UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a project does not have our rules; the reason stays
 
 
@@ -34,7 +36,7 @@ def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
 
 
 def files(plan: Plan) -> dict[str, str]:
-    """Each file's text, by its path in the project. Raises `StackError` if the recipe does not fit its source."""
+    """Each file's text, by its path in the project."""
     recipe, subject = plan.recipe, renaming.subject(plan.recipe, plan.events[0].type)
     values = {**vars(plan), "subject": subject, "project": PROJECT.name, "room": ROOM}
     values["macros"] = JINJA.get_template("macros.jinja").module
@@ -42,27 +44,36 @@ def files(plan: Plan) -> dict[str, str]:
     def render(text: str, **more: object) -> str:
         return JINJA.from_string(text).render(values, **more)
 
-    rename = renaming.Renaming(
+    rules = (
         {old: render(new) for old, new in recipe.words.items()}
-        | {PAGE: f"{INSTALLED}/docs/", UNUSED_NOQA: "  # ", r"(?<=^port_offset = )\d+": str(plan.port_offset)}
+        | renaming.of_tokens({old: render(new) for old, new in recipe.names.items()})
+        | {PAGE: f"{INSTALLED}/docs/", UNUSED_NOQA: "  # ", MARKER: "", TRIALS: ""}
+        | {r"(?<=^port_offset = )\d+": str(plan.port_offset)}
         | {rf"(?<=\{{offset = ){old}\b": str(new) for old, new in plan.simulator_offsets.items()}
         | renaming.of_service(recipe, plan.name)
-        | renaming.of_subject(recipe.subject, subject)
+        | (renaming.of_subject(recipe.subject, subject) if recipe.subject else {})
     )
+    rename = renaming.Renaming(rules)
+    of_simulators = {
+        f"../{one.name}": renaming.Renaming(rules | renaming.of_simulator(one))
+        for one in sources.simulators_of(recipe.folder)
+    }
     places = _places(plan, render)
     moved = {normpath(f"services/{recipe.name}/{name}"): path for name, path in places.items()}
     found = {}
     for (name, path), origin in zip(places.items(), moved, strict=True):
-        found[path] = recipe.edited(name, rename, render)
+        found[path] = recipe.edited(name, of_simulators.get(dirname(name), rename), render)
         if path.endswith(".md"):
             found[path] = sources.relinked(found[path], partial(_link, origin, moved))
         elif path.endswith(".toml"):
             found[path] = re.sub(" {3,}# ", "  # ", found[path])  # the new names have broken the comments' alignment
-    for name, file in sources.files(recipe.folder / sources.TEMPLATE).items():
-        if file.suffix == ".jinja":
-            for event in plan.events if "KIND" in name else plan.events[:1]:
-                path = name.removesuffix(".jinja").replace("NAME", plan.name).replace("KIND", event.kind)
-                found[f"services/{plan.name}/{path}"] = render(file.read_text(encoding="utf-8"), event=event)
+    for name in recipe.templates:
+        text = recipe.read(f"{sources.TEMPLATE}/{name}")
+        for event in plan.events if "KIND" in name else plan.events[:1]:
+            path = name.removesuffix(".jinja").replace("NAME", plan.name).replace("KIND", event.kind)
+            found[f"services/{plan.name}/{path}"] = (
+                render(text, event=event) if name.endswith(".jinja") else rename(text)
+            )
     return found
 
 
