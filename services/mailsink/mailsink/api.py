@@ -44,6 +44,7 @@ class Api:
             Route("/api/v1/messages", self.delete, methods=["DELETE"]),
             Route("/api/v1/message/{id}", self.show, methods=["GET"]),
             Route("/api/v1/sources", self.read_sources, methods=["GET"]),
+            Route("/api/v1/lookup", self.look_up, methods=["POST"]),
             Route("/view/{id}.html", self.view, methods=["GET"]),
             Route("/api/v1/search", self.find, methods=["GET"]),
             Route("/api/v1/chaos", self.show_chaos, methods=["GET"]),
@@ -88,6 +89,15 @@ class Api:
             raise BadRequest("first and last must be IDs of emails")
         sources = self._mailbox.sources(first, last, MOST_SOURCES)
         return JSONResponse({f"{number:022d}": raw.decode("latin-1") for number, raw in sources.items()})
+
+    async def look_up(self, request: Request) -> Response:
+        """The mails whose Message-ID has one of `IDs` before its `@`, with their sources. Mailpit has only a search."""
+        if len(wanted := _ids(await request.body())) > MOST_SOURCES:
+            raise BadRequest(f"IDs must have at most {MOST_SOURCES} entries")
+        rows = self._mailbox.with_local_parts([*map(str, wanted)])
+        return JSONResponse(
+            {"messages": [_show(row) | {"Source": (row["raw"] or b"").decode("latin-1")} for row in rows]}
+        )
 
     async def delete(self, request: Request) -> Response:
         """Delete the mails named in `IDs`, or all."""

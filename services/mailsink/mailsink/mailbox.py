@@ -21,6 +21,7 @@ CREATE TABLE IF NOT EXISTS mails (
     sender TEXT NOT NULL, size INTEGER NOT NULL, received_at TEXT NOT NULL, read INTEGER NOT NULL DEFAULT 0,
     snippet TEXT
 ) STRICT;
+CREATE INDEX IF NOT EXISTS by_message_id ON mails (message_id);
 CREATE TABLE IF NOT EXISTS sources (n INTEGER PRIMARY KEY REFERENCES mails ON DELETE CASCADE, raw BLOB NOT NULL) STRICT;
 CREATE TABLE IF NOT EXISTS log (
     n INTEGER PRIMARY KEY AUTOINCREMENT, command TEXT NOT NULL, sender TEXT NOT NULL, recipient TEXT NOT NULL,
@@ -29,6 +30,12 @@ CREATE TABLE IF NOT EXISTS log (
 """
 KEEP = """
     INSERT INTO mails (message_id, subject, addresses, sender, size, received_at, snippet) VALUES (?, ?, ?, ?, ?, ?, ?)
+"""
+# "A" follows "@", so this range has the Message-IDs of one local part at any domain.
+OF_LOCAL_PARTS = """
+    SELECT mails.*, raw FROM json_each(?) AS wanted
+    CROSS JOIN mails ON message_id >= wanted.value || '@' AND message_id < wanted.value || 'A'
+    LEFT JOIN sources USING (n) ORDER BY n DESC
 """
 LOG = "INSERT INTO log VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)"
 
@@ -105,6 +112,10 @@ class Mailbox(Store):
         """At most `limit` of the mails in this range of numbers, as they came over the wire."""
         query = "SELECT n, raw FROM sources WHERE n BETWEEN ? AND ? ORDER BY n LIMIT ?"
         return {number: bytes(raw) for number, raw in self.reader.execute(query, (first, last, limit))}
+
+    def with_local_parts(self, local_parts: Sequence[str]) -> list[Row]:
+        """The mails whose Message-ID has one of these before its `@`, newest first, each with its source as `raw`."""
+        return [dict(row) for row in self.reader.execute(OF_LOCAL_PARTS, (json.dumps(sorted({*local_parts})),))]
 
     def source(self, number: int) -> bytes:
         """A mail as it came over the wire."""

@@ -238,3 +238,10 @@ async def test_the_html_part_is_shown_in_a_sandbox(http: aiohttp.ClientSession) 
         assert response.headers["Content-Security-Policy"].startswith("sandbox; default-src 'none';")
     async with http.get("/view/unknown.html") as response:
         assert response.status == 404
+
+
+async def test_mails_are_looked_up_by_the_local_part_of_their_message_id(http: aiohttp.ClientSession) -> None:
+    async with http.post("/api/v1/lookup", json={"IDs": ["1.confirmed", "3.confirmed", "2", 4]}) as response:
+        mails = (await response.json())["messages"]
+    assert [mail["MessageID"] for mail in mails] == ["3.confirmed@example.com", "1.confirmed@example.com"]
+    assert all(len(mail["Source"]) == mail["Size"] for mail in mails)

@@ -23,7 +23,7 @@ from provider.faults import REGISTRY, Faults, Mishap, Mishaps
 from provider.ledger import Asked, Ledger
 from provider.problems import Problem, answer_defect, answer_problem, answer_routing
 from provider.processor import Processor
-from provider.requests import ChargeRequest, ChargesQuery, LedgerQuery, LogQuery, key_of, read, read_query
+from provider.requests import ChargeRequest, ChargesQuery, Keys, LedgerQuery, LogQuery, key_of, read, read_query
 from simulator import page
 from simulator.expiry import Expiry
 
@@ -49,6 +49,7 @@ class Api:
             Route("/v1/charges/{key}/refund", self.refund, methods=["POST"]),
             Route("/v1/ledger", self.read_ledger, methods=["GET"]),
             Route("/v1/ledger/charges", self.read_charges, methods=["GET"]),
+            Route("/v1/ledger/search", self.search, methods=["POST"]),
             Route("/v1/requests", self.read_requests, methods=["GET"]),
             Route("/faults", self.show_faults, methods=["GET"]),
             Route("/faults", self.set_faults, methods=["PUT"]),
@@ -91,7 +92,12 @@ class Api:
     async def read_ledger(self, request: Request) -> Response:
         """A page of the ledger; `next` is the `after` of the following page, null at the end."""
         query = read_query(request, LedgerQuery)
-        return _page("entries", self._ledger.page(query.after, query.limit + 1, query.day), query.limit)
+        after = query.after or (self._ledger.last_before("ledger", query.since) if query.since else 0)
+        return _page("entries", self._ledger.page(after, query.limit + 1, query.day), query.limit)
+
+    async def search(self, request: Request) -> Response:
+        """The entries, requests and charges of up to 1,000 keys."""
+        return JSONResponse(self._ledger.about((await read(request, Keys)).keys))
 
     async def read_charges(self, request: Request) -> Response:
         """A page of the charges as they are now. The ledger has no entry for a pending or failed step."""
@@ -101,7 +107,8 @@ class Api:
     async def read_requests(self, request: Request) -> Response:
         """A page of what was asked for, in the same way. `amount` is for people."""
         query = read_query(request, LogQuery)
-        rows = self._ledger.requests(query.after, query.limit + 1)
+        after = query.after or (self._ledger.last_before("requests", query.since) if query.since else 0)
+        rows = self._ledger.requests(after, query.limit + 1)
         return _page("requests", [{**row, "amount": _written(row)} for row in rows], query.limit)
 
     async def show_faults(self, _: Request) -> Response:

@@ -41,6 +41,7 @@ CREATE TABLE IF NOT EXISTS requests (
     payment_token TEXT, status INTEGER NOT NULL, outcome TEXT NOT NULL, fault TEXT, seconds REAL NOT NULL,
     at TEXT NOT NULL
 ) STRICT;
+CREATE INDEX IF NOT EXISTS requests_by_key ON requests (key);
 """
 FIND = "SELECT * FROM charges WHERE key = ?"
 CHALLENGED = "SELECT * FROM charges WHERE id = ? AND card = 'tok_3ds'"
@@ -49,8 +50,9 @@ SAVE = "INSERT OR REPLACE INTO charges VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 
 CHARGES = """
     SELECT key, id, status, coalesce(failed_refunds, 0) AS failed_refunds, changed_at,
            (SELECT at FROM ledger WHERE key = charges.key AND kind IN ('capture', 'decline')) AS decided_at
-    FROM charges WHERE key > ? ORDER BY key LIMIT ?
+    FROM charges WHERE {} ORDER BY key LIMIT ?
 """
+OF_KEYS = "key IN (SELECT value FROM json_each(?))"
 ENQUEUE = "INSERT INTO webhooks VALUES (NULL, ?, ?, ?) RETURNING *"
 APPEND = "INSERT INTO ledger VALUES (NULL, ?, ?, ?, ?, ?)"
 LOG = "INSERT INTO requests VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
@@ -152,7 +154,23 @@ class Ledger(Store):
 
     def charges(self, after: str, limit: int) -> list[dict[str, Any]]:
         """At most `limit` charges with keys above `after`, by key."""
-        return [dict(row) for row in self.reader.execute(CHARGES, (after, limit))]
+        return [dict(row) for row in self.reader.execute(CHARGES.format("key > ?"), (after, limit))]
+
+    def about(self, keys: list[str]) -> dict[str, list[dict[str, Any]]]:
+        """The entries, requests and charges of these keys. Their cost does not depend on the ledger's size."""
+        wanted = json.dumps(keys)
+        found = {
+            "entries": self.reader.execute(f"SELECT * FROM ledger WHERE {OF_KEYS} ORDER BY n", (wanted,)),  # noqa: S608  a constant
+            "requests": self.reader.execute(f"SELECT * FROM requests WHERE {OF_KEYS} ORDER BY n", (wanted,)),  # noqa: S608  a constant
+            "charges": self.reader.execute(CHARGES.format(OF_KEYS), (wanted, len(keys))),
+        }
+        return {name: [dict(row) for row in rows] for name, rows in found.items()}
+
+    def last_before(self, table: Literal["ledger", "requests"], moment: datetime) -> int:
+        """The number of the last row that is older than `moment`, or 0. Only the newer rows are read."""
+        query = f"SELECT n FROM {table} WHERE at < ? ORDER BY n DESC LIMIT 1"  # noqa: S608  our own names
+        row = self.reader.execute(query, (moment.astimezone(UTC).isoformat(timespec="milliseconds"),)).fetchone()
+        return int(row[0]) if row else 0
 
     def requests(self, after: int, limit: int) -> list[dict[str, Any]]:
         """Likewise of the requests. A negative `after` counts from the end."""

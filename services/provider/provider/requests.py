@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Iterable
-from datetime import date
+from datetime import UTC, date, datetime
 from hashlib import blake2b
 from secrets import token_hex
 from typing import Annotated, Any, TypeVar
 from urllib.parse import parse_qsl
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 from starlette.requests import ClientDisconnect, Request
 
 from provider.cards import REMEMBERED, decline_reason
@@ -19,6 +19,7 @@ BODY_LIMIT_BYTES = 64 * 1024
 AMOUNT_LIMIT_CENTS = 10**12
 KEY = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{0,127}")
 
+Moment = Annotated[AwareDatetime, Field(ge=datetime(1970, 1, 1, tzinfo=UTC), le=datetime(9999, 1, 1, tzinfo=UTC))]
 Model = TypeVar("Model", bound=BaseModel)
 
 
@@ -61,6 +62,7 @@ class LogQuery(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     after: Annotated[int, Field(gt=-(2**63), lt=2**63)] = 0
+    since: Moment | None = None  # where the first page begins
     limit: Annotated[int, Field(ge=1, le=10_000)] = 1000
 
 
@@ -69,6 +71,14 @@ class LedgerQuery(LogQuery):
 
     after: Annotated[int, Field(ge=0, lt=2**63)] = 0
     day: date | None = None
+
+
+class Keys(BaseModel):
+    """The body of a search."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    keys: Annotated[list[str], Field(max_length=1000)]
 
 
 class ChargesQuery(BaseModel):

@@ -1,5 +1,6 @@
 """The log of requests: what was asked for and how it was answered, faults and refusals too, and it survives a kill."""
 
+import asyncio
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 from typing import Any
@@ -104,3 +105,19 @@ async def test_a_negative_after_asks_for_the_last_ones(client: aiohttp.ClientSes
     for after, keys in ((-2, ["second", "third"]), (-9, ["first", "second", "third"])):
         async with client.get("/v1/requests", params={"after": after}) as answer:
             assert [row["key"] for row in (await answer.json())["requests"]] == keys
+
+
+async def test_the_books_are_read_by_key_and_from_a_time_on(client: aiohttp.ClientSession) -> None:
+    for key in ("early", "late"):
+        await charge(client, key)
+        await asyncio.sleep(0.002)  # times are stored in milliseconds
+    async with client.post("/v1/ledger/search", json={"keys": ["late", "unseen"]}) as answer:
+        found = await answer.json()
+    assert {name: [row["key"] for row in rows] for name, rows in found.items()} == {
+        name: ["late"] for name in ("entries", "requests", "charges")
+    }
+    for path, name in (("/v1/ledger", "entries"), ("/v1/requests", "requests")):
+        async with client.get(path, params={"since": found[name][0]["at"]}) as answer:
+            assert (await answer.json())[name][0]["n"] == found[name][0]["n"] == 2
+        async with client.get(path, params={"since": "2026-11-20T10:00:00"}) as answer:
+            assert answer.status == 422
