@@ -8,15 +8,17 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import partial
+from pathlib import Path
 from uuid import UUID
 
 import pytest
 
 from chassis.messaging import Event
+from launcher import write
 from outside.checkout import run
 from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
-from quicksand.dev.scaffold.copies import renaming, writing
+from quicksand.dev.scaffold.copies import origins, renaming, writing
 from quicksand.dev.scaffold.copies.events import consumed
 from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.copies.recipe import Recipe
@@ -150,3 +152,34 @@ def test_an_edit_that_no_longer_applies_is_an_error():
     recipe = replace(Recipe.load("payment"), edits={"README.md": [("no such text", "")]})
     with pytest.raises(StackError, match=r"README\.md does not contain 'no such text': correct services/payment/templ"):
         recipe.edited("README.md", str, str)
+
+
+def test_a_new_copy_records_its_origin_and_lacks_no_correction(project):
+    record = (project / "services/billing/origin.toml").read_text()
+    assert "new-service billing --from payment --listens-to subscription.renewed.v1,subscription.ended.v2" in record
+    assert [*origins.missing_corrections(project)] == []
+
+
+@pytest.mark.parametrize(
+    ("files", "source", "versions"),
+    [
+        ({"origin.toml": 'template = "payment"\nversion = "1.3.0"'}, "payment 1.3.0,", {"1.4.0"}),
+        ({"fees/history.py": ""}, "payment 1.3.0,", {"1.4.0"}),
+        ({}, "payment of an unknown version,", {"1.3.0", "1.4.0"}),
+        ({"origin.toml": "template = []"}, "origin.toml is damaged", set()),
+    ],
+)
+def test_an_older_copy_is_told_the_later_corrections(tmp_path, files, source, versions):
+    for name, text in {
+        "fees/provider.py": "",
+        "fees/settlement/books.py": "",
+        "../own/own/provider.py": "",
+        **files,
+    }.items():
+        write(Path(os.path.normpath(tmp_path / "services/fees" / name)), text.encode())
+
+    first, *lines = origins.missing_corrections(tmp_path)
+
+    assert source in first
+    assert {*re.findall(r"^  (\S+): ", "\n".join(lines), re.MULTILINE)} == versions
+    assert not [line for line in lines if line.startswith("warning")]

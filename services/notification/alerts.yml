@@ -1,5 +1,5 @@
 # Prometheus rules. Each alert has a runbook of its name in docs/runbooks, and its trials in grafana/tests/trials.yml.
-# The long window is for a shop with few orders.
+# The long window is for a service with few emails.
 - alert: EmailsFailing
   expr: >-
     sum(rate(emails_total{result="failed"}[5m])) / sum(rate(emails_total[5m])) > 0.2

@@ -9,30 +9,27 @@ BLOCK = re.compile(r"^```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
 SERVICE = "services/notification/notification"
 TESTS = "services/notification/tests"
 CHECK = re.compile(r"`(loadtest/\S+/mails\.py)`")  # its place differs between releases
+IMPORTED = ("OrderConfirmed, PaymentRefunded\n", "OrderConfirmed, OrderPlaced, PaymentRefunded\n")
+
+Edits = dict[str, tuple[tuple[str, str], ...]]
 
 
 def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> None:
     """Edit the checkout, or `only` these of its files. Fails if a file is not as the page says."""
     section = page.read_text().partition(HEADING)[2].partition("\n## ")[0]
-    event, moves, handler, mail, test, expected, due, words, _ = BLOCK.findall(section)
-    imported = ("OrderConfirmed, PaymentRefunded\n", "OrderConfirmed, OrderPlaced, PaymentRefunded\n")
+    event, *code, due, words, _ = BLOCK.findall(section)
+    if "`mapping.py`" in section:
+        case, mail, test = code
+        of_service = _mapping(case)
+    else:
+        moves, handler, mail, test, expected = code
+        of_service = _before_1_4(moves, handler, expected)
     edits = {
         f"{SERVICE}/events.py": (
             _before("class OrderConfirmed(", f"{event}\n\n"),
             ('"orders": (', '"orders": (OrderPlaced, '),
         ),
-        f"{SERVICE}/models.py": (
-            imported,
-            _before('"order_confirmed", "order_cancelled"', '"order_placed", '),
-            _before("        OrderConfirmed: {", moves),
-        ),
-        f"{SERVICE}/handlers.py": (
-            imported,
-            _before("    OrderConfirmed.type:", '    OrderPlaced.type: "order_placed",\n'),
-            _before("OrderConfirmed | ", "OrderPlaced | "),
-            _before("async def _notify(", f"{handler}\n\n"),
-        ),
-        f"{TESTS}/test_notification_transitions.py": (imported, _before("    (None, OrderConfirmed)", expected)),
+        **of_service,
         CHECK.findall(section)[0]: (
             _before('    if order.status == "cancelled":', due),
             _before('    "order_confirmed":', words),
@@ -49,6 +46,36 @@ def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> N
     if only is None:
         (checkout / SERVICE / "mails" / "order_placed.txt").write_text(mail)
         (checkout / TESTS / "test_notification_placed.py").write_text(test)
+
+
+def _mapping(case: str) -> Edits:
+    return {
+        f"{SERVICE}/mapping.py": (
+            IMPORTED,
+            _before("OrderConfirmed, OrderCancelled, PaymentRefunded)", "OrderPlaced, "),
+            _before('"order_confirmed", "order_cancelled"', '"order_placed", '),
+            _before("    OrderConfirmed.type:", '    OrderPlaced.type: "order_placed",\n'),
+            _before('    "order_confirmed": [', '    "order_placed": [MONEY],\n'),
+            _before("        case OrderConfirmed():", case),
+        )
+    }
+
+
+def _before_1_4(moves: str, handler: str, expected: str) -> Edits:
+    return {
+        f"{SERVICE}/models.py": (
+            IMPORTED,
+            _before('"order_confirmed", "order_cancelled"', '"order_placed", '),
+            _before("        OrderConfirmed: {", moves),
+        ),
+        f"{SERVICE}/handlers.py": (
+            IMPORTED,
+            _before("    OrderConfirmed.type:", '    OrderPlaced.type: "order_placed",\n'),
+            _before("OrderConfirmed | ", "OrderPlaced | "),
+            _before("async def _notify(", f"{handler}\n\n"),
+        ),
+        f"{TESTS}/test_notification_transitions.py": (IMPORTED, _before("    (None, OrderConfirmed)", expected)),
+    }
 
 
 def _before(line: str, text: str) -> tuple[str, str]:

@@ -80,9 +80,10 @@ def upgrade(clone: Path) -> None:
     merge = (*GIT, "merge", *options.split(), "--no-ff", "--no-commit", today)
     run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *merge)
     unmerged = run(clone, "git", "diff", "--name-only", "--diff-filter=U").split()
-    if own := [name for name in unmerged if name.startswith(f"{one_more_event.SERVICE}/")]:
-        run(clone, "git", "checkout", "--theirs", *own)
-        one_more_event.follow(clone, clone / "docs" / "tutorials" / "first-service.md", only=own)
+    if own := [name for name in unmerged if name.startswith((one_more_event.SERVICE, one_more_event.TESTS))]:
+        edited = [f"{one_more_event.SERVICE}/{name}.py" for name in ("events", "mapping")]
+        run(clone, "git", "checkout", today, "--", *own, *edited)
+        one_more_event.follow(clone, clone / "docs" / "tutorials" / "first-service.md", only=edited)
     run(clone, "make", "generate")
     assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)

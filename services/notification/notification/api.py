@@ -1,4 +1,4 @@
-"""The notification service's HTTP: which mails an order led to."""
+"""The HTTP API of the notification service: the status of a subject's emails."""
 
 from typing import Annotated
 from uuid import UUID
@@ -19,12 +19,13 @@ class NotificationOut(BaseModel, from_attributes=True):
 
     id: UUID
     kind: Kind
+    key: str
     status: Status
     reason: str | None
 
 
 class Notifications(BaseModel):
-    """At most one of each kind."""
+    """At most one of each kind and key."""
 
     notifications: list[NotificationOut]
 
@@ -33,7 +34,7 @@ class Notifications(BaseModel):
 async def list_notifications(
     order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
 ) -> Notifications:
-    """The emails about one of the caller's orders."""
+    """The caller's emails about one subject."""
     wanted = select(Notification).where(Notification.order_id == order_id, Notification.customer == customer)
-    found = (await query.scalars(wanted.order_by(Notification.kind))).all()
+    found = (await query.scalars(wanted.order_by(Notification.kind, Notification.key))).all()
     return Notifications(notifications=[NotificationOut.model_validate(row) for row in found])

@@ -1,4 +1,4 @@
-"""The notification service, put together; nothing imports this."""
+"""The composition root of the notification service."""
 
 from chassis.cache import Redis
 from chassis.data import OnCommit

@@ -1,24 +1,27 @@
-"""What the notification service asks of the mail server. The result is one transaction."""
+"""The effect that sends an email, and its performer."""
 
-from collections.abc import Awaitable
+import asyncio
+from collections.abc import Awaitable, Sequence
 from email.errors import HeaderParseError
+from typing import Any, Self
 from uuid import UUID
-
-from pydantic import Field
 
 from chassis.data import Changes, age_of
 from chassis.effects import Attempt, Effect, Performer, RetryableError, Unanswered
 from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.telemetry import log_failure
-from chassis.values import digits
-from notification.events import MailAccepted, MailRefused, NotificationFailed, NotificationSent
+from notification.events import MailContent
+from notification.inputs import MailRequested
 from notification.mail import DeferredError, Mailer, RejectedError
-from notification.message import DEFAULT_SENDER, Sender
-from notification.models import Kind, Notification
+from notification.mapping import ATTACHMENTS, Kind
+from notification.message import DEFAULT_SENDER, Attach, Attachment, Sender
+from notification.models import Notification
+from notification.outcomes import MailAccepted, MailRefused
+from notification.published import NotificationFailed, NotificationSent
 from notification.templates import BrokenTemplateError, Templates, compose
 
-UNTOLD_DECIMALS = 2  # of an effect without `decimals`: such a release writes two for every currency
+ATTACH_SHARE = 0.2  # of the call's timeout; the mailer needs the rest
 
 # For an email that the server keeps rejecting, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
 PAUSE_SHARE = 0.1  # of the email's age
@@ -30,23 +33,23 @@ GIVE_UP_TRIES = 200  # an email that is old because the service was down has not
 Outcome = MailAccepted | MailRefused
 
 
-class SendMail(Effect, kind="mail"):
-    """Send one mail: the words of its template, about this order.
-
-    `decimals` of its amount are stored, so that a mail which is sent twice says the same twice.
-    """
+class SendMail(Effect, MailContent, kind="mail"):
+    """Send one email. An empty `mail_from` or `reply_to` stands for the service's setting."""
 
     template: Kind
     order_id: UUID
     email: str
-    amount_cents: int
-    currency: str
-    reason: str | None = None
-    decimals: int = Field(default_factory=lambda fields: digits(fields["currency"]))
+    mail_from: str = ""
+    reply_to: str = ""
+
+    @classmethod
+    def of(cls, wanted: MailRequested, kind: Kind, subject: UUID) -> Self:
+        fields = wanted.model_dump(exclude={"customer", "key", "sender"})
+        return cls(template=kind, order_id=subject, mail_from=wanted.sender, **fields)
 
 
 class MailSender(Performer[SendMail, Outcome]):
-    """Sends mails. An outage or a rejected sender only delays them. A deferred mail is given up after days."""
+    """Sends emails. An outage or a rejected account only delays them. A deferred email is given up after days."""
 
     effect = SendMail
     outcome_window_seconds = 0.2  # the customer has the email by then
@@ -59,49 +62,62 @@ class MailSender(Performer[SendMail, Outcome]):
         self._templates = templates
         self._sender = sender
 
-    def read(self, attempt: Attempt) -> SendMail:
-        """The mail as it was asked for. An earlier release may have sent it already."""
-        mail = super().read(attempt)
-        return mail if "decimals" in mail.model_fields_set else mail.model_copy(update={"decimals": UNTOLD_DECIMALS})
-
     async def perform(self, effect: SendMail, attempt: Attempt) -> Outcome | Unanswered[Outcome]:
-        """The call. An email that cannot be written is rejected for good, unless a corrected template would help."""
+        """Render and send the email. An invalid address fails it. A broken template delays it until the correction."""
+        fields = effect.model_dump()
+        if attach := ATTACHMENTS.get(effect.template):
+            fields["attachments"] = await self._produce(attach, fields.get("variables", {}) | fields)
         try:
-            mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **effect.model_dump())
+            mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
             log_failure("an email template failed", error)
             raise RetryableError(str(error), alive=True) from error
         except RejectedError as error:
-            return _deferred(error, attempt)
+            return _deferred(error, effect, attempt)
         except (ValueError, LookupError, HeaderParseError) as error:
             return MailRefused(f"cannot be written: {error}")
         if isinstance(reply, Unanswered):
-            return Unanswered(_later(reply.answer, attempt), reply.seconds)
+            return Unanswered(_later(reply.answer, effect, attempt), reply.seconds)
         return _outcome(reply)
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Changes) -> None:
-        """sent or failed."""
+        """Mark the email as sent or failed, and publish that."""
         notification = await changes.locked_or_draft(Notification, attempt.aggregate_id)
         if notification.apply(outcome, changes):
-            told = NotificationSent if notification.status == "sent" else NotificationFailed
-            emit(changes, notification, told.of(notification))
+            event = NotificationSent if notification.status == "sent" else NotificationFailed
+            emit(changes, notification, event.of(notification))
+
+    async def _produce(self, attach: Attach, variables: dict[str, Any]) -> Sequence[Attachment]:
+        """A failure delays only this email, and the mail server's circuit breaker does not count it."""
+        seconds = ATTACH_SHARE * self.guard.policy.timeout_seconds
+        try:
+            async with asyncio.timeout(seconds):
+                return await attach(variables)
+        except TimeoutError as error:
+            reason = f"the attachments took more than {seconds:g} s: raise QS_EFFECT_TIMEOUT_SECONDS"
+            raise RetryableError(reason, alive=True) from error
+        except Exception as error:
+            log_failure("an email's attachments could not be produced", error)
+            raise RetryableError(f"the attachments could not be produced: {error}", alive=True) from error
 
 
 def _outcome(refusal: str | None) -> Outcome:
     return MailAccepted() if refusal is None else MailRefused(refusal)
 
 
-async def _later(answer: Awaitable[str | None], attempt: Attempt) -> Outcome:
+async def _later(answer: Awaitable[str | None], effect: SendMail, attempt: Attempt) -> Outcome:
     try:
         return _outcome(await answer)
     except RejectedError as error:
-        return _deferred(error, attempt)
+        return _deferred(error, effect, attempt)
 
 
-def _deferred(error: RejectedError, attempt: Attempt) -> MailRefused:
+def _deferred(error: RejectedError, effect: SendMail, attempt: Attempt) -> MailRefused:
     """Give the email up, or raise the error with a pause that grows with the email's age."""
     age = age_of(attempt.id)
+    if effect.mail_from:  # one tenant's unverified address must not open the circuit breaker for all
+        error = DeferredError(str(error), alive=True)
     if isinstance(error, DeferredError) and age > GIVE_UP_SECONDS and attempt.tries > GIVE_UP_TRIES:
         return MailRefused(f"after {attempt.tries} attempts, {error}")
     if PAUSE_SHARE * age > MIN_PAUSE_SECONDS:

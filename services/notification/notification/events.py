@@ -1,22 +1,16 @@
-"""What happens to mails: what the service publishes, its own copies of what it consumes, and what is no message."""
+"""The service's contract: the events that it consumes and publishes, and the content that it stores for an email."""
 
-from dataclasses import dataclass
+from typing import Any
+
+from pydantic import BaseModel, Field, ValidationInfo, model_validator
 
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
+from chassis.values import digits
+from notification.outcomes import MailAccepted, MailRefused
+from notification.published import PUBLISHED, NotificationFailed, NotificationSent
 
-
-class NotificationSent(Event, type="notification.sent.v1"):
-    """A mail was handed to the mail server."""
-
-    kind: str
-
-
-class NotificationFailed(Event, type="notification.failed.v1"):
-    """A mail failed permanently; the reply says why. If an operator resends it, another event follows."""
-
-    kind: str
-    reason: str
+__all__ = ["MailAccepted", "MailRefused", "NotificationFailed", "NotificationSent"]  # released under this module's name
 
 
 class OrderConfirmed(Event, type="order.confirmed.v1"):
@@ -39,7 +33,7 @@ class OrderCancelled(Event, type="order.cancelled.v1"):
 
 
 class PaymentRefunded(Event, type="payment.refunded.v1"):
-    """The customer's money was given back."""
+    """The whole charge was refunded."""
 
     customer: str
     amount_cents: int
@@ -47,21 +41,28 @@ class PaymentRefunded(Event, type="payment.refunded.v1"):
     email: str
 
 
-class MailAccepted:
-    """The mail server has taken the mail."""
+class MailContent(BaseModel):
+    """The variables of an email's templates. Another release may read them, so changes must be additive."""
 
+    amount_cents: int
+    currency: str
+    reason: str | None = None
+    # Stored, so that an email which two releases send shows the same amount.
+    decimals: int = Field(default_factory=lambda fields: digits(fields["currency"]))
 
-@dataclass(frozen=True)
-class MailRefused:
-    """The mail server has refused the mail for good, or it could not be written."""
-
-    reason: str
+    @model_validator(mode="before")
+    @classmethod
+    def _read_earlier_formats(cls, data: dict[str, Any], info: ValidationInfo) -> dict[str, Any]:
+        """The first format had another name for the amount. A release without `decimals` showed two in any currency."""
+        if "total_cents" in data:
+            data = {"amount_cents": data["total_cents"], **data}
+        return {"decimals": 2, **data} if info.mode == "json" else data
 
 
 CONTRACT = Contract(
     service="notification",
     vhost="notifications",
-    publishes=(NotificationSent, NotificationFailed, erasure_report("notification")),
+    publishes=(*PUBLISHED, erasure_report("notification")),
     consumes={
         "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
         "payments": (PaymentRefunded,),

@@ -1,70 +1,46 @@
-"""What the notification service does about what it hears: one function per event."""
+"""The handler of the consumed events. `mapping.py` says what to send."""
 
 from uuid import UUID
 
 from chassis.data import Changes
 from chassis.effects import request
-from chassis.messaging import Consumer, Envelope
-from chassis.personal import ERASED, ErasureParticipant
+from chassis.messaging import Consumer, Envelope, Event
+from chassis.personal import ERASED, ErasureParticipant, ErasureRequested
+from chassis.telemetry import get_logger
 from notification.effects import SendMail
-from notification.events import CONTRACT, OrderCancelled, OrderConfirmed, PaymentRefunded
-from notification.models import Kind, Notification, notification_id
-
-KINDS: dict[str, Kind] = {
-    OrderConfirmed.type: "order_confirmed",
-    OrderCancelled.type: "order_cancelled",
-    PaymentRefunded.type: "payment_refunded",
-}
+from notification.events import CONTRACT
+from notification.mapping import EVENTS, KINDS, SKIP_HISTORY, to_request
+from notification.metrics import Duplicates
+from notification.models import Notification, notification_id
 
 
-def _key(envelope: Envelope) -> UUID:
+def _id_without_key(envelope: Envelope) -> UUID:
+    """The row to lock with the whole batch. An email with a key has another one, which its handler locks."""
     return notification_id(envelope.subject, KINDS.get(envelope.type, envelope.type))
 
 
-consumer = Consumer(CONTRACT, Notification, key=_key, timeout_seconds=1)
-erasures = ErasureParticipant(consumer, subjects=[Notification.order_id])
+consumer = Consumer(CONTRACT, Notification, key=_id_without_key, timeout_seconds=1)
+if ErasureRequested.type in CONTRACT.homes:
+    erasures = ErasureParticipant(consumer, subjects=[Notification.order_id])
 
 
-@consumer.on(OrderConfirmed)
-async def announce_confirmation(event: OrderConfirmed, changes: Changes) -> None:
-    await _notify(event, changes, event.total_cents)
-
-
-@consumer.on(OrderCancelled)
-async def announce_cancellation(event: OrderCancelled, changes: Changes) -> None:
-    await _notify(event, changes, event.total_cents, event.reason)
-
-
-@consumer.on(PaymentRefunded)
-async def announce_refund(event: PaymentRefunded, changes: Changes) -> None:
-    await _notify(event, changes, event.amount_cents)
-
-
-async def _notify(
-    event: OrderConfirmed | OrderCancelled | PaymentRefunded,
-    changes: Changes,
-    amount_cents: int,
-    reason: str | None = None,
-) -> None:
-    """Send the mail, unless there is one of this kind about this order, or the address is erased."""
-    if event.email == ERASED:
+@consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
+async def notify(event: Event, changes: Changes) -> None:
+    """Request the email, unless its subject has one of this kind and key, or the address is erased."""
+    wanted, kind = to_request(event), KINDS[event.type]
+    if wanted is None or wanted.email == ERASED:
         return
-    kind, order_id = KINDS[event.type], event.subject
     notification = await changes.locked_or_draft(
         Notification,
-        notification_id(order_id, kind),
-        order_id=order_id,
+        notification_id(event.subject, kind, wanted.key),
+        order_id=event.subject,
         kind=kind,
-        customer=event.customer,
-        email=event.email,
+        key=wanted.key,
+        customer=wanted.customer,
+        email=wanted.email,
     )
-    if notification.apply(event, changes):
-        mail = SendMail(
-            template=kind,
-            order_id=order_id,
-            email=event.email,
-            amount_cents=amount_cents,
-            currency=event.currency,
-            reason=reason,
-        )
-        request(changes, notification, mail, tenant=event.customer)
+    if notification.apply(wanted, changes):
+        request(changes, notification, SendMail.of(wanted, kind, event.subject), tenant=wanted.customer)
+    else:
+        get_logger().info("ignored a duplicate request", kind=kind, key=wanted.key)
+        changes.state(Duplicates).count += 1

@@ -1,9 +1,9 @@
-"""The mail server over SMTP, on connections that are kept open: opening one for each mail costs more than the mail.
+"""An SMTP client with a pool of connections: opening one costs more than sending an email.
 
-A server that has got a whole mail may take minutes to say so, because it looks for spam first. If the mail were sent
-again meanwhile, it would arrive twice. So this answer has a longer time limit, and a longer pause follows if there is
-none (RFC 5321, 4.5.3.2.6 and 4.5.4.1). It may also delay its reply to a bad recipient on purpose. That is waited for
-in the same way, because timeouts would open the circuit breaker for all mails.
+A server that has received a whole email may take minutes to reply, because it scans for spam first. A retry meanwhile
+would deliver a duplicate. So this reply has a longer timeout, and a longer backoff follows if it never comes (RFC 5321,
+4.5.3.2.6 and 4.5.4.1). A server may also delay its rejection of a recipient on purpose (tarpitting). That reply is
+awaited in the same way, because timeouts would open the circuit breaker for all emails.
 """
 
 import asyncio
@@ -26,10 +26,10 @@ from notification.settings import SmtpSettings
 TAKEN = 250
 FORWARDED = 251
 GO_ON = 354
-REFUSAL = 400  # what is below is the answer to something else, or none that the client could read
-OVER_LIMIT = 452  # also for too many recipients or mails in one session
+REFUSAL = 400  # a lower code is the reply to another command, or an unreadable one
+OVER_LIMIT = 452  # also for too many recipients or emails in one session
 NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the settings are wrong, not the email
-PROMPT_SHARE = 0.75  # of the timeout, within which most answers come; a later one is waited for elsewhere
+PROMPT_SHARE = 0.75  # of the timeout, within which most replies come; a later one is awaited in the background
 QUEUE_SHARE = 0.25  # of the timeout, to wait for a connection if all are in use
 COMMAND_SHARE = 0.1  # of `answer_seconds`, for each of the replies to RCPT and DATA
 ABOUT_GREETING = re.compile(r"\b(helo|ehlo)\b", re.IGNORECASE)  # Postfix rejects it only in its reply to RCPT
@@ -38,7 +38,7 @@ UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a 
 
 
 class RejectedError(RetryableError):
-    """The server has not taken the mail, and may take it later."""
+    """The server has rejected the email, and may accept it later."""
 
 
 class DeferredError(RejectedError):
@@ -46,7 +46,7 @@ class DeferredError(RejectedError):
 
 
 class Mailer:
-    """Sends mails, each connection one at a time. Raises `RetryableError` where the mail may not have arrived.
+    """Sends emails, one at a time on each connection. Raises `RetryableError` if an email may not have arrived.
 
     `security` has the settings of TLS, the login and the limit of connections. Without it there are none.
     """
@@ -72,15 +72,15 @@ class Mailer:
         self._slots = asyncio.Semaphore(self._server.max_connections or sys.maxsize)
 
     async def __aenter__(self) -> Self:
-        """Connections are made as they are needed."""
+        """Connections are opened on demand."""
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        """Say goodbye on every idle connection."""
+        """Send QUIT on every idle connection."""
         await asyncio.gather(*(client.quit() for client in self._idle), return_exceptions=True)
 
     async def send(self, mail: Mail) -> str | Unanswered[str | None] | None:
-        """Hand one mail over. Returns the server's reply if it permanently rejects the recipient or the message."""
+        """Send one email. Returns the server's reply if it permanently rejects the recipient or the message."""
         prompt = asyncio.get_running_loop().time() + PROMPT_SHARE * self._timeout_seconds
         recipient = f"RCPT TO:<{mail.recipient}>".encode("ascii")
         await self._take_slot()
@@ -95,7 +95,7 @@ class Mailer:
             try:
                 await asyncio.wait([answer], timeout=left)
             except asyncio.CancelledError:
-                answer.cancel()  # or the text could still be sent, while another instance retries the mail
+                answer.cancel()  # or the text could still be sent, while another instance retries the email
                 return await answer
         longest = 2 * self._command_seconds + self._answer_seconds
         return answer.result() if answer.done() else Unanswered(answer, longest)
@@ -120,7 +120,7 @@ class Mailer:
         code, text = await self._ask(client, command, self._timeout_seconds)
         if code == TAKEN:
             return client
-        client.close()  # it may have reached the server's limit of mails for one session
+        client.close()  # it may have reached the server's limit of emails for one session
         cause = classify("sender", code, text)
         if reused and cause is not Cause.RATE:  # only a new connection shows whether the reply is about the sender
             raise RetryableError(f"the mail server replied {code} {_quoted(text)} on a reused connection", alive=True)
@@ -162,7 +162,7 @@ class Mailer:
         return reply.code, reply.message
 
     async def _deliver(self, client: aiosmtplib.SMTP, message: bytes) -> str | None:
-        """Send the text, and wait for the answer. If there is none, the mail may have arrived."""
+        """Send the content, and wait for the reply. If there is none, the email may have arrived."""
         assert client.protocol is not None
         try:
             async with asyncio.timeout(self._answer_seconds):
@@ -191,7 +191,7 @@ class Mailer:
         return None
 
     def _forget_idle(self) -> None:
-        """Where one connection is dead the others probably are, and each would cost a mail its time limit."""
+        """If one connection is dead, the others probably are, and each would cost an email its timeout."""
         while self._idle:
             self._idle.pop().close()
 
@@ -214,7 +214,7 @@ def _quoted(reply: str) -> str:
 
 
 def _error(cause: Cause, code: int, message: str) -> RetryableError:
-    """The error for a reply that is not final. The circuit breaker counts rejections that may concern all mails."""
+    """The error for a reply that is not final. The circuit breaker counts rejections that may concern all emails."""
     if code < REFUSAL:
         return RetryableError(f"the mail server does not speak SMTP: {_quoted(message)}")
     reason = f"the mail server replied {code} {_quoted(message)}"
@@ -230,7 +230,7 @@ def _error(cause: Cause, code: int, message: str) -> RetryableError:
 async def connect(
     server: SmtpSettings, timeout_seconds: float, sender: str = "", *, accepted_name: str | None = None
 ) -> aiosmtplib.SMTP:
-    """A connection that is ready for a mail from this address. Raises one of `UNREACHABLE`.
+    """A connection that is ready for an email from this address. Raises one of `UNREACHABLE`.
 
     Without `server.ehlo_name`, the greeting tries `accepted_name`, the sender's domain, and this host's name. No name
     suits all servers: relays reject a container's host name, and Exim on shared hosts rejects its own domains.

@@ -1,23 +1,30 @@
 """An email as it goes over the wire: RFC 5322 and MIME, in ASCII.
 
-The structure is fixed, so it is written directly. The `email` package needs many times the CPU for the same message.
+Headers and text are written directly: the `email` package needs about 1 ms more CPU time for each message, which is
+half of what this service needs in all. It writes the attachments, whose file names are hard to encode.
 """
 
 import re
 from base64 import encodebytes
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from email.header import Header
+from email.message import MIMEPart
 from email.utils import formataddr, formatdate
-from typing import Self
+from typing import Any, Self
 from uuid import UUID
 
-RECIPIENT = re.compile(r'([!-~]+|"[ -~]+"@[!-~]+)')  # the order service has checked the rest
-ATOM = r"[\w!#$%&'*+/=?^`{|}~-]+"
+ATOM_CHARACTER = r"[\w!#$%&'*+/=?^`{|}~-]"
+ATOM = f"{ATOM_CHARACTER}+"
 ADDRESS = re.compile(rf"(?=.{{3,254}}$){ATOM}(\.{ATOM})*@[a-z0-9-]+(\.[a-z0-9-]+)*", re.ASCII | re.IGNORECASE)
+# Also what RFC 5321 wants quoted: mobile networks have issued addresses with two dots in a row.
+RECIPIENT = re.compile(rf'(?=.{{3,254}}$)(({ATOM_CHARACTER}|\.)+|"([ !#-\[\]-~]|\\[ -~])+")@[\w.-]+', re.ASCII)
+MEDIA_TYPE = re.compile(r"(?!multipart/|message/)[\w.+-]+/[\w.+-]+", re.ASCII | re.IGNORECASE)
 NAMED = re.compile(r'(?:"(?P<quoted>[^"\\]*)"|(?P<name>[^"<>@]*?)) *<(?P<address>.*)>')
 LONGEST_NAME = 100
 PLAIN = re.compile(r"(?=.{1,66}$)[!->@-~]+( [!->@-~]+)*")  # a subject that fits a line and has no encoded word
 BOUNDARY = "=_part"  # base64 has no underscore, so no content contains it
+OUTER_BOUNDARY = "=_mixed"
 
 
 @dataclass(frozen=True)
@@ -29,12 +36,12 @@ class Mailbox:
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """From `shop@example.com` or `Shop <shop@example.com>`. Raises `ValueError` that says what to write."""
+        """From `ann@example.com` or `Ann <ann@example.com>`. Raises `ValueError` that says what to write."""
         name, address = "", text.strip()
         if named := NAMED.fullmatch(address):
             name, address = named["quoted"] or named["name"] or "", named["address"]
         if not ADDRESS.fullmatch(address):
-            raise ValueError(f"is {text!r}: write one address in ASCII, as shop@example.com or Shop <shop@example.com>")
+            raise ValueError(f"is {text!r}: write one address in ASCII, as ann@example.com or Ann <ann@example.com>")
         if not name.isprintable() or len(name) > LONGEST_NAME:
             raise ValueError(f"is {text!r}: write a name of at most {LONGEST_NAME} printable characters")
         if name.isascii():
@@ -44,14 +51,44 @@ class Mailbox:
 
 @dataclass(frozen=True)
 class Sender:
-    """The headers From and Reply-To. The first also gives the envelope's sender, and the domain of Message-IDs."""
+    """The headers From and Reply-To. `author` also gives the envelope's sender, and the domain of Message-IDs."""
 
     author: Mailbox
     reply_to: Mailbox | None = None
+    shown_author: Mailbox | None = None  # replaces `author` in the header alone, so that bounces reach the operator
+
+    def showing(self, author: str, reply_to: str) -> Self:
+        """This sender with other headers; an empty text changes nothing. Raises `ValueError`."""
+        try:
+            headers = {"shown_author": author, "reply_to": reply_to}
+            return replace(self, **{name: Mailbox.parse(text) for name, text in headers.items() if text})
+        except ValueError:  # its message would publish the address
+            raise ValueError("its sender or reply address is not of the form Ann <ann@example.com>") from None
 
 
 DEFAULT_FROM = "Quicksand Tickets <shop@quicksand.example>"
 DEFAULT_SENDER = Sender(Mailbox.parse(DEFAULT_FROM))
+
+
+@dataclass(frozen=True)
+class Attachment:
+    """A file in an email. Text must be in UTF-8. Raises `ValueError` for an invalid argument."""
+
+    filename: str
+    content: bytes = field(repr=False)
+    media_type: str = "application/octet-stream"
+
+    def __post_init__(self) -> None:
+        if type(self.content) is not bytes:
+            raise ValueError("an attachment's content must be bytes: encode a text, or read the file")
+        if not self.filename or not self.filename.isprintable():
+            raise ValueError("an attachment needs a file name of printable characters")
+        if not MEDIA_TYPE.fullmatch(self.media_type):
+            raise ValueError(f"{self.media_type!r} is no media type of a file: write one such as application/pdf")
+
+
+# Produces an email's attachments from the variables of its templates. It runs at each attempt to send the email.
+Attach = Callable[[Mapping[str, Any]], Awaitable[Sequence[Attachment]]]
 
 
 @dataclass(frozen=True)
@@ -64,17 +101,25 @@ class Mail:
 
 
 def write(
-    id_: UUID, email: str, subject: str, body: str, html: str | None = None, *, sender: Sender = DEFAULT_SENDER
+    id_: UUID,
+    email: str,
+    subject: str,
+    body: str,
+    html: str | None = None,
+    *,
+    sender: Sender = DEFAULT_SENDER,
+    attachments: Sequence[Attachment] = (),
 ) -> bytes:
     """The message. With `html` it is multipart/alternative. No subject or content can add a header or a part.
 
-    Raises `ValueError` if the address has a space, a control character or a character outside ASCII.
+    Raises `ValueError` unless `email` is one address in ASCII.
     """
     if not RECIPIENT.fullmatch(email):
         raise ValueError(f"{email!r} is no address")
     shown = subject if PLAIN.fullmatch(subject) else Header(subject, "utf-8", header_name="Subject").encode()
+    content = _part("plain", body) if html is None else _alternatives(body, html)
     lines = (
-        f"From: {sender.author.header}",
+        f"From: {(sender.shown_author or sender.author).header}",
         *([f"Reply-To: {sender.reply_to.header}"] if sender.reply_to else ()),
         f"To: {email}",
         f"Subject: {shown}",
@@ -82,17 +127,26 @@ def write(
         f"Message-ID: <{id_}@{sender.author.address.rpartition('@')[2]}>",
         "X-PM-KeepID: true",  # else Postmark replaces the Message-ID, by which a duplicate is recognized
         "MIME-Version: 1.0",
-        _part("plain", body) if html is None else _alternatives(body, html),
+        _multipart("mixed", OUTER_BOUNDARY, content, *map(_attached, attachments)) if attachments else content,
     )
     return "\n".join(lines).replace("\n", "\r\n").encode("ascii")
 
 
 def _alternatives(body: str, html: str) -> str:
     """The preferred part comes last (RFC 2046, 5.1.4)."""
-    return (
-        f'Content-Type: multipart/alternative; boundary="{BOUNDARY}"\n\n'
-        f"--{BOUNDARY}\n{_part('plain', body)}--{BOUNDARY}\n{_part('html', html)}--{BOUNDARY}--\n"
-    )
+    return _multipart("alternative", BOUNDARY, _part("plain", body), _part("html", html))
+
+
+def _multipart(subtype: str, boundary: str, *parts: str) -> str:
+    content = "".join(f"--{boundary}\n{part}" for part in parts)
+    return f'Content-Type: multipart/{subtype}; boundary="{boundary}"\n\n{content}--{boundary}--\n'
+
+
+def _attached(file: Attachment) -> str:
+    part, (maintype, subtype) = MIMEPart(), file.media_type.lower().split("/")
+    charset = {"charset": "utf-8"} if maintype == "text" else {}
+    part.set_content(file.content, maintype, subtype, filename=file.filename, params=charset)
+    return part.as_string()
 
 
 def _part(subtype: str, content: str) -> str:

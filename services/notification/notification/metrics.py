@@ -5,18 +5,28 @@ from prometheus_client import Counter
 from chassis.data import Changes
 from chassis.messaging import emitted
 from chassis.telemetry import metrics
-from notification.events import NotificationFailed, NotificationSent
+from notification.published import NotificationFailed, NotificationSent
 
 EMAILS_TOTAL = Counter(
     "emails_total", "Emails that ended, by result (sent; failed: not retried any more).", ("result",)
+)
+DUPLICATES_TOTAL = Counter(
+    "email_duplicates_total", "Requests that were ignored, because their subject had an email of that kind and key."
 )
 RESULTS = {NotificationSent.type: "sent", NotificationFailed.type: "failed"}
 
 metrics.preset(EMAILS_TOTAL, RESULTS.values())
 
 
+class Duplicates:
+    """The number of requests that a transaction has ignored."""
+
+    count = 0
+
+
 def count(changes: Changes) -> None:
-    """A listener of commits: count the emails that this commit has ended."""
+    """Count the outcomes and the ignored requests of a committed transaction."""
+    DUPLICATES_TOTAL.inc(changes.state(Duplicates).count)
     for emission in emitted(changes):
         if result := RESULTS.get(emission.type):
             EMAILS_TOTAL.labels(result).inc()

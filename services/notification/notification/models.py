@@ -1,29 +1,26 @@
-"""A notification is one mail about one order; its id, and so its Message-ID, follows from both."""
+"""A notification is one email. Its id, and so its Message-ID, is derived from its subject, kind and key."""
 
 from typing import Literal
 from uuid import UUID, uuid5
 
-from sqlalchemy.orm import Mapped
+from sqlalchemy import Index
+from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Changes, StateMachine, Verdict, table
-from notification.events import MailAccepted, MailRefused, OrderCancelled, OrderConfirmed, PaymentRefunded
+from notification.inputs import MailRequested, ResendRequested
+from notification.mapping import Kind
+from notification.outcomes import MailAccepted, MailRefused
 
-Kind = Literal["order_confirmed", "order_cancelled", "payment_refunded"]
+__all__ = ["TRANSITIONS", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]
+
 Status = Literal["waiting", "sent", "failed"]
 
 IGNORE = Verdict.IGNORE
 
-
-class ResendRequested:
-    """An operator wants a failed mail to be sent again."""
-
-
 TRANSITIONS = table(
     Status,
     {
-        OrderConfirmed: {None: "waiting", "waiting": IGNORE, "sent": IGNORE, "failed": IGNORE},
-        OrderCancelled: {None: "waiting", "waiting": IGNORE, "sent": IGNORE, "failed": IGNORE},
-        PaymentRefunded: {None: "waiting", "waiting": IGNORE, "sent": IGNORE, "failed": IGNORE},
+        MailRequested: {None: "waiting", "waiting": IGNORE, "sent": IGNORE, "failed": IGNORE},
         MailAccepted: {"waiting": "sent", "sent": IGNORE, "failed": IGNORE},
         MailRefused: {"waiting": "failed", "sent": IGNORE, "failed": IGNORE},
         ResendRequested: {"waiting": IGNORE, "sent": IGNORE, "failed": "waiting"},
@@ -32,24 +29,26 @@ TRANSITIONS = table(
 
 
 class Notification(StateMachine):
-    """One mail: waiting until the mail server took it or refused it for good (`reason` says why)."""
+    """An email waits until the mail server accepts it or permanently rejects it. Then `reason` has the reply."""
 
     __tablename__ = "notifications"
+    __table_args__ = (Index("notifications_subject", "order_id"),)
     transitions = TRANSITIONS
 
     order_id: Mapped[UUID]
     customer: Mapped[str]
     kind: Mapped[str]
+    key: Mapped[str] = mapped_column(default="", server_default="")
     reason: Mapped[str | None]
     email: Mapped[str]
 
     @property
     def subject(self) -> UUID:
-        """The order that it tells about."""
+        """The id of what the email is about. The emails of one subject are sent in sequence."""
         return self.order_id
 
     def apply(self, event: object, changes: Changes) -> bool:
-        """Move by the table, and note why a mail was refused."""
+        """Apply the transition, and record the reason of a rejection."""
         if not super().apply(event, changes):
             return False
         if isinstance(event, MailRefused):
@@ -59,6 +58,6 @@ class Notification(StateMachine):
         return True
 
 
-def notification_id(order_id: UUID, kind: str) -> UUID:
-    """The same for the same mail, whoever asks: a mail sent twice can be told by it."""
-    return uuid5(order_id, kind)
+def notification_id(order_id: UUID, kind: str, key: str = "") -> UUID:
+    """The same id for the same email, also after a restore, so that a recipient's client recognizes a duplicate."""
+    return uuid5(order_id, f"{kind}/{key}" if key else kind)

@@ -19,22 +19,24 @@ from chassis.data import Cause, ConnectError, Database
 from chassis.effects import request
 from chassis.personal import ERASED
 from notification.effects import SendMail
-from notification.models import Notification, ResendRequested
+from notification.inputs import ResendRequested
+from notification.mapping import SUPERSEDED_BY
+from notification.models import Notification
 from notification.settings import Settings
 
 BATCH = 100
 QUEUED, SELECTED = "queued again", "would be queued again"
-OUTDATED = "skipped: a confirmation of an order that is cancelled by now"
+OUTDATED = "skipped: a later email has superseded it"
 EXPIRED = "skipped: its content was erased, or deleted after 30 days"
 CHANGED = "skipped: resent meanwhile"
 
-# Only the effect has an email's content. The emails of an order keep their sequence.
+# Only the effect has an email's content. The emails of a subject keep their sequence.
 FAILED = text("""
     SELECT * FROM (
-        SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.reason, seq, done_at,
+        SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.key, failed.reason, seq, done_at,
             nullif(CAST(payload AS text), '{}') AS payload, correlation_id, causation_id,
-            failed.kind = 'order_confirmed' AND EXISTS (
-                SELECT FROM notifications WHERE order_id = failed.order_id AND kind = 'order_cancelled') AS outdated
+            EXISTS (SELECT FROM notifications WHERE order_id = failed.order_id
+                    AND kind = CAST(CAST(:superseded_by AS text) AS jsonb) ->> failed.kind) AS outdated
         FROM notifications AS failed
             LEFT JOIN effects ON subject = failed.order_id AND aggregate_id = failed.id AND effects.kind = 'mail'
         WHERE status = 'failed' AND strpos(failed.reason, :reason) > 0
@@ -54,7 +56,8 @@ async def resend(
     dry_run: bool = False,
 ) -> Counter[str]:
     """Request the failed emails that match all arguments again, and print a line for each. Returns counts by result."""
-    rows = await database.fetch(FAILED, {"order_id": order_id, "since": since, "reason": reason})
+    chosen = {"order_id": order_id, "since": since, "reason": reason}
+    rows = await database.fetch(FAILED, {**chosen, "superseded_by": json.dumps(SUPERSEDED_BY)})
     counts = Counter[str]()
     for start in range(0, len(rows), BATCH):
         batch = rows[start : start + BATCH]
@@ -62,7 +65,8 @@ async def resend(
         if not dry_run:
             results |= await _queue(database, [row for row in batch if results[row.id] == SELECTED])
         for row in batch:
-            print(f"{row.order_id} {row.kind} ({' '.join(row.reason.split())}): {results[row.id]}")
+            name = f"{row.kind} {row.key}".strip()
+            print(f"{row.order_id} {name} ({' '.join(row.reason.split())}): {results[row.id]}")
         counts.update(results.values())
     return counts
 
@@ -75,19 +79,14 @@ async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
             notification = await transaction.locked(Notification, row.id)
             if notification and notification.email != ERASED and notification.apply(ResendRequested(), transaction):
                 transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
-                request(transaction, notification, _effect(row), tenant=notification.customer)
+                mail = SendMail.model_validate({"template": row.kind, **json.loads(row.payload)})
+                request(transaction, notification, mail, tenant=notification.customer)
                 results[row.id] = QUEUED
     return results
 
 
-def _effect(row: Row[Any]) -> SendMail:
-    """Finished effects of the first format were not migrated, and have other names for two fields."""
-    stored = json.loads(row.payload)
-    return SendMail.model_validate({"template": row.kind, "amount_cents": stored.get("total_cents"), **stored})
-
-
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("order_id", nargs="?", type=UUID, metavar="ORDER", help="an order's id; default: all orders")
+    parser.add_argument("order_id", nargs="?", type=UUID, metavar="ID", help="only the emails about this subject")
     parser.add_argument("--since", type=_time, metavar="TIME", help="only failures since, as 2026-01-31T12:00:00Z")
     parser.add_argument("--reason", default="", metavar="TEXT", help="only failures whose reason contains this text")
     parser.add_argument("--dry-run", action="store_true", help="list the emails with their reasons, and change nothing")
@@ -115,7 +114,7 @@ def main() -> None:
         counts = asyncio.run(_run(parser.parse_args()))
     except (ConnectError, DBAPIError, OSError) as error:
         reason = str(error).partition("\n")[0]
-        raise SystemExit(f"the database of notification failed ({reason}): repeat the command for the rest") from None
+        raise SystemExit(f"the service's database failed ({reason}): repeat the command for the rest") from None
     except KeyboardInterrupt:
         raise SystemExit("interrupted: repeat the command for the rest") from None
     print("\n".join(f"{count:,} {result}" for result, count in counts.items()) or "no failed email matches")

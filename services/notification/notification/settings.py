@@ -1,4 +1,4 @@
-"""What the notification service is told."""
+"""The settings of the notification service."""
 
 import re
 from pathlib import Path
@@ -67,7 +67,7 @@ class SmtpSettings(TlsSettings):
 
 
 class Settings(ServiceSettings):
-    """Its own names on the servers, the mail server, and the emails' sender and templates."""
+    """Its accounts on the servers, the mail server, and the emails' sender and templates."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="notifications", user="notification_app")
     broker: BrokerSettings = BrokerSettings.of(user="notification")

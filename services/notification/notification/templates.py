@@ -2,8 +2,8 @@
 
 import codecs
 import traceback
+from collections.abc import Mapping, Sequence
 from functools import cache, partial
-from itertools import product
 from pathlib import Path
 from typing import NamedTuple, get_args
 from uuid import UUID
@@ -18,12 +18,11 @@ from jinja2 import (
 )
 
 from chassis.values import amount
-from notification.message import DEFAULT_SENDER, Mail, Sender, write
-from notification.models import Kind
+from notification.mapping import SAMPLES, Kind
+from notification.message import DEFAULT_SENDER, Attachment, Mail, Sender, write
 
 BUILT_IN = Path(__file__).with_name("mails")
-SAMPLE = {"order_id": UUID(int=0), "email": "customer@example.com", "amount_cents": 2500, "currency": "EUR"}
-SAMPLE_REASONS = (None, "customer_request", "staff_request", "expired", "provider_unavailable", "payment_declined")
+SAMPLE = {"order_id": UUID(int=0), "email": "customer@example.com"}
 
 
 class BrokenTemplateError(Exception):
@@ -48,7 +47,7 @@ class Templates:
     """
 
     def __init__(self, directory: Path | None = None) -> None:
-        kinds: tuple[str, ...] = get_args(Kind)
+        kinds: tuple[Kind, ...] = get_args(Kind)
         files, custom = _files(BUILT_IN), _files(directory) if directory else {}
         known = {*files, *(f"{kind}.html" for kind in kinds)}
         for name, file in custom.items():
@@ -70,9 +69,9 @@ class Templates:
                 self._environment.get_template(name)
             except TemplateSyntaxError as error:
                 raise self._explained(name, error) from error
-        for kind, reason in product(kinds, SAMPLE_REASONS):
-            if (reason is not None) == (kind == "order_cancelled"):
-                self.render(kind, {**SAMPLE, "reason": reason, "money": money})
+        for kind in kinds:
+            for sample in SAMPLES.get(kind) or [{}]:
+                self.render(kind, {**sample, **SAMPLE, "money": money})
 
     def render(self, kind: str, variables: dict[str, object]) -> Content:
         """Values are escaped in the HTML part. Raises `BrokenTemplateError`."""
@@ -145,13 +144,18 @@ def compose(
     decimals: int | None = None,
     templates: Templates | None = None,
     sender: Sender = DEFAULT_SENDER,
+    mail_from: str = "",
+    reply_to: str = "",
+    variables: Mapping[str, object] | None = None,
+    attachments: Sequence[Attachment] = (),
     **fields: object,
 ) -> Mail:
     """The email for a notification; the same notification gives the same Message-ID.
 
-    Its amounts have so many decimals, or those of their currency. Raises `BrokenTemplateError`, and `ValueError` for
-    an address that cannot be written.
+    The templates get `variables` and `fields`. Amounts have `decimals` digits, or else those of their currency. Raises
+    `BrokenTemplateError`, and `ValueError` for an invalid address.
     """
-    variables = {**fields, "email": email, "money": partial(money, decimals=decimals)}
-    content = (templates or _built_in()).render(template, variables)
-    return Mail(email, write(id_, email, *content, sender=sender), sender.author.address)
+    values = {**(variables or {}), **fields, "email": email, "money": partial(money, decimals=decimals)}
+    content = (templates or _built_in()).render(template, values)
+    shown = sender.showing(mail_from, reply_to) if mail_from or reply_to else sender
+    return Mail(email, write(id_, email, *content, sender=shown, attachments=attachments), sender.author.address)

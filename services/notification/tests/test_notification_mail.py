@@ -17,9 +17,10 @@ from chassis.telemetry import mask_addresses
 from chassis.testing import attempt_at, uuid7
 from notification import needs
 from notification.effects import MailSender, SendMail
-from notification.events import MailRefused
 from notification.mail import Mailer
+from notification.mapping import SAMPLES
 from notification.message import write
+from notification.outcomes import MailRefused
 from notification.settings import SmtpSettings
 from notification.templates import Mail
 
@@ -96,8 +97,8 @@ async def to() -> AsyncIterator[Open]:
 
 async def test_the_greeting_names_the_senders_domain(to: Open) -> None:
     server = Scripted()
-    await (await to(server)).send(replace(MAIL, sender="tickets@shop.example"))
-    assert server.greetings == [b"EHLO shop.example\r\n"]
+    await (await to(server)).send(replace(MAIL, sender="hello@acme.example"))
+    assert server.greetings == [b"EHLO acme.example\r\n"]
 
 
 class SharedHost(Scripted):
@@ -110,7 +111,7 @@ class SharedHost(Scripted):
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"220 shared\r\n")
-        while (line := await reader.readline()).endswith(b" shop.example\r\n"):
+        while (line := await reader.readline()).endswith(b" acme.example\r\n"):
             self.rejected += line.startswith(b"EHLO")
             writer.write(b"%d Bad HELO - Host impersonating domain name\r\n" % self._code)
             if self._hangs_up:
@@ -122,7 +123,7 @@ class SharedHost(Scripted):
         writer.close()
 
 
-OWN_MAIL = replace(MAIL, sender="tickets@shop.example")
+OWN_MAIL = replace(MAIL, sender="hello@acme.example")
 
 
 @pytest.mark.parametrize("hangs_up", [True, False])
@@ -140,17 +141,17 @@ async def test_a_temporary_rejection_does_not_change_the_greeting(to: Open) -> N
 
 async def test_a_configured_greeting_is_the_only_one(to: Open) -> None:
     server = SharedHost()
-    await (await to(server, security=SmtpSettings.of(ehlo_name="app.shop.example"))).send(OWN_MAIL)
+    await (await to(server, security=SmtpSettings.of(ehlo_name="app.acme.example"))).send(OWN_MAIL)
     with pytest.raises(RetryableError, match=r"550 Bad HELO.*: set QS_SMTP_EHLO_NAME"):
-        await (await to(server, security=SmtpSettings.of(ehlo_name="shop.example"))).send(OWN_MAIL)
-    assert server.greetings == [b"EHLO app.shop.example\r\n"]
+        await (await to(server, security=SmtpSettings.of(ehlo_name="acme.example"))).send(OWN_MAIL)
+    assert server.greetings == [b"EHLO app.acme.example\r\n"]
     with pytest.raises(ValueError, match="is not a host name"):
-        SmtpSettings(host="mail", port=25, ehlo_name="my shop")
+        SmtpSettings(host="mail", port=25, ehlo_name="my host")
 
 
 async def test_a_late_rejection_of_the_greeting_names_the_setting(to: Open) -> None:
     with pytest.raises(RetryableError, match="set QS_SMTP_EHLO_NAME"):
-        await (await to(Scripted(b"554 5.7.1 <shop.example>: Helo command rejected: Access denied"))).send(OWN_MAIL)
+        await (await to(Scripted(b"554 5.7.1 <acme.example>: Helo command rejected: Access denied"))).send(OWN_MAIL)
 
 
 def test_postmark_is_asked_to_keep_the_message_id() -> None:
@@ -227,12 +228,12 @@ OF_SENDER = [
     ("sender", "550 5.4.5 Daily user sending limit exceeded."),  # Gmail
     ("message", "550 5.4.5 Daily user sending limit exceeded."),
     ("message", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"),  # Microsoft 365
-    ("message", "554 5.2.252 SendAsDenied; a@shop.example not allowed to send as b@shop.example"),
+    ("message", "554 5.2.252 SendAsDenied; a@acme.example not allowed to send as b@acme.example"),
     ("message", "554 Message rejected: Email address is not verified."),  # Amazon SES
     ("message", "454 Throttling failure: Daily message quota exceeded"),
-    ("recipient", "550 5.1.0 <a@shop.example>: Sender address rejected: User unknown"),  # Postfix
-    ("recipient", "504 5.5.2 <a@shop>: Sender address rejected: need fully-qualified address"),
-    ("recipient", "450 4.1.8 <a@shop.example>: Sender address rejected: Domain not found"),
+    ("recipient", "550 5.1.0 <a@acme.example>: Sender address rejected: User unknown"),  # Postfix
+    ("recipient", "504 5.5.2 <a@acme>: Sender address rejected: need fully-qualified address"),
+    ("recipient", "450 4.1.8 <a@acme.example>: Sender address rejected: Domain not found"),
     ("recipient", "554 5.7.1 <c@mail.example>: Relay access denied"),
     ("recipient", "454 4.7.1 <c@mail.example>: Relay access denied"),
     ("recipient", "550 relay not permitted"),
@@ -364,12 +365,22 @@ async def test_an_answer_is_waited_for_no_longer_than_its_own_limit(to: Open) ->
     server.answering.set()
 
 
-async def perform(mailer, *, age_seconds=0, tries=1):
-    effect = SendMail(
-        template="order_confirmed", order_id=uuid7(), email=MAIL.recipient, amount_cents=1, currency="EUR"
-    )
+async def perform(mailer, *, age_seconds=0, tries=1, **fields):
+    kind, [sample, *_] = next(iter(SAMPLES.items()))
+    effect = SendMail(template=kind, order_id=uuid7(), email=MAIL.recipient, **{**sample, "variables": sample} | fields)
     attempt = replace(attempt_at(uuid7(), number=tries), id=UUID(int=uuid7().int - (1000 * age_seconds << 80)))
     return await MailSender(mailer, effect_guard("smtp", EffectSettings())).perform(effect, attempt)
+
+
+async def test_the_rejected_sender_of_one_email_does_not_count_against_the_server_and_is_given_up(to):
+    server = Scripted()
+    server.after_text = b"554 Message rejected: Email address is not verified"
+    mailer = await to(server)
+    for sender, alive in (("", False), ("gym@tenant.example", True)):
+        with pytest.raises(RetryableError, match="not verified") as raised:
+            await perform(mailer, mail_from=sender)
+        assert raised.value.alive == alive
+    assert isinstance(await perform(mailer, age_seconds=10**6, tries=300, mail_from=sender), MailRefused)
 
 
 async def test_a_late_rejection_of_the_recipient_is_waited_for(to):

@@ -56,7 +56,17 @@ def test_a_name_in_quotation_marks_may_have_a_blank() -> None:
     assert parsed(write(uuid4(), '"a b..c"@d.example', "hello", ""))["To"] == '"a b..c"@d.example'
 
 
-@pytest.mark.parametrize("email", ["a@b.example\r\nBcc: c@d.example", "a b@c.example", "jürgen@customers.example", ""])
+@pytest.mark.parametrize(
+    "email",
+    [
+        "a@b.example\r\nBcc: c@d.example",
+        "a b@c.example",
+        "jürgen@customers.example",
+        "",
+        "a",
+        "a@b.example,c@d.example",
+    ],
+)
 def test_what_is_no_address_is_refused(email: str) -> None:
     with pytest.raises(ValueError, match="is no address"):
         write(uuid4(), email, "hello", "")

@@ -9,22 +9,22 @@ from uuid import UUID
 import pytest
 from prometheus_client import REGISTRY
 
-import notification.events
 from chassis.data import ParkError, Transaction
 from chassis.effects import Effect, EffectSettings, effect_guard
 from chassis.messaging import Event
-from chassis.testing import attempt_at, deliver, emitted, events_of, requests, settle, uuid7
+from chassis.testing import attempt_at, deliver, emitted, requests, settle, uuid7
 from notification import metrics
 from notification.effects import MailSender, SendMail
 from notification.events import MailAccepted, MailRefused, OrderCancelled, OrderConfirmed, PaymentRefunded
-from notification.handlers import KINDS, consumer
+from notification.handlers import consumer
+from notification.inputs import MailRequested
 from notification.mail import Mailer
 from notification.models import TRANSITIONS, Kind, Notification, ResendRequested, Status, notification_id
 from notification.templates import compose
 
 SENT, FAILED = "notification.sent.v1", "notification.failed.v1"
 PARK = "park"
-PAIRS = [*product((None, *get_args(Status)), [*events_of(notification.events), ResendRequested])]
+PAIRS = [*product((None, *get_args(Status)), (MailRequested, MailAccepted, MailRefused, ResendRequested))]
 REFUSAL = "550 no such user"
 GUARD = effect_guard("smtp", EffectSettings(timeout_seconds=1))
 SENDER = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), GUARD)  # never called: settling talks to nobody
@@ -33,9 +33,7 @@ MONEY = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_c
 
 # state, event -> next state (or PARK), effects asked for, events emitted. Written again by hand.
 EXPECTED: dict[tuple[str | None, type], tuple[str, list[type[Effect]], list[str]]] = {
-    (None, OrderConfirmed): ("waiting", [SendMail], []),
-    (None, OrderCancelled): ("waiting", [SendMail], []),
-    (None, PaymentRefunded): ("waiting", [SendMail], []),
+    (None, MailRequested): ("waiting", [SendMail], []),
     (None, MailAccepted): (PARK, [], []),
     (None, MailRefused): (PARK, [], []),
     ("waiting", MailAccepted): ("sent", [], [SENT]),
@@ -44,11 +42,7 @@ EXPECTED: dict[tuple[str | None, type], tuple[str, list[type[Effect]], list[str]
     ("waiting", ResendRequested): ("waiting", [], []),
     ("sent", ResendRequested): ("sent", [], []),
     ("failed", ResendRequested): ("waiting", [], []),  # the command requests the effect
-    **{
-        (state, event): (state, [], [])
-        for state in ("waiting", "sent", "failed")
-        for event in (OrderConfirmed, OrderCancelled, PaymentRefunded)
-    },
+    **{(state, MailRequested): (state, [], []) for state in ("waiting", "sent", "failed")},
     **{(state, event): (state, [], []) for state in ("sent", "failed") for event in (MailAccepted, MailRefused)},
 }
 
@@ -76,8 +70,8 @@ def told(event: type[Event], order_id: UUID) -> Event:
 
 async def when(transaction: Transaction, order_id: UUID, event: type) -> None:
     """Let it happen."""
-    if issubclass(event, Event):
-        await deliver(transaction, consumer, told(event, order_id))
+    if event is MailRequested:
+        await deliver(transaction, consumer, told(OrderConfirmed, order_id))
         return
     id_ = notification_id(order_id, "order_confirmed")
     if event is ResendRequested:
@@ -88,7 +82,7 @@ async def when(transaction: Transaction, order_id: UUID, event: type) -> None:
 
 @pytest.mark.parametrize(("state", "event"), PAIRS, ids=str)
 async def test_each_pair_does_what_the_table_says(transaction: Transaction, state: str | None, event: type) -> None:
-    order_id, kind = uuid7(), KINDS[event.type] if issubclass(event, Event) else "order_confirmed"
+    order_id, kind = uuid7(), "order_confirmed"
     status, effects, types = EXPECTED[state, event]
     await given(transaction, order_id, kind, state)
     if status == PARK:

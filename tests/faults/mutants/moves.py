@@ -13,8 +13,8 @@ from chassis.data.transitions import Table
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around
 from faults.mutants.victims import name_of, of_order
+from notification.inputs import MailRequested, ResendRequested
 from notification.models import TRANSITIONS as NOTIFICATION
-from notification.models import ResendRequested
 from order.models import TRANSITIONS as ORDER
 from payment.models import TRANSITIONS as PAYMENT
 
@@ -56,9 +56,7 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ("payment", "refunding", payment.RefundPending): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.ChargeRefunded): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.RefundFailed): ("refund fails", "gets no money back", (3,)),
-    ("notification", None, notification.OrderConfirmed): ("paid", "gets no mail", (5,)),
-    ("notification", None, notification.OrderCancelled): ("declined", "gets no mail", (5,)),
-    ("notification", None, notification.PaymentRefunded): ("returned", "gets no mail about the refund", (5,)),
+    ("notification", None, MailRequested): ("paid", "gets no mail", (5,)),
     ("notification", "waiting", notification.MailAccepted): ("paid", "the mail counts as not sent", (5,)),
     ("notification", "waiting", notification.MailRefused): (
         "refused",

@@ -7,6 +7,7 @@ from quicksand.base.checkout import CHECKOUT, KIT, PYTHON
 from quicksand.base.errors import StackError
 from quicksand.cli import environment
 from quicksand.dev.project import dependencies
+from quicksand.dev.scaffold.copies import origins
 
 
 def main() -> None:
@@ -17,6 +18,8 @@ def main() -> None:
         command = [str(PYTHON), "-E", "-P", "-m", "quicksand", "generate"]
         if status := subprocess.run(command, cwd=CHECKOUT, check=False).returncode:  # noqa: S603  our own command
             sys.exit(status)
+    for line in origins.missing_corrections(CHECKOUT):
+        print(line, file=sys.stderr)
 
 
 if __name__ == "__main__":

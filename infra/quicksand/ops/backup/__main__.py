@@ -11,7 +11,7 @@ from quicksand.base.parser import Parser
 from quicksand.base.ports import free_base
 from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
-from quicksand.ops.backup import restore
+from quicksand.ops.backup import jobs, restore
 from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import ask
 from quicksand.ops.backup.times import parse_moment, shown
@@ -117,6 +117,8 @@ def _restore(arguments: argparse.Namespace) -> None:
                 f"warning: a migration of {', '.join(later)} came after that time, and the services do not start"
                 " without it: add --migrate, or deploy the earlier version after the restore"
             )
+        for line in jobs.warnings(stack, moment):
+            _say(line)
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()
         restore.in_place(stack, target, _say, migrate=arguments.migrate)

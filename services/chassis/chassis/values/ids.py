@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from uuid import UUID
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-MAX_AHEAD = timedelta(hours=12)  # a charge looks for its earlier attempt only if its subject is this old
+MAX_AHEAD = timedelta(hours=12)  # callers tell from the id's time whether its idempotency key may have expired
 
 
 def derived_id(start: date | datetime, *parts: str | int | UUID) -> UUID:

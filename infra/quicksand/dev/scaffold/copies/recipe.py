@@ -17,6 +17,7 @@ from quicksand.base import toml_file
 from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold import sources
+from quicksand.dev.scaffold.copies.origins import CORRECTIONS
 
 FILE = f"{sources.TEMPLATE}/template.toml"
 ANYTHING = "[..]"  # in the old text of an edit
@@ -60,7 +61,7 @@ class Recipe:
     @property
     def templates(self) -> list[str]:
         """The files that only a copy has, by their paths in the folder `template`."""
-        return sorted(sources.files(self.folder / sources.TEMPLATE).keys() - {Path(FILE).name})
+        return sorted(sources.files(self.folder / sources.TEMPLATE).keys() - {Path(FILE).name, Path(CORRECTIONS).name})
 
     @cached_property
     def sources(self) -> list[str]:

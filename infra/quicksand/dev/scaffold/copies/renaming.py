@@ -53,7 +53,7 @@ def of_tokens(names: Mapping[str, str]) -> dict[str, str]:
 
 
 def of_simulator(simulator: Simulator) -> dict[str, str]:
-    """The rules for a simulator's manifests. Its container gets the folder's name, which leaves `mail` to the copy."""
+    """The rules for a simulator's manifests. Its container gets the folder's name, which frees its own for the copy."""
     old, new = simulator.container, simulator.name
     return {
         rf"\b{old}\b": new,

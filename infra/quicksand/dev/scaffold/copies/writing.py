@@ -14,7 +14,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import ROOM
 from quicksand.base.simulators import DECLARATION
 from quicksand.dev.scaffold import sources
-from quicksand.dev.scaffold.copies import renaming
+from quicksand.dev.scaffold.copies import origins, renaming
 from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.copies.wrapping import wrapped
 
@@ -60,7 +60,8 @@ def files(plan: Plan) -> dict[str, str]:
     }
     places = _places(plan, render)
     moved = {normpath(f"services/{recipe.name}/{name}"): path for name, path in places.items()}
-    found = {}
+    record = origins.record(plan.name, recipe.name, [event.type for event in plan.events])
+    found = {f"services/{plan.name}/{origins.RECORD}": record}
     for (name, path), origin in zip(places.items(), moved, strict=True):
         found[path] = recipe.edited(name, of_simulators.get(dirname(name), rename), render)
         if path.endswith(".md"):

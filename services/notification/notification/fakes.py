@@ -1,7 +1,7 @@
 """The mail server of `quicksand explore` and of the fixture `system`."""
 
-from {{ name }}.mail import Mailer
-from {{ name }}.message import Mail
+from notification.mail import Mailer
+from notification.message import Mail
 
 
 class FakeMailer(Mailer):

@@ -5,3 +5,8 @@
   queries: sum by (result) (rate(emails_total[$__rate_interval]))
   colours: {sent: good, failed: bad}
   stacked: true
+- title: Ignored email requests
+  normal: About 0. Each had the subject, kind and key of an earlier email. If it was meant as a further one, give it a key.
+  unit: suffix:/s
+  queries:
+    duplicates: sum(rate(email_duplicates_total[$__rate_interval]))

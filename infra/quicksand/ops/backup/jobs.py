@@ -1,0 +1,42 @@
+"""The scheduled jobs that run again after a restore, because their record of a run is restored with their work."""
+
+import json
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+
+from chassis.cron.schedule import Schedule
+from quicksand.base.services import HOSTED
+from quicksand.ops.backup.times import shown
+from quicksand.stack import Stack, StackError
+
+HAS_TIMERS = "SELECT to_regclass('timers') IS NOT NULL"
+SCHEDULES = """
+    SELECT coalesce(json_object_agg(substr(kind, 6), payload ->> 'schedule' ORDER BY kind), '{}')
+    FROM timers WHERE kind LIKE 'cron:%'
+"""
+RUN_TIME = timedelta(hours=1)  # a run that was due this long before the moment may have been unfinished then
+ADVICE = "external systems do a job's work twice if it creates new ids: see derived_id in docs/how-to/backups.md"
+
+
+def warnings(stack: Stack, moment: datetime | None) -> list[str]:
+    """A line for each job that was due since the moment, according to the live databases."""
+    now, lines, unreadable = datetime.now(UTC), list[str](), []
+    for name, service in HOSTED.items():
+        try:
+            if stack.sql(HAS_TIMERS, service.database) == "t":
+                lines += repeated(name, json.loads(stack.sql(SCHEDULES, service.database)), moment or now, now)
+        except (StackError, ValueError):  # a restore must not depend on the live data
+            unreadable.append(name)
+    if unreadable:
+        lines.append(f"the jobs of {', '.join(unreadable)} cannot be read: any that was due since then will run again")
+    return [f"warning: {line}" for line in [*lines, ADVICE]] if lines else []
+
+
+def repeated(service: str, schedules: dict[str, str], moment: datetime, now: datetime) -> Iterator[str]:
+    """`schedules` has each job's cron expression, followed by its time zone."""
+    for job, stored in schedules.items():
+        schedule = Schedule(*stored.rsplit(" ", 1))
+        if (first := schedule.after(moment - RUN_TIME)) <= now:
+            due = schedule.latest(first, now)
+            condition = "" if due > moment else ", unless that run had ended by then"
+            yield f"the job {job} of {service} will run again for {shown(due)}{condition}"

@@ -1,0 +1,46 @@
+"""Which email each consumed event causes. A kind's templates are `mails/KIND.txt` and `mails/KIND.html`."""
+
+from typing import Any, Literal
+
+from chassis.data import ParkError
+from chassis.messaging import Event
+from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
+from notification.inputs import MailRequested
+from notification.message import Attach
+
+EVENTS = (OrderConfirmed, OrderCancelled, PaymentRefunded)
+Kind = Literal["order_confirmed", "order_cancelled", "payment_refunded"]
+KINDS: dict[str, Kind] = {
+    OrderConfirmed.type: "order_confirmed",
+    OrderCancelled.type: "order_cancelled",
+    PaymentRefunded.type: "payment_refunded",
+}
+
+MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
+REASONS = ("customer_request", "staff_request", "expired", "provider_unavailable", "payment_declined")
+# Examples of each kind's variables. The service renders its templates with these before it starts.
+SAMPLES: dict[Kind, list[dict[str, Any]]] = {
+    "order_confirmed": [MONEY],
+    "order_cancelled": [{**MONEY, "reason": reason} for reason in REASONS],
+    "payment_refunded": [MONEY],
+}
+
+ATTACHMENTS: dict[Kind, Attach] = {}  # by kind, the function that produces them when the email is sent
+SUPERSEDED_BY: dict[Kind, Kind] = {"order_confirmed": "order_cancelled"}  # `resend` skips the first after the second
+SKIP_HISTORY = False  # this service is as old as the events' publishers
+
+
+def to_request(event: Event) -> MailRequested | None:
+    """Return `None` for an event that needs no email."""
+    match event:
+        case OrderConfirmed():
+            cents, reason = event.total_cents, None
+        case OrderCancelled():
+            cents, reason = event.total_cents, event.reason
+        case PaymentRefunded():
+            cents, reason = event.amount_cents, None
+        case _:
+            raise ParkError(f"{event.type} has no case in mapping.py: add one, then replay")
+    return MailRequested(
+        customer=event.customer, email=event.email, amount_cents=cents, currency=event.currency, reason=reason
+    )

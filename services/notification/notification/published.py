@@ -1,0 +1,21 @@
+"""The events that the notification service publishes."""
+
+from chassis.messaging import Event
+
+
+class NotificationSent(Event, type="notification.sent.v1"):
+    """The mail server has accepted an email."""
+
+    kind: str
+    key: str = ""
+
+
+class NotificationFailed(Event, type="notification.failed.v1"):
+    """An email has failed permanently. If an operator resends it, another event follows."""
+
+    kind: str
+    reason: str
+    key: str = ""
+
+
+PUBLISHED = (NotificationSent, NotificationFailed)

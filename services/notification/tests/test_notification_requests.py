@@ -1,0 +1,145 @@
+"""What a request can have besides its recipient: a key, a sender, a reply address and attachments."""
+
+import asyncio
+from email import message_from_bytes, policy
+from uuid import uuid5
+
+import pytest
+from prometheus_client import REGISTRY
+
+from chassis.effects import EffectSettings, RetryableError, effect_guard
+from chassis.testing import apply_outcome, emitted, requests, uuid7
+from notification import handlers, metrics
+from notification.effects import MailSender
+from notification.fakes import FakeMailer
+from notification.inputs import MailRequested
+from notification.mapping import ATTACHMENTS, EVENTS, KINDS, SAMPLES
+from notification.message import DEFAULT_SENDER, Attachment
+from notification.outcomes import MailAccepted, MailRefused
+
+EVENT = EVENTS[0]
+KIND = KINDS[EVENT.type]
+SAMPLE = SAMPLES[KIND][0]
+CONTENT = {"variables": SAMPLE} if "variables" in MailRequested.model_fields else SAMPLE
+
+
+@pytest.fixture
+def subject():
+    return uuid7()
+
+
+@pytest.fixture
+def ask(transaction, monkeypatch, subject):
+    """Handles an event that the mapping turns into a request with these fields. Returns the latest effect's request."""
+
+    async def handle(**fields):
+        wanted = MailRequested(**{"customer": "ann", "email": "ann@example.com", **CONTENT, **fields})
+        monkeypatch.setattr(handlers, "to_request", lambda _: wanted)
+        await handlers.notify(EVENT.model_construct(subject=subject), transaction)
+        return requests(transaction)[-1]
+
+    return handle
+
+
+@pytest.fixture
+def mailer():
+    return FakeMailer()
+
+
+@pytest.fixture
+def sender(mailer):
+    return MailSender(mailer, effect_guard("smtp", EffectSettings(timeout_seconds=0.5)))
+
+
+def received(mailer):
+    message = message_from_bytes(mailer.sent[-1].message, policy=policy.default)
+    assert [defect for part in message.walk() for defect in part.defects] == []
+    return message
+
+
+async def test_each_key_gets_one_email_and_a_duplicate_is_counted(ask, transaction, sender, subject):
+    before = REGISTRY.get_sample_value("email_duplicates_total")
+
+    for key in ("", "1", "2", "1", ""):
+        last = await ask(key=key)
+    await apply_outcome(transaction, sender, last.attempt, MailAccepted())
+    metrics.count(transaction)
+
+    ids = [each.attempt.aggregate_id for each in requests(transaction)]
+    assert len(ids) == len({*ids}) == 3
+    assert ids[0] == uuid5(subject, KIND)  # as in releases without keys
+    assert [each.event.key for each in emitted(transaction)] == ["2"]
+    assert REGISTRY.get_sample_value("email_duplicates_total") == before + 2
+
+
+async def test_an_email_shows_its_own_sender_and_bounces_to_the_services(ask, sender, mailer):
+    request = await ask(sender="Gym Köln <gym@tenant.example>", reply_to="desk@tenant.example")
+
+    await sender.perform(sender.read(request.attempt), request.attempt)
+
+    message, own = received(mailer), DEFAULT_SENDER.author.address
+    assert (message["From"], message["Reply-To"]) == ("Gym Köln <gym@tenant.example>", "desk@tenant.example")
+    assert mailer.sent[0].sender == own
+    assert message["Message-ID"].endswith(f"@{own.partition('@')[2]}>")
+
+
+@pytest.mark.parametrize("field", ["email", "sender", "reply_to"])
+@pytest.mark.parametrize("address", ["ann", "ann@example.com,bob@example.com", "ann@example.com\nBcc: bob"])
+async def test_an_email_with_anything_but_one_address_fails(ask, sender, field, address):
+    request = await ask(**{field: address})
+    assert isinstance(await sender.perform(request.effect, request.attempt), MailRefused)
+
+
+async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mailer, monkeypatch, subject):
+    files = [
+        Attachment(f'Gebühr "März" {"x" * 90}.pdf', bytes(range(256)) * 9, "application/pdf"),
+        Attachment("lines.csv", "é\r\n--=_mixed--\r\n.\r\n".encode(), "text/csv"),
+        Attachment("empty", b""),
+    ]
+
+    async def attach(variables):
+        assert variables.items() >= {"order_id": subject, **SAMPLE}.items()
+        return files
+
+    request = await ask()
+    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+    await sender.perform(request.effect, request.attempt)
+
+    message = received(mailer)
+    parts = message.iter_attachments()
+    assert [
+        Attachment(one.get_filename(), one.get_payload(decode=True), one.get_content_type()) for one in parts
+    ] == files
+    assert message.get_body(["plain"]).get_content()
+    assert max(map(len, mailer.sent[0].message.split(b"\r\n"))) <= 78
+
+
+async def stall(_):
+    await asyncio.Event().wait()
+
+
+async def misname(_):
+    return [Attachment("a\r\nContent-Type: text/html", b"")]
+
+
+async def mistype(_):
+    return [Attachment("a.pdf", b"", "pdf")]
+
+
+async def forget_to_encode(_):
+    return [Attachment("a.txt", "text")]
+
+
+@pytest.mark.parametrize(
+    ("attach", "reason"),
+    [(stall, "raise QS_EFFECT_TIMEOUT"), (misname, "file name"), (mistype, "media type"), (forget_to_encode, "bytes")],
+)
+async def test_an_email_waits_for_its_attachments_and_delays_no_other(ask, sender, mailer, monkeypatch, attach, reason):
+    request = await ask()
+    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+
+    with pytest.raises(RetryableError, match=reason) as raised:
+        await sender.perform(request.effect, request.attempt)
+
+    assert raised.value.alive
+    assert mailer.sent == []
