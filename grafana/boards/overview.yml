@@ -84,10 +84,12 @@ rows:
     - title: Late payment updates
       normal: >-
         Mostly by webhook. These are payments whose state changed after the provider's response. If polls find most of them,
-        webhooks do not arrive.
+        webhooks do not arrive. A duplicate is a second request for a charge or a refund, and the log names it.
       unit: suffix:/s
-      queries: sum by (trigger) (rate(payment_updates_total[$__rate_interval]))
-      colours: {webhook: good, poll: warning}
+      queries:
+        "{{trigger}}": sum by (trigger) (rate(payment_updates_total[$__rate_interval]))
+        ignored duplicates: sum(rate(payment_duplicates_total[$__rate_interval]))
+      colours: {webhook: good, poll: warning, duplicates: warning}
     - title: Settlement
       normal: >-
         0. Each night the day's payments are compared with the provider's ledger. These are the payments that differ, and

@@ -133,7 +133,7 @@ def test_a_field_that_is_absent_or_of_another_type_is_named_and_not_guessed():
 
 @pytest.mark.parametrize(
     ("noun", "subject"),
-    {"invoices": "invoice", "order": "order", "refund": "subject", "class": "subject", "a-b": "subject"}.items(),
+    {"invoices": "invoice", "order": "order", "refund": "subject", "class": "class", "a-b": "subject"}.items(),
 )
 def test_the_users_noun_is_taken_unless_the_code_needs_it(noun, subject):
     assert renaming.subject(Recipe.load("payment"), f"{noun}.created.v1") == subject

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import AsyncIterator
+from dataclasses import replace
 from datetime import UTC, date, datetime
 from functools import partial
 from typing import Any
@@ -9,11 +10,12 @@ from uuid import UUID
 
 from notification.mail import Mailer
 from notification.message import Mail
-from payment.gateway import Charge, LedgerEntry, RejectedError
+from payment.gateway import Charge, LedgerEntry, RejectedError, same_charge
 from payment.provider import Provider
 from provider import charges
-from provider.cards import SlowRefund, decline_reason
+from provider.cards import SlowRefund
 from provider.problems import Problem
+from provider.requests import ChargeRequest
 
 UNKNOWN_RECIPIENT = "nobody@shop.example"
 
@@ -27,9 +29,11 @@ class FakeProvider(Provider):
         self.slow_refunds: dict[str, SlowRefund] = {}
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
-        card, amount = body["payment_token"], {name: body[name] for name in ("amount_cents", "currency")}
-        request = charges.Charge(str(key), decline_reason=decline_reason(card), card=card, id="ch_fake", **amount)
-        return self.apply(str(key), charges.charge(request))
+        request = replace(ChargeRequest(**body).of(str(key)), id="ch_fake")
+        try:
+            return self.apply(str(key), charges.charge(request))
+        except RejectedError:  # the key was used with another request
+            return same_charge(Charge.model_validate(self.current(str(key)).document()), body)
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         return self.apply(str(key), partial(charges.void, slow=self.slow_refunds.get(str(key))))
@@ -37,8 +41,11 @@ class FakeProvider(Provider):
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
         return self.apply(str(key), partial(charges.refund, slow=self.slow_refunds.get(str(key))))
 
+    async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
+        return self.apply(str(key), partial(charges.refund_part, key=str(refund_id), amount_cents=amount_cents))
+
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
-        return Charge.model_validate(self.current(str(key)), from_attributes=True) if str(key) in self.charges else None
+        return Charge.model_validate(self.current(str(key)).document()) if str(key) in self.charges else None
 
     async def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
         yield [entry for entry in self.ledger if entry.at.date() == day]
@@ -47,12 +54,16 @@ class FakeProvider(Provider):
         """The charge, after the end of a pending refund whose time has come."""
         charge = self.charges.get(key, charges.Charge(key))
         is_due = charge.refund_due is not None and charge.refund_due <= time.time()
-        return self._book(charges.end_refund(charge)) if is_due else charge
+        charge = self._book(charges.end_refund(charge)) if is_due else charge
+        for part in charge.parts:
+            if part.due is not None and part.due <= time.time():
+                charge = self._book(charges.end_part(charge, part.key))
+        return charge
 
     def apply(self, key: str, step: charges.Step) -> Charge:
         """Raises `RejectedError` where the simulator responds with a 4xx."""
         try:
-            return Charge.model_validate(self._book(step(self.current(key))), from_attributes=True)
+            return Charge.model_validate(self._book(step(self.current(key))).document())
         except Problem as error:
             raise RejectedError(str(error)) from None
 
@@ -63,8 +74,8 @@ class FakeProvider(Provider):
 
     def _book(self, outcome: charges.Outcome) -> charges.Charge:
         charge = self.charges[outcome.charge.key] = outcome.charge
-        entry = partial(LedgerEntry, key=charge.key, amount_cents=charge.amount_cents, currency=charge.currency)
-        self.ledger += [entry(kind=kind, at=datetime.now(UTC)) for kind in outcome.entries]
+        entry = partial(LedgerEntry, key=charge.key, currency=charge.currency, at=datetime.now(UTC))
+        self.ledger += [entry(kind=kind, amount_cents=cents, part=part) for kind, cents, part in outcome.lines()]
         return charge
 
 

@@ -2,8 +2,9 @@
 
 from dataclasses import dataclass, field
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
+from chassis.data import uuid7
 from gateways.parties import Moves, Party
 from payment.gateway import Charge, Gateway
 
@@ -15,7 +16,7 @@ class Order:
     gateway: Gateway
     party: Party
     body: dict[str, Any]
-    key: UUID = field(default_factory=uuid4)
+    key: UUID = field(default_factory=uuid7)
     id: str | None = None
 
     async def step(self) -> Charge:
@@ -33,6 +34,14 @@ class Order:
 
     async def refund(self) -> Charge:
         return await self.gateway.refund(self.key, self.id)
+
+    async def refund_part(self, refund_id: UUID, cents: int) -> Charge:
+        return await self.gateway.refund_part(self.key, self.id, refund_id, cents)
+
+    async def refunded(self) -> list[int]:
+        """The amounts of its refunds in the ledger of `verify`, the smallest first."""
+        entries = await self.party.entries(self.key)
+        return sorted(entry["amount_cents"] for entry in entries if entry["kind"] == "refund")
 
     async def look_up(self) -> Charge | None:
         return await self.gateway.look_up(self.key, self.id)

@@ -20,7 +20,9 @@ def by_creation(list_all):
     def filtered(url, created=None, **query):
         found = list_all(url, **query)
         if created:
-            found._list = [each for each in found._list if int(created["gte"]) <= each.created < int(created["lt"])]
+            found._list = [
+                each for each in found._list if int(created["gte"]) <= each.created < int(created.get("lt", 2**40))
+            ]
         return found
 
     return filtered

@@ -2,12 +2,14 @@
 
 import asyncio
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from uuid import uuid4
 
 import pytest
 
 from chassis.effects import RateLimitedError, RetryableError
 from gateways.proxy import error
+from payment.gateway import ConflictError, RejectedError
 
 ENDED_UNPAID = ("voided", "declined")
 GIVEN_BACK = ("voided", "refunded")
@@ -172,6 +174,148 @@ async def test_an_order_whose_id_a_restore_has_lost_is_not_charged_again(order_w
 
     assert await order.charge() == charge
     assert await order.moves() == (1, 0)
+
+
+@pytest.mark.needs("idempotency")
+async def test_after_a_restore_another_card_pays_nothing_and_another_amount_is_a_conflict(order_with, party):
+    order = await order_with("pays")
+    charge = await order.charge()
+
+    order.id, order.body["payment_token"] = None, await party.token("challenged")
+    assert await order.charge() == charge
+    order.id, order.body["amount_cents"] = None, 4600
+    with pytest.raises(ConflictError, match=r"earlier charge .* of 45\.00 EUR"):
+        await order.charge()
+    assert await order.moves() == (1, 0)
+
+
+async def test_a_saved_card_pays_off_session_again_and_again(order_with):
+    first = await order_with("pays", save_card=True)
+    token = (await first.charge()).saved_card
+    assert (await first.look_up()).saved_card == token
+
+    for _ in range(2):
+        later = await order_with("pays", payment_token=token, off_session=True)
+        charge = await later.charge()
+        assert (charge.status, charge.saved_card, await later.moves()) == ("captured", None, (1, 0))
+
+
+@pytest.mark.parametrize(("card", "save_card"), [("pays", False), ("declined", True), ("challenged", True)])
+async def test_a_card_is_saved_only_on_request_and_once_it_has_paid(order_with, card, save_card):
+    order = await order_with(card, **({"save_card": True} if save_card else {}))
+
+    assert (await order.charge()).saved_card is None
+
+
+async def test_a_card_that_was_not_saved_does_not_pay_off_session(order_with):
+    order = await order_with("pays", off_session=True)
+    try:
+        status = (await order.charge()).status
+    except RejectedError:
+        status = "declined"  # as the service takes it
+
+    assert (status, await order.moves()) == ("declined", (0, 0))
+
+
+@pytest.mark.needs("authentication")
+@pytest.mark.parametrize(("answer", "status"), [(True, "captured"), (False, "declined"), (None, "voided")])
+async def test_an_off_session_charge_waits_for_the_confirmation_that_the_bank_wants(order_with, party, answer, status):
+    first = await order_with("challenged_later", save_card=True)
+    if (charge := await first.charge()).action:
+        await party.authenticate(charge, passed=True)
+    later = await order_with("pays", payment_token=(await first.look_up()).saved_card, off_session=True)
+
+    charge = await later.charge()
+    assert charge.status == "requires_action"
+    assert await later.charge() == await later.look_up() == charge
+    if answer is not None:
+        assert await party.authenticate(charge, passed=answer)
+    assert (await (later.void() if answer is None else later.look_up())).status == status
+    assert await later.moves() == (int(status == "captured"), 0)
+
+
+@pytest.mark.parametrize("command", ["refund", "void"])
+async def test_each_part_is_refunded_once_and_then_the_rest(order_with, command):
+    order, first, second = await order_with("pays", 2900), uuid4(), uuid4()
+    await order.charge()
+    for refund_id in (first, first, second, first):
+        charge = await order.refund_part(refund_id, 900)
+
+    assert charge == await order.look_up()
+    assert charge.status == "captured"
+    assert {id_: (part.status, part.amount_cents) for id_, part in charge.parts.items()} == dict.fromkeys(
+        (first, second), ("succeeded", 900)
+    )
+    assert await order.refunded() == [900, 900]
+    assert (await getattr(order, command)()).status in GIVEN_BACK
+    assert await order.refunded() == [900, 900, 1100]
+
+
+async def test_no_more_than_the_charge_is_refunded(order_with):
+    order, first = await order_with("pays", 2900), uuid4()
+    await order.charge()
+    await order.refund_part(first, 900)
+
+    for refund_id, cents in ((uuid4(), 2001), (first, 901)):
+        with pytest.raises(RejectedError):
+            await order.refund_part(refund_id, cents)
+    assert (await order.refund_part(uuid4(), 2000)).status == (await order.refund()).status == "refunded"
+    with pytest.raises(RejectedError):
+        await order.refund_part(uuid4(), 1)
+    assert (await order.refund_part(first, 900)).status == "refunded"
+    assert await order.refunded() == [900, 2000]
+
+
+@pytest.mark.parametrize("card", ["declined", "challenged"])
+async def test_no_part_of_an_unpaid_charge_is_refunded(order_with, card):
+    order = await order_with(card)
+    await order.charge()
+
+    with pytest.raises(RejectedError):
+        await order.refund_part(uuid4(), 900)
+
+
+async def test_a_part_whose_response_is_lost_is_refunded_once(order_with, proxy):
+    order, refund_id = await order_with("pays"), uuid4()
+    await order.charge()
+    proxy.lose_response("")
+    with pytest.raises(RetryableError):
+        await order.refund_part(refund_id, 900)
+
+    assert (await order.refund_part(refund_id, 900)).parts[refund_id].status == "succeeded"
+    assert await order.refunded() == [900]
+
+
+@pytest.mark.needs("idempotency")
+async def test_concurrent_attempts_refund_a_part_once(order_with):
+    order = await order_with("pays")
+    await order.charge()
+
+    assert await at_once(partial(order.refund_part, uuid4(), 900)) == {"captured"}
+    assert await order.refunded() == [900]
+
+
+@pytest.mark.needs("slow_refund")
+async def test_a_pending_part_is_not_started_again_and_counts_against_the_charge(order_with):
+    order, refund_id = await order_with("slow_refund"), uuid4()
+    await order.charge()
+
+    assert (await order.refund_part(refund_id, 4000)).parts[refund_id].status == "pending"
+    assert [*(await order.refund_part(refund_id, 4000)).parts] == [refund_id]
+    with pytest.raises(RejectedError):
+        await order.refund_part(uuid4(), 501)
+
+
+async def test_the_ledger_names_each_partial_refund(order_with, gateway):
+    first_day, order, refund_id = datetime.now(UTC).date(), await order_with("pays"), uuid4()
+    await order.charge()
+    await order.refund_part(refund_id, 900)
+    await order.refund()
+
+    days = {first_day, datetime.now(UTC).date()}
+    entries = [entry for day in days async for page in gateway.pages(day) for entry in page]
+    refunds = [entry for entry in entries if (entry.key, entry.kind) == (str(order.key), "refund")]
+    assert sorted((entry.amount_cents, entry.part) for entry in refunds) == [(900, str(refund_id)), (3600, None)]
 
 
 @pytest.mark.parametrize("status", [429, 500, 503])

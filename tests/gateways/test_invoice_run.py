@@ -24,7 +24,7 @@ from chassis.testing import uuid7
 from chassis.testing.databases import as_owner, settings_at
 from outside.waiting import eventually
 from payment.events import OrderPlaced
-from payment.handlers import charge_order
+from payment.handlers import handle_event
 from payment.models import Payment
 from provider.testing import RunningProvider
 from quicksand.system.composition import Secrets
@@ -48,7 +48,7 @@ async def place(database, count):
         async with database.transaction("consumer", Cause(uuid7(), uuid7(), 0)) as transaction:
             await transaction.lock(Payment, [order.subject for order in orders])
             for order in orders:
-                await charge_order(order, transaction)
+                await handle_event(order, transaction)
 
 
 async def serve(orders):

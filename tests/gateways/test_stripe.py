@@ -7,19 +7,20 @@ from datetime import UTC, datetime
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 from urllib.parse import parse_qs
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from aiohttp import web
 
+from chassis.data import uuid7
 from chassis.effects import RetryableError
 from chassis.runtime.settings import SecretFile
-from gateways.proxy import error
+from gateways.proxy import error, search_result
 from payment import stripe_gateway
-from payment.gateway import RejectedError
+from payment.gateway import ConflictError, RejectedError
+from payment_ops import stripe_account
+from payment_ops.stripe_account import StripeAccount
 from quicksand.base.errors import StackError
-from shop.invariants import stripe_account
-from shop.invariants.stripe_account import StripeAccount
 
 pytestmark = pytest.mark.needs("stripe")
 
@@ -65,6 +66,153 @@ async def test_a_refund_gets_past_a_replayed_500(order_with, proxy, performed):
 
     assert (await order.refund()).status == "refunded"
     assert await order.moves() == (1, 1)
+
+
+@PERFORMED
+async def test_a_partial_refund_gets_past_a_replayed_500_and_never_goes_without_a_key(order_with, proxy, performed):
+    order, refund_id = await order_with("pays"), uuid4()
+    await order.charge()
+    proxy.fail("/refunds", performed=performed)
+    with pytest.raises(RetryableError):
+        await order.refund_part(refund_id, 900)
+
+    assert (await order.refund_part(refund_id, 900)).parts[refund_id].status == "succeeded"
+    assert await order.refunded() == [900]
+    assert all(str(refund_id) in each.headers["Idempotency-Key"] for each in proxy.posts("/refunds"))
+
+
+async def test_a_partial_refund_is_not_made_again_after_its_key_has_expired(order_with, proxy):
+    order, refund_id = await order_with("pays"), uuid4()
+    await order.charge()
+    for _ in range(2):
+        await order.refund_part(refund_id, 900)
+        proxy.expire_keys()
+
+    assert await order.refunded() == [900]
+
+
+@pytest.mark.needs("editing")
+async def test_a_partial_refund_that_fails_is_counted_and_made_again(order_with, party):
+    order, refund_id = await order_with("pays"), uuid4()
+    await order.charge()
+    await order.refund_part(refund_id, 900)
+    await party.api(f"refunds/{(await party.refunds(order.id))[0]['id']}", {"status": "failed"})
+
+    for charge, status in ((await order.look_up(), "failed"), (await order.refund_part(refund_id, 900), "succeeded")):
+        assert (charge.status, charge.parts[refund_id].status, charge.parts[refund_id].failures) == (
+            "captured",
+            status,
+            1,
+        )
+    assert await order.refunded() == [900]
+
+
+async def test_the_ledger_of_verify_has_more_refunds_than_an_expanded_list(order_with):
+    order = await order_with("pays")
+    await order.charge()
+    for _ in range(12):
+        await order.refund_part(uuid4(), 100)
+
+    assert await order.refunded() == [100] * 12
+
+
+async def test_a_card_is_saved_for_a_customer_and_charged_off_session(order_with, proxy):
+    first = await order_with("pays", save_card=True)
+    customer, card = (token := (await first.charge()).saved_card).split("/")
+    await (await order_with("pays", payment_token=token, off_session=True)).charge()
+
+    saving, later = [parse_qs(each.body) for each in proxy.posts("/payment_intents")]
+    assert (saving["customer"], saving["setup_future_usage"]) == ([customer], ["off_session"])
+    assert (later["customer"], later["payment_method"], later.get("setup_future_usage")) == ([customer], [card], None)
+    assert [each.body.lower() for each in proxy.posts("/confirm")] == ["", "off_session=true"]
+
+
+def subject_of(hours_ago):
+    return UUID(int=uuid7().int - (hours_ago * 3_600_000 << 80))
+
+
+def searches(proxy):
+    return sum(each.path.endswith("/search") for each in proxy.seen)
+
+
+@pytest.mark.parametrize(
+    "key", [lambda: subject_of(13), lambda: subject_of(-13), uuid4], ids=["old", "future", "no time"]
+)
+@pytest.mark.parametrize(("card", "status", "captures"), [("pays", "captured", 1), ("declined", "declined", 0)])
+async def test_a_restore_after_the_keys_have_expired_finds_the_earlier_charge(
+    order_with, proxy, key, card, status, captures
+):
+    order = await order_with(card)
+    order.key = key()
+    await order.charge()
+    earlier, order.id = order.id, None
+    proxy.expire_keys()
+
+    assert ((await order.charge()).status, order.id) == (status, earlier)
+    assert await order.moves() == (captures, 0)
+
+
+async def test_the_search_prefers_the_intent_that_has_taken_money(order_with, party, proxy):
+    order = await order_with("pays")
+    for is_paid in (False, True, False):
+        order.id = None
+        await (order.charge() if is_paid else order.step())
+        proxy.expire_keys()
+    order.id = None
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(stripe_gateway, "RECENT_SECONDS", 0)
+        assert (await order.charge()).status == "captured"
+
+    assert await order.moves() == (1, 0)
+
+
+async def test_a_void_after_a_restore_refunds_the_earlier_charge(order_with):
+    order = await order_with("pays")
+    order.key = subject_of(13)
+    await order.charge()
+    order.id = None
+
+    assert (await order.void()).status == "refunded"
+    assert await order.moves() == (1, 1)
+
+
+async def test_a_recent_subject_is_not_searched_for(order_with, proxy):
+    order = await order_with("pays")
+    order.key = subject_of(11)
+
+    assert ((await order.charge()).status, searches(proxy)) == ("captured", 0)
+
+
+@pytest.mark.needs("idempotency")
+async def test_while_the_search_lags_the_idempotency_key_finds_the_charge(order_with, party, proxy):
+    order, proxy.search = await order_with("pays"), lambda: search_result([])
+    order.key = subject_of(13)
+    proxy.fail("/payment_intents", performed=False)
+    with pytest.raises(RetryableError):
+        await order.charge()
+    charge = await order.charge()
+
+    order.id = None
+    assert await order.charge() == charge
+    order.id, order.body["payment_token"] = None, await party.token("pays")
+    with pytest.raises(RetryableError, match="not searchable yet"):
+        await order.charge()
+    assert await order.moves() == (1, 0)
+
+
+@pytest.mark.parametrize(
+    ("status", "raised"), [(400, ConflictError), (403, RetryableError), (429, RetryableError), (500, RetryableError)]
+)
+async def test_a_failed_search_neither_charges_nor_voids(order_with, party, proxy, status, raised):
+    order, proxy.search = await order_with("pays"), lambda: error(status)
+    order.key = subject_of(13)
+
+    for call in (order.charge, order.void):
+        with pytest.raises(raised, match="QS_STRIPE_SEARCH=false" if status == 400 else str(status)):
+            await call()
+    assert proxy.posts("") == []
+    async with party.gateway(proxy.url, search=False) as order.gateway:
+        assert (await order.charge()).status == "captured"
 
 
 @pytest.mark.needs("idempotency")

@@ -5,7 +5,6 @@ import json
 import os
 from datetime import UTC, datetime
 from functools import partial
-from uuid import uuid4
 
 import pytest
 
@@ -171,7 +170,7 @@ async def test_the_log_has_no_secret(stripe_stack, stripe, shop, customer, chall
 async def test_reconcile_refunds_an_order_that_a_restore_has_lost(stripe_stack, stripe, shop, tmp_path):
     body = {"amount_cents": 4500, "currency": "EUR", "payment_token": await stripe.token("pays")}
     async with stripe.gateway(stripe.url) as gateway:
-        await (lost := Order(gateway, stripe, body, uuid4())).charge()
+        await (lost := Order(gateway, stripe, body)).charge()
     try:
         status, said = await quicksand(stripe_stack, "verify", "--wait", "60")
         assert (status, str(lost.key) in said) == (1, True), said

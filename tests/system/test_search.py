@@ -11,7 +11,7 @@ from chassis.data import Verdict
 from chassis.effects import RetryableError
 from chassis.http.failures import CONSECUTIVE
 from order.models import Order
-from payment.events import OrderCancelled
+from payment.inputs import CancelRequested
 from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -44,7 +44,7 @@ async def test_a_test_of_an_older_project_keeps_its_budget(system, monkeypatch, 
 
 
 async def test_a_failure_is_shrunk_to_its_cause(system_host, monkeypatch):
-    monkeypatch.setitem(TRANSITIONS, ("pending", OrderCancelled), Verdict.PARK)
+    monkeypatch.setitem(TRANSITIONS, ("pending", CancelRequested), Verdict.PARK)
     player = Player(system_host, actions.load())
     found = await player.replay(
         [

@@ -14,6 +14,8 @@ from pathlib import Path
 import aiohttp
 
 from chassis import durations
+from payment_ops.providers import Providers
+from payment_ops.stripe_account import account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.client import UNANSWERED, Client
@@ -24,10 +26,8 @@ from quicksand.clients.retries import RetryShed
 from quicksand.clients.tokens import Tokens
 from quicksand.verify.spool import Spool, spooling
 from shop.history import client_record
-from shop.invariants.stripe_account import account_of
 from shop.reconcile import witnesses
 from shop.reconcile.cases import Case
-from shop.reconcile.providers import Providers
 from shop.reconcile.search import search
 
 AT_ONCE = 8

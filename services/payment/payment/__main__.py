@@ -1,4 +1,4 @@
-"""`python -m payment`: the same as `python -m chassis serve payment`. `.. settle <day>`: settle a day."""
+"""`python -m payment`: run the service. With `settle <day>`, settle that day instead."""
 
 import sys
 

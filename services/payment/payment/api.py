@@ -1,4 +1,4 @@
-"""The payment service's HTTP: what became of an order's payment."""
+"""The payment service's HTTP API: a customer reads the status of a payment."""
 
 from typing import Annotated, Literal
 from uuid import UUID
@@ -25,6 +25,7 @@ class PaymentOut(BaseModel, from_attributes=True):
     reason: str | None
     amount_cents: int = Field(description=MINOR_UNIT)
     currency: str
+    refunded_cents: int = Field(0, description="The sum of its partial refunds so far.")
     waiting_for: WaitingFor | None = Field(None, description="The customer's confirmation, or a refund's arrival.")
 
     @field_validator("status", mode="before")
@@ -34,7 +35,7 @@ class PaymentOut(BaseModel, from_attributes=True):
 
 
 class Payments(BaseModel):
-    """An order has one payment, or none yet."""
+    """A subject has one payment, or none yet."""
 
     payments: list[PaymentOut]
 
@@ -43,7 +44,7 @@ class Payments(BaseModel):
 async def list_payments(
     order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
 ) -> Payments:
-    """The payment of an order of the caller."""
+    """The caller's payment for this subject."""
     payment = await query.get(Payment, order_id)
     found = [PaymentOut.model_validate(payment)] if payment and payment.customer == customer else []
     return Payments(payments=found)

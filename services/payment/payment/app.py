@@ -1,4 +1,4 @@
-"""The payment service, put together; nothing imports this."""
+"""The payment service, composed of its parts. Nothing imports this."""
 
 from functools import partial
 
@@ -13,7 +13,7 @@ from chassis.service import Clients, Service
 from chassis.webhooks import webhook_router
 from payment import api, metrics, mode
 from payment.choice import chosen_gateway
-from payment.effects import Charger, Checker, Refunder, Voider
+from payment.effects import Charger, Checker, PartRefunder, Refunder, Voider
 from payment.events import CONTRACT
 from payment.handlers import check_charge, consumer, timers
 from payment.polling import Waiting
@@ -25,7 +25,12 @@ settings = Settings.load()
 provider = chosen_gateway(settings, settings.effect.concurrency)
 ledger = chosen_gateway(settings, connections=1)
 guard = effect_guard("provider", settings.effect)
-waiting = Waiting(settings.action_ttl_seconds, settings.provider_poll_seconds, settings.void_unconfirmed)
+waiting = Waiting(
+    settings.action_ttl_seconds,
+    settings.provider_poll_seconds,
+    settings.void_unconfirmed,
+    settings.off_session_ttl_seconds,
+)
 retry_for_seconds = settings.charge_retry_for_seconds or None
 give_up_seconds = None if retry_for_seconds else settings.charge_give_up_seconds
 webhooks = webhook_router("/payments/webhooks", settings.webhook, provider.sender, check_charge)
@@ -42,6 +47,7 @@ service = Service(
         Checker(provider, guard, waiting),
         Voider(provider, guard, waiting),
         Refunder(provider, guard, waiting),
+        PartRefunder(provider, guard, waiting),
     ),
     timers,
     Every(PACE_SECONDS, partial(settle_next, ledger), "settlement"),

@@ -1,17 +1,22 @@
-"""The payment service's calls to the provider: a charge, a check of one that waits, and a void or refund to compensate.
+"""The payment service's calls to the provider: a charge, a check of its status, and voids and refunds to compensate.
 
 Each outcome is one transaction. The calls of one payment run one after the other, so no outcome is out of date.
 """
 
-from typing import Literal, TypeVar
+from contextlib import suppress
+from typing import Any, Literal, Self, TypeVar
+from uuid import UUID
 
-from chassis.data import Changes, ParkError
+from sqlalchemy import select
+
+from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import Attempt, Effect, Performer, RetryableError, request
 from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.telemetry import get_logger
 from payment import metrics
-from payment.events import (
+from payment.gateway import Action, Charge, ConflictError, Gateway, RejectedError
+from payment.inputs import (
     ActionRequired,
     CallRejected,
     ChargeCaptured,
@@ -20,45 +25,78 @@ from payment.events import (
     ChargeGivenUp,
     ChargeRefunded,
     ChargeVoided,
-    PaymentActionRequired,
-    PaymentCaptured,
-    PaymentDeclined,
-    PaymentRefunded,
-    PaymentVoided,
+    RefundedInParts,
     RefundFailed,
     RefundPending,
 )
-from payment.gateway import Action, Charge, Gateway, RejectedError
-from payment.models import Payment
+from payment.models import Payment, Refund
 from payment.polling import Waiting
+from payment.published import (
+    PaymentActionRequired,
+    PaymentCaptured,
+    PaymentCardSaved,
+    PaymentDeclined,
+    PaymentPartiallyRefunded,
+    PaymentRefunded,
+    PaymentVoided,
+)
 
 MAX_FAILED_REFUNDS = 3  # then the card is probably closed, and a person must find another way to pay the customer
 GIVEN_BACK = ("refunded", "voided")
 
 
 class ChargeCard(Effect, kind="charge"):
-    """Take the money."""
+    """Charge a card."""
 
     amount_cents: int
     currency: str
     payment_token: str
     provider_id: str | None = None
+    save_card: bool = False
+    off_session: bool = False
+
+    @classmethod
+    def of(cls, payment: Payment, payment_token: str, *, save_card: bool) -> Self:
+        return cls(
+            amount_cents=payment.amount_cents,
+            currency=payment.currency,
+            payment_token=payment_token,
+            provider_id=payment.provider_id,
+            save_card=save_card,
+            off_session=payment.off_session,
+        )
+
+    def body(self) -> dict[str, Any]:
+        """The argument of `Gateway.charge`."""
+        return self.model_dump(exclude={"provider_id"}, exclude_defaults=True)
 
 
 class VoidCharge(Effect, kind="void"):
-    """Make sure that no money is taken, or stays taken."""
+    """Cancel the charge, or refund it if it was captured."""
 
     provider_id: str | None = None
 
 
 class RefundCharge(Effect, kind="refund"):
-    """Give the money back."""
+    """Refund what is left of the charge."""
 
     provider_id: str | None = None
 
 
+class RefundPart(Effect, kind="refund_part"):
+    """Make a partial refund."""
+
+    provider_id: str | None
+    refund_id: UUID
+    amount_cents: int
+
+    @classmethod
+    def of(cls, payment: Payment, refund: Refund) -> Self:
+        return cls(provider_id=payment.provider_id, refund_id=refund.id, amount_cents=refund.amount_cents)
+
+
 class CheckCharge(Effect, kind="check"):
-    """Ask the provider what has become of the charge. `polls` is the number of polls since the last change."""
+    """Read the charge's status. `polls` is the number of polls since the last change."""
 
     provider_id: str | None = None
     trigger: Literal["webhook", "poll"] = "poll"
@@ -73,21 +111,21 @@ OutcomeT = TypeVar("OutcomeT")
 
 
 class ProviderCall(Performer[EffectT, OutcomeT]):
-    """What calls to the provider share: their outcome moves the payment, and its new status says what follows."""
+    """The base of the performers. An outcome moves the payment, whose new status decides on events and next calls."""
 
     def __init__(self, provider: Gateway, guard: Guard, waiting: Waiting | None = None) -> None:
         super().__init__(guard)
         self._provider = provider
         self._waiting = waiting or Waiting()
 
-    async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Changes) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Transaction) -> None:
         self._move(await changes.locked_or_draft(Payment, attempt.aggregate_id), outcome, changes)
 
     def _move(self, payment: Payment, event: object, changes: Changes) -> None:
-        order_waits = payment.status == "voiding" and payment.given_up
+        timed_out = payment.status == "voiding" and payment.given_up
         if not payment.apply(event, changes):
             return
-        if order_waits:  # the void has made sure that the order is not paid, whatever becomes of a refund
+        if timed_out:  # only the void makes the decline final, even if its refund is still pending
             emit(changes, payment, PaymentDeclined.of(payment))
         else:
             self._publish(payment, event, changes)
@@ -96,9 +134,11 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
     def _publish(self, payment: Payment, event: object, changes: Changes) -> None:
         match payment.status, event:
             case "requires_action", ActionRequired(url=url, client_secret=secret):
-                action = {"url": url, "client_secret": secret, "ttl_seconds": self._waiting.action_ttl_seconds}
+                action = {"url": url, "client_secret": secret, "ttl_seconds": self._waiting.ttl_seconds(payment)}
                 emit(changes, payment, PaymentActionRequired.of(payment, **action))
-            case "captured", _:
+            case "captured", ChargeCaptured(saved_card=token):
+                if token:
+                    emit(changes, payment, PaymentCardSaved.of(payment, payment_token=token))
                 emit(changes, payment, PaymentCaptured.of(payment))
             case "declined", _:
                 emit(changes, payment, PaymentDeclined.of(payment))
@@ -109,21 +149,38 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
 
     def _request_next(self, payment: Payment, event: object, changes: Changes) -> None:
         match payment.status, event:
-            case "pending", ChargeCreated(provider_id=id_, payment_token=token):
-                cents, currency = payment.amount_cents, payment.currency
-                charge = ChargeCard(amount_cents=cents, currency=currency, payment_token=token, provider_id=id_)
+            case "pending", ChargeCreated(payment_token=token, save_card=save_card):
+                charge = ChargeCard.of(payment, token, save_card=save_card)
                 # Creating a charge succeeds with any card, and must not hide that this step keeps failing.
                 request(changes, payment, charge, tenant=f"{payment.customer}/confirmation")
             case "voiding", _:
                 request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
             case "refunding", _:
                 request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
-            case "requires_action" | "refund_pending", _:
+            case _ if payment.waiting_for:
                 self._waiting.poll_later(changes, payment)
+
+    async def _update_parts(self, payment: Payment, charge: Charge, transaction: Transaction) -> None:
+        """Bring the payment's partial refunds up to date with the charge."""
+        for refund in await transaction.scalars(select(Refund).filter_by(payment_id=payment.id).order_by(Refund.key)):
+            part = charge.parts.get(refund.id)
+            if part and part.status == "succeeded":
+                _set_status(refund, "succeeded", payment, transaction)
+            elif charge.status in GIVEN_BACK:
+                _set_status(refund, "included", payment, transaction)
+            elif part:
+                _set_status(refund, "pending", payment, transaction)
+                if part.status == "failed" and payment.status == "captured":
+                    if part.failures >= MAX_FAILED_REFUNDS:
+                        advice = "make it at the provider and replay, or cancel the subject"
+                        raise ParkError(f"the partial refund {refund.id} has failed {part.failures} times: {advice}")
+                    request(transaction, payment, RefundPart.of(payment, refund))
+        if payment.status == "captured" and payment.refunded_cents == payment.amount_cents:
+            self._move(payment, RefundedInParts(), transaction)
 
 
 class Charger(ProviderCall[ChargeCard, Charged]):
-    """Takes the money. Given up by a deadline, and then voided, because the outcome of a timeout is unknown."""
+    """Charges a card. After its deadline the charge is voided, because the outcome of a timeout is unknown."""
 
     effect = ChargeCard
 
@@ -141,35 +198,26 @@ class Charger(ProviderCall[ChargeCard, Charged]):
         self.retry_for_seconds = retry_for_seconds
 
     async def perform(self, effect: ChargeCard, attempt: Attempt) -> Charged:
-        """The call. What the provider rejects at once counts as declined; its answer is for the log only."""
-        body = effect.model_dump(exclude={"provider_id"})
+        """A rejection of the first attempt is a decline. Its text is only logged, and not shown to the customer."""
+        if (effect.save_card or effect.off_session) and not self._provider.saves_cards:
+            return CallRejected("the gateway saves no cards: implement that and set its saves_cards, then replay")
         try:
-            charge = await self._provider.charge(attempt.subject, body, effect.provider_id)
+            charge = await self._provider.charge(attempt.subject, effect.body(), effect.provider_id)
+        except ConflictError as error:
+            return CallRejected(str(error))
         except RejectedError as error:
             get_logger().warning("the provider rejected a charge", attempt=attempt.tries, reason=str(error))
-            # Later it says nothing of the attempts before: one may have taken the money, and its answer was lost.
+            # An earlier attempt may have taken the money, and lost its response.
             return ChargeDeclined("rejected") if attempt.tries == 1 else ChargeGivenUp()
-        match charge.status:
-            case "captured":
-                return ChargeCaptured(charge.id)
-            case "declined":
-                return _declined(charge)
-            case "requires_action":
-                action = charge.action or Action()
-                return ActionRequired(charge.id, action.url, action.client_secret)
-            case "created" if charge.id and not effect.provider_id:
-                return ChargeCreated(charge.id, effect.payment_token)
-            case "created" | "processing":
-                raise _unfinished(charge)
-        return CallRejected(f"the charge is {charge.status} already")
+        return _charged(charge, effect)
 
-    async def give_up(self, attempt: Attempt, changes: Changes) -> None:
-        """Nobody knows whether the provider took the money: make sure that nothing was or will be taken."""
+    async def give_up(self, attempt: Attempt, changes: Transaction) -> None:
+        """The provider may have taken the money, so the charge is voided."""
         await self.apply_outcome(attempt, ChargeGivenUp(), changes)
 
 
 class Voider(ProviderCall[VoidCharge, Voided]):
-    """Makes sure that nothing stays taken. Never given up."""
+    """Voids a charge. It has no deadline."""
 
     effect = VoidCharge
 
@@ -182,7 +230,7 @@ class Voider(ProviderCall[VoidCharge, Voided]):
 
 
 class Refunder(ProviderCall[RefundCharge, Refunded]):
-    """Gives the money back. Never given up."""
+    """Refunds what is left of a charge. It has no deadline."""
 
     effect = RefundCharge
 
@@ -191,6 +239,30 @@ class Refunder(ProviderCall[RefundCharge, Refunded]):
             return _refunded(await self._provider.refund(attempt.subject, effect.provider_id))
         except RejectedError as error:
             return CallRejected(str(error))
+
+
+class PartRefunder(ProviderCall[RefundPart, Charge | CallRejected]):
+    """Makes a partial refund. It has no deadline."""
+
+    effect = RefundPart
+
+    async def perform(self, effect: RefundPart, attempt: Attempt) -> Charge | CallRejected:
+        key, id_ = attempt.subject, effect.provider_id
+        try:
+            return await self._provider.refund_part(key, id_, effect.refund_id, effect.amount_cents)
+        except RejectedError as error:
+            with suppress(RejectedError):  # a person may have refunded the whole charge
+                if (charge := await self._provider.look_up(key, id_)) and charge.status in GIVEN_BACK:
+                    return charge
+            return CallRejected(str(error))
+
+    async def apply_outcome(self, attempt: Attempt, outcome: Charge | CallRejected, changes: Transaction) -> None:
+        if isinstance(outcome, CallRejected):
+            raise ParkError(f"the partial refund was rejected: {outcome.reason}")
+        payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
+        await self._update_parts(payment, outcome, changes)
+        if payment.waiting_for:
+            self._waiting.poll_later(changes, payment)
 
 
 class Checker(ProviderCall[CheckCharge, Charge | None]):
@@ -206,12 +278,14 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
             get_logger().warning("the provider rejected a check", reason=str(error))
             return None
 
-    async def apply_outcome(self, attempt: Attempt, outcome: Charge | None, changes: Changes) -> None:
+    async def apply_outcome(self, attempt: Attempt, outcome: Charge | None, changes: Transaction) -> None:
         """Move the payment if the charge has changed. Poll again if it still waits.
 
         Raises `ParkError` if a webhook's charge is unreadable, and no poll follows: it may report a failed refund.
         """
         payment, check = await changes.locked_or_draft(Payment, attempt.aggregate_id), self.read(attempt)
+        if outcome and payment.has_parts:
+            await self._update_parts(payment, outcome, changes)
         if outcome and (event := _change(payment.status, outcome)):
             self._move(payment, event, changes)
             changes.state(metrics.Updates).append(check.trigger)
@@ -224,18 +298,50 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
             raise ParkError(f"the provider sent a webhook for {check.provider_id}, but does not show it: {advice}")
 
 
+def _charged(charge: Charge, effect: ChargeCard) -> Charged:
+    """The outcome of a charge. Raises `RetryableError` if it has none yet."""
+    match charge.status:
+        case "captured":
+            return ChargeCaptured(charge.id, charge.saved_card)
+        case "declined":
+            return _declined(charge)
+        case "requires_action":
+            action = charge.action or Action()
+            return ActionRequired(charge.id, action.url, action.client_secret)
+        case "created" if charge.id and not effect.provider_id:
+            return ChargeCreated(charge.id, effect.payment_token, effect.save_card)
+        case "created" | "processing":
+            raise _unfinished(charge)
+    return CallRejected(f"the charge is {charge.status} already")
+
+
 def _change(status: str, charge: Charge) -> object | None:
-    """What has happened to a payment in this status. In the others a call is pending, whose outcome will tell."""
+    """The input that the charge means for a payment in this status. In the others, a pending call will report it."""
     match status, charge.status:
         case "requires_action", "captured":
-            return ChargeCaptured(charge.id)
+            return ChargeCaptured(charge.id, charge.saved_card)
         case "requires_action", "declined" | "voided":
             return _declined(charge)
         case "requires_action", "refund_pending" | "refund_failed" | "refunded":  # by hand, or before a restore
             return ChargeGivenUp()
         case ("refund_pending", "refunded" | "voided") | ("refund_pending" | "refunded" | "voided", "refund_failed"):
             return _refunded(charge)
+        case "refund_pending" | "refunded", "captured" if any(part.failures for part in charge.parts.values()):
+            return RefundFailed()
     return None
+
+
+def _set_status(refund: Refund, status: str, payment: Payment, changes: Changes) -> None:
+    """Keep the payment's sums in step, and publish the refund when its money is back."""
+    if status == refund.status:
+        return
+    if "pending" in (status, refund.status):
+        returned_cents = -refund.amount_cents if status == "pending" else refund.amount_cents
+        payment.refunded_cents += returned_cents
+        payment.refunding_cents -= returned_cents
+    if refund.status == "pending":
+        emit(changes, payment, PaymentPartiallyRefunded.of(payment, key=refund.key, amount_cents=refund.amount_cents))
+    refund.status, refund.refunded_at = status, changes.now if status == "succeeded" else None
 
 
 def _declined(charge: Charge) -> ChargeDeclined:
@@ -243,7 +349,7 @@ def _declined(charge: Charge) -> ChargeDeclined:
 
 
 def _refunded(charge: Charge) -> Refunded:
-    """How far the money is on its way back. Raises `RetryableError` if no refund has begun."""
+    """The outcome of a refund. Raises `RetryableError` if no refund has begun."""
     match charge.status:
         case "refunded" | "voided":
             return ChargeRefunded()

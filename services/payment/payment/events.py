@@ -1,44 +1,12 @@
-"""What happens to payments: what the service publishes, its own copies of what it consumes, and what is no message."""
+"""The service's contract with the shop: the events that it consumes, and those that it publishes."""
 
-from dataclasses import dataclass, field
 from datetime import datetime
 
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
-
-
-class PaymentActionRequired(Event, type="payment.action_required.v1"):
-    """The customer has `ttl_seconds` to confirm the payment: at `url`, or in the provider's SDK with the secret."""
-
-    url: str | None
-    client_secret: str | None
-    ttl_seconds: float
-
-
-class PaymentCaptured(Event, type="payment.captured.v1"):
-    """The customer's money was taken."""
-
-    amount_cents: int
-    currency: str
-
-
-class PaymentDeclined(Event, type="payment.declined.v1"):
-    """No money was taken, and none will be."""
-
-    reason: str
-
-
-class PaymentVoided(Event, type="payment.voided.v1"):
-    """A charge was called off before it was known to have gone through; no money stays taken."""
-
-
-class PaymentRefunded(Event, type="payment.refunded.v1"):
-    """The customer's money was given back."""
-
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
+from payment.inputs import *  # noqa: F403  released under this module's name
+from payment.published import *  # noqa: F403  likewise
+from payment.published import PUBLISHED, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected
 
 
 class OrderPlaced(Event, type="order.placed.v1"):
@@ -53,86 +21,14 @@ class OrderPlaced(Event, type="order.placed.v1"):
 
 
 class OrderCancelled(Event, type="order.cancelled.v1"):
-    """The order will not be delivered: give back what was taken."""
-
-
-class DeadlinePassed:
-    """The order had expired already when the service heard of it."""
-
-
-@dataclass(frozen=True)
-class ChargeCreated:
-    """The provider has given the charge an id, and waits to be told to take the money."""
-
-    provider_id: str
-    payment_token: str
-
-
-@dataclass(frozen=True)
-class ActionRequired:
-    """The bank asks the customer to confirm the charge (3-D Secure)."""
-
-    provider_id: str | None
-    url: str | None
-    client_secret: str | None = field(default=None, repr=False)
-
-
-@dataclass(frozen=True)
-class ChargeCaptured:
-    """The provider has taken the money."""
-
-    provider_id: str | None = None
-
-
-@dataclass(frozen=True)
-class ChargeDeclined:
-    """The provider has taken no money."""
-
-    reason: str
-    provider_id: str | None = None
-
-
-@dataclass(frozen=True)
-class ChargeGivenUp:
-    """Nobody knows whether the provider has taken the money, and the order waits no longer."""
-
-    unconfirmed: bool = False  # it is the customer who has not responded
-
-
-class ChargeVoided:
-    """The provider has made sure that no money stays taken."""
-
-
-class ChargeRefunded:
-    """The provider has given the money back."""
-
-
-class RefundPending:
-    """The provider has accepted the refund, and the customer does not have the money yet."""
-
-
-class RefundFailed:
-    """The customer's bank has returned a refund, which may have looked successful before."""
-
-
-@dataclass(frozen=True)
-class CallRejected:
-    """The provider will not do what it was asked for, and says why."""
-
-    reason: str
+    """The order will not be delivered: void or refund its charge."""
 
 
 CONTRACT = Contract(
     service="payment",
     vhost="payments",
-    publishes=(
-        PaymentActionRequired,
-        PaymentCaptured,
-        PaymentDeclined,
-        PaymentVoided,
-        PaymentRefunded,
-        erasure_report("payment"),
-    ),
+    publishes=(*PUBLISHED, erasure_report("payment")),
+    without_subscribers=(PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected),
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},
 )

@@ -1,58 +1,99 @@
-"""The payment service's part in the saga: one function for each event, webhook and timer."""
+"""The payment service's part in the saga: one function for each request, webhook and timer."""
 
-from chassis.data import Changes
+from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import request
-from chassis.messaging import Consumer, emit
-from chassis.personal import ErasureParticipant
+from chassis.messaging import Consumer, Event, emit
+from chassis.personal import ErasureParticipant, ErasureRequested
 from chassis.timers import Timers
 from chassis.webhooks import Delivery
-from payment.effects import ChargeCard, CheckCharge, RefundCharge, VoidCharge
-from payment.events import CONTRACT, DeadlinePassed, OrderCancelled, OrderPlaced, PaymentDeclined
-from payment.models import Payment
+from payment import metrics
+from payment.effects import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.events import CONTRACT
+from payment.inputs import CancelRequested, ChargeRequested, DeadlinePassed, RefundRequested, Request
+from payment.mapping import EVENTS, SKIP_HISTORY, to_request
+from payment.models import NO_CURRENCY, Payment, Refund
 from payment.polling import Poll
+from payment.published import PaymentDeclined, PaymentRefundRejected
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
-erasures = ErasureParticipant(consumer, subjects=[Payment.id])
+if ErasureRequested.type in CONTRACT.homes:
+    erasures = ErasureParticipant(consumer, subjects=[Payment.id])
 
 
-@consumer.on(OrderPlaced)
-async def charge_order(event: OrderPlaced, changes: Changes) -> None:
+@consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
+async def handle_event(event: Event, transaction: Transaction) -> None:
+    await handle_request(to_request(event), transaction)
+
+
+async def handle_request(wanted: Request | None, transaction: Transaction) -> None:
+    match wanted:
+        case ChargeRequested():
+            await charge_card(wanted, transaction)
+        case RefundRequested():
+            await refund_part(wanted, transaction)
+        case CancelRequested():
+            await cancel_payment(wanted, transaction)
+
+
+async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
     payment = await changes.locked_or_draft(
         Payment,
-        event.subject,
-        customer=event.customer,
-        email=event.email,
-        amount_cents=event.total_cents,
-        currency=event.currency,
+        wanted.subject,
+        customer=wanted.customer,
+        email=wanted.email,
+        amount_cents=wanted.amount_cents,
+        currency=wanted.currency,
+        off_session=wanted.off_session,
     )
-    if not payment.apply(event, changes):
-        return
-    if changes.now < event.expires_at:
-        charge = ChargeCard(amount_cents=event.total_cents, currency=event.currency, payment_token=event.payment_token)
+    if not payment.apply(wanted, changes):
+        if payment.currency != NO_CURRENCY:  # else its cancellation came first
+            changes.state(metrics.Duplicates).append(("charge", payment.id, None))
+    elif wanted.expires_at is None or changes.now < wanted.expires_at:
+        charge = ChargeCard.of(payment, wanted.payment_token, save_card=wanted.save_card)
         request(changes, payment, charge, tenant=payment.customer)
     elif payment.apply(DeadlinePassed(), changes):
         emit(changes, payment, PaymentDeclined.of(payment))
 
 
-@consumer.on(OrderCancelled)
-async def call_off_payment(event: OrderCancelled, changes: Changes) -> None:
-    payment = await changes.locked_or_draft(Payment, event.subject)
-    # The void or refund must not wait behind a call that keeps failing.
+async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None:
+    """A request that cannot be met gets a rejection event. Parking it would block the subject's cancellation."""
+    payment = await transaction.locked(Payment, wanted.subject)
+    if payment is None:
+        raise ParkError(f"{wanted.subject} has no payment to refund: let mapping.py give the charge's subject")
+    refund = Refund.of(wanted)
+    earlier = await transaction.session.get(Refund, refund.id)
+    if earlier and earlier.amount_cents == refund.amount_cents:
+        transaction.state(metrics.Duplicates).append(("refund", payment.id, refund.key))
+    elif reason := "key_reused" if earlier else payment.why_not_refundable(refund.amount_cents):
+        rejected = PaymentRefundRejected.of(payment, key=refund.key, amount_cents=refund.amount_cents, reason=reason)
+        emit(transaction, payment, rejected)
+    else:
+        transaction.session.add(refund)
+        payment.refunding_cents += refund.amount_cents
+        request(transaction, payment, RefundPart.of(payment, refund))
+
+
+async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
+    """The void or refund supersedes the unfinished call, so that it does not wait behind one that keeps failing."""
+    payment = await changes.locked_or_draft(Payment, wanted.subject)
     unfinished = ChargeCard if payment.status == "pending" else CheckCharge
-    if not payment.apply(event, changes):
+    if not payment.apply(wanted, changes):
         return
     match payment.status:
         case "voiding":
             request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=unfinished)
+        case "refunding" if payment.refunding_cents:  # the check finds out what became of the partial refunds
+            request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=RefundPart)
+            request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
         case "refunding":
             request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=unfinished)
 
 
 async def check_charge(delivery: Delivery, changes: Changes) -> None:
-    """A webhook is only a reason to ask the provider, so its content and its order of arrival do not matter."""
+    """A webhook only triggers a check at the provider, so it may be late, duplicated or reordered."""
     payment = await changes.locked(Payment, delivery.subject)
-    if payment and payment.status not in ("pending", "captured", "declined"):
+    if payment and (payment.has_parts or payment.status not in ("pending", "captured", "declined")):
         check = CheckCharge(provider_id=payment.provider_id, trigger="webhook")
         request(changes, payment, check, supersedes=CheckCharge)  # a poll before it could wait for a rate limit
 

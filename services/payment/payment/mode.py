@@ -12,7 +12,7 @@ router = APIRouter(prefix="/payments", route_class=ServiceRoute)
 
 
 class PaymentMode(BaseModel):
-    """How the shop takes payments."""
+    """How payments are taken."""
 
     simulated: bool = Field(description="The provider is the simulator: test cards pay, and no money moves.")
 

@@ -1,25 +1,29 @@
-"""A payment owns its transitions and refuses illegal ones. Its id is its order's: one order is charged at most once."""
+"""A payment's state machine, and its partial refunds. Its id is its subject, so a subject is charged at most once."""
 
-from typing import Literal, get_args
+from datetime import datetime
+from typing import Literal, Self, get_args
+from uuid import UUID, uuid5
 
 from sqlalchemy import BigInteger
 from sqlalchemy.orm import Mapped, mapped_column
 
-from chassis.data import Changes, StateMachine, Verdict, table
-from payment.events import (
+from chassis.data import Base, Changes, StateMachine, Verdict, table
+from payment.inputs import (
     ActionRequired,
     CallRejected,
+    CancelRequested,
     ChargeCaptured,
     ChargeCreated,
     ChargeDeclined,
     ChargeGivenUp,
     ChargeRefunded,
+    ChargeRequested,
     ChargeVoided,
     DeadlinePassed,
-    OrderCancelled,
-    OrderPlaced,
+    RefundedInParts,
     RefundFailed,
     RefundPending,
+    RefundRequested,
 )
 
 Status = Literal[
@@ -41,9 +45,9 @@ SUPERSEDED: dict[str | None, Verdict] = {"voiding": IGNORE, "voided": IGNORE}  #
 TRANSITIONS = table(
     Status,
     {
-        OrderPlaced: {**IGNORED, None: "pending"},  # one order is charged once
-        # The tombstone of an order that was never heard of: a later OrderPlaced finds it and charges nothing.
-        OrderCancelled: {
+        ChargeRequested: {**IGNORED, None: "pending"},
+        # A cancellation that comes first leaves a tombstone, so that the later request charges nothing.
+        CancelRequested: {
             **IGNORED,
             None: "voided",
             "pending": "voiding",
@@ -60,6 +64,7 @@ TRANSITIONS = table(
         # A void refunds a charge that was captured before it arrived.
         RefundPending: {"voiding": "refund_pending", "refunding": "refund_pending"},
         ChargeRefunded: {"refunding": "refunded", "refund_pending": "refunded"},
+        RefundedInParts: {"captured": "refunded"},
         RefundFailed: dict.fromkeys(("voiding", "voided", "refunding", "refund_pending", "refunded"), "refunding"),
         CallRejected: {},
     },
@@ -67,7 +72,7 @@ TRANSITIONS = table(
 
 
 class Payment(StateMachine):
-    """What was or will be taken for one order. `reason` says why it was declined, or why it is being voided."""
+    """The charge of one subject. `reason` says why it was declined, or why it is being voided."""
 
     __tablename__ = "payments"
     transitions = TRANSITIONS
@@ -78,9 +83,13 @@ class Payment(StateMachine):
     amount_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     currency: Mapped[str] = mapped_column(default=NO_CURRENCY)
     email: Mapped[str] = mapped_column(default="")
+    off_session: Mapped[bool] = mapped_column(default=False, server_default="false")
+    # The sums of its partial refunds: those that are done, and those that are pending.
+    refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
 
     def apply(self, event: object, changes: Changes) -> bool:
-        """Move by the table, and note why, and the provider's id."""
+        """Make the transition, and store the input's reason and provider id."""
         if not super().apply(event, changes):
             return False
         if provider_id := getattr(event, "provider_id", None):
@@ -94,12 +103,47 @@ class Payment(StateMachine):
                 self.reason = NOT_CONFIRMED if unconfirmed else PROVIDER_UNAVAILABLE
         return True
 
+    def why_not_refundable(self, cents: int) -> str | None:
+        """The reason to reject a partial refund of this amount, if there is one."""
+        if self.status != "captured":
+            return "not_captured"
+        return "exceeds_charge" if self.refunded_cents + self.refunding_cents + cents > self.amount_cents else None
+
+    @property
+    def has_parts(self) -> bool:
+        """Whether it has partial refunds."""
+        return bool(self.refunded_cents or self.refunding_cents)
+
     @property
     def waiting_for(self) -> WaitingFor | None:
         """What the provider must report before the payment can go on."""
-        return WAITING.get(self.status)
+        return "refund" if self.refunding_cents else WAITING.get(self.status)
 
     @property
     def given_up(self) -> bool:
         """Whether this service voids the charge, because the provider or the customer has not responded in time."""
         return self.reason in GIVEN_UP
+
+
+class Refund(Base):
+    """A partial refund. Change it only while its payment is locked.
+
+    `status` is `pending`, `succeeded`, or `included` if a refund of the whole charge has returned its money instead.
+    """
+
+    __tablename__ = "partial_refunds"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    payment_id: Mapped[UUID]
+    key: Mapped[str]
+    amount_cents: Mapped[int] = mapped_column(BigInteger)
+    status: Mapped[str]
+    refunded_at: Mapped[datetime | None]  # only while it is `succeeded`
+
+    @classmethod
+    def of(cls, wanted: RefundRequested) -> Self:
+        """The id is derived from the request, so that the provider recognises it even after a restore."""
+        id_ = uuid5(wanted.subject, wanted.key)
+        return cls(
+            id=id_, payment_id=wanted.subject, key=wanted.key, amount_cents=wanted.amount_cents, status="pending"
+        )

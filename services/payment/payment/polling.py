@@ -1,4 +1,4 @@
-"""When to ask the provider about a payment that waits for its customer or a refund. A webhook may never come."""
+"""Polls the provider while a payment waits for its customer or a refund, because webhooks can be lost."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -7,12 +7,13 @@ from chassis.data import Changes, ParkError
 from chassis.timers import Timer, schedule
 from payment.models import Payment
 
-MAX_DOUBLINGS = {"customer": 2, "refund": 10}  # of the interval: a customer waits for minutes, a refund may take days
+# Of the interval. A customer who is present waits for minutes; an absent one, or a refund, may take days.
+FEW_DOUBLINGS, MANY_DOUBLINGS = 2, 10
 MAX_WAIT = timedelta(days=14)  # a refund can be pending for ever, as while the merchant's balance is too low
 
 
 class Poll(Timer, kind="poll"):
-    """It is time to ask the provider. `number` counts the polls since the payment's last change."""
+    """The next poll is due. `number` counts the polls since the payment's last change."""
 
     number: int
 
@@ -24,13 +25,18 @@ class Waiting:
     action_ttl_seconds: float = 600
     poll_seconds: float = 5
     void_unconfirmed: bool = False
+    off_session_ttl_seconds: float = 3 * 24 * 3600
+
+    def ttl_seconds(self, payment: Payment) -> float:
+        """How long the payment's customer may take to confirm it."""
+        return self.off_session_ttl_seconds if payment.off_session else self.action_ttl_seconds
 
     def has_expired(self, payment: Payment, polls: int) -> bool:
         """Whether to stop waiting for the customer's confirmation, after so many polls."""
         if not (self.void_unconfirmed and payment.waiting_for == "customer"):
             return False
         waited, _ = self._backoff(payment, polls)
-        return waited.total_seconds() >= self.action_ttl_seconds
+        return waited.total_seconds() >= self.ttl_seconds(payment)
 
     def poll_later(self, changes: Changes, payment: Payment, polls: int = 0) -> None:
         """Schedule the next poll of a waiting payment, with exponential backoff. It replaces the scheduled one.
@@ -40,12 +46,13 @@ class Waiting:
         waited, interval = self._backoff(payment, polls)
         if waited >= MAX_WAIT:
             advice = "resolve it at the provider, then replay"
-            raise ParkError(f"the payment has been {payment.status} for {MAX_WAIT.days} days: {advice}")
+            status = "refund_pending" if payment.waiting_for == "refund" else payment.status
+            raise ParkError(f"the payment has been {status} for {MAX_WAIT.days} days: {advice}")
         schedule(changes, payment, Poll(number=polls + 1), after=interval)
 
     def _backoff(self, payment: Payment, polls: int) -> tuple[timedelta, timedelta]:
         """The sum of the intervals before these polls, and the next interval."""
-        assert payment.waiting_for
-        first, doublings = timedelta(seconds=self.poll_seconds), MAX_DOUBLINGS[payment.waiting_for]
+        is_present = payment.waiting_for == "customer" and not payment.off_session
+        first, doublings = timedelta(seconds=self.poll_seconds), FEW_DOUBLINGS if is_present else MANY_DOUBLINGS
         interval = first * 2 ** min(polls, doublings)
         return interval - first + interval * max(0, polls - doublings), interval

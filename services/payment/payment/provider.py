@@ -1,7 +1,6 @@
-"""The simulated provider's HTTP API, over connections that are kept open.
+"""The gateway for the simulator, over keep-alive HTTP connections.
 
-Every call names the charge by our own key, the order's id, so that a repetition is the same call: the provider answers
-it with the charge as it is now.
+The subject is the idempotency key of every call. The simulator responds to a retry with the charge as it is now.
 """
 
 import asyncio
@@ -16,11 +15,11 @@ from pydantic import AwareDatetime, BaseModel, ValidationError
 from chassis.effects import RateLimitedError, RetryableError
 from chassis.telemetry import tracing
 from chassis.webhooks import Delivery, StandardSender
-from payment.gateway import Charge, Gateway, LedgerEntry, RejectedError
+from payment.gateway import Charge, Gateway, LedgerEntry, RejectedError, same_charge
 
 PAGE = 1000
 
-AnswerT = TypeVar("AnswerT", bound=BaseModel)
+ResponseT = TypeVar("ResponseT", bound=BaseModel)
 
 
 class LedgerPage(BaseModel):
@@ -56,9 +55,9 @@ class Provider(Gateway):
     """The simulator's client."""
 
     sender = Notices()
+    saves_cards = True
     read_seconds = 5.0  # the settlement reads without a guard
-    # How long an idle connection is kept. After an outage in which the provider forgot its connections, each of those
-    # that are left costs a call its time limit, so they must not be left for long.
+    # The keep-alive timeout. It is short, because after an outage each stale connection costs a call its timeout.
     kept_seconds = 10.0
     _http: aiohttp.ClientSession
 
@@ -77,14 +76,24 @@ class Provider(Gateway):
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         _reject_foreign(id_)
-        return await self._ask(Charge, "POST", "/v1/charges", body, {"Idempotency-Key": str(key)})
+        try:
+            return await self._request(Charge, "POST", "/v1/charges", body, {"Idempotency-Key": str(key)})
+        except RejectedError as error:
+            # After a restore, the same subject can come with another card.
+            if error.status == 422 and (earlier := await self.look_up(key)):
+                return same_charge(earlier, body)
+            raise
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         _reject_foreign(id_)
-        return await self._ask(Charge, "POST", f"/v1/charges/{key}/void")
+        return await self._request(Charge, "POST", f"/v1/charges/{key}/void")
 
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
-        return await self._ask(Charge, "POST", f"/v1/charges/{key}/refund")
+        return await self._request(Charge, "POST", f"/v1/charges/{key}/refund")
+
+    async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
+        body, headers = {"amount_cents": amount_cents}, {"Idempotency-Key": str(refund_id)}
+        return await self._request(Charge, "POST", f"/v1/charges/{key}/refund", body, headers)
 
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
         try:
@@ -101,32 +110,32 @@ class Provider(Gateway):
             yield page.entries
             after = page.next
 
-    async def _read(self, model: type[AnswerT], path: str) -> AnswerT:
+    async def _read(self, model: type[ResponseT], path: str) -> ResponseT:
         try:
             async with asyncio.timeout(self.read_seconds):
-                return await self._ask(model, "GET", path)
+                return await self._request(model, "GET", path)
         except TimeoutError as error:
             raise RetryableError(f"the provider did not respond within {self.read_seconds:g} s") from error
 
-    async def _ask(
+    async def _request(
         self,
-        model: type[AnswerT],
+        model: type[ResponseT],
         method: str,
         path: str,
         body: object = None,
         headers: Mapping[str, str] | None = None,
-    ) -> AnswerT:
-        """The answer. Raises `RejectedError`, or `RetryableError` where it is something else or none."""
+    ) -> ResponseT:
+        """Raises `RejectedError` for a client error, and `RetryableError` without a valid response."""
         carried = {**(headers or {}), **tracing.headers()}
         try:
-            async with self._http.request(method, path, json=body, headers=carried) as answer:
-                content = await answer.read()
+            async with self._http.request(method, path, json=body, headers=carried) as response:
+                content = await response.read()
         except (aiohttp.ClientError, OSError) as error:
             raise RetryableError(f"{type(error).__name__} {error}") from error
-        status = answer.status
+        status = response.status
         tracing.annotate({"http.request.method": method, "url.path": path, "http.response.status_code": status})
         if status == 429:
-            raise RateLimitedError.from_header("the provider responded 429", answer.headers.get("Retry-After"))
+            raise RateLimitedError.from_header("the provider responded 429", response.headers.get("Retry-After"))
         if status in (408, 425) or status >= 500:
             raise RetryableError(f"the provider responded {status}")
         if status >= 400:

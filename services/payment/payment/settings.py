@@ -1,4 +1,4 @@
-"""What the payment service is told."""
+"""The payment service's settings."""
 
 import re
 from typing import Literal, Self
@@ -31,6 +31,11 @@ class StripeSettings(SettingsGroup):
         description="where the customer returns after 3-D Secure, with `{order_id}` replaced; empty: clients use"
         " Stripe's SDK with the client secret",
     )
+    search: bool = Field(
+        default=True,
+        description="search for a subject's earlier charge if its idempotency key may have expired; turn it off only"
+        " for an account without Stripe's search, where a restore can then charge twice",
+    )
 
     @model_validator(mode="after")
     def check_key(self) -> Self:
@@ -43,7 +48,7 @@ class StripeSettings(SettingsGroup):
 
 
 class Settings(ServiceSettings):
-    """Its own names on the servers, the provider's address, and how long to wait for it."""
+    """The service's accounts on the servers, the provider's address, and the timeouts."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="payments", user="payment_app")
     broker: BrokerSettings = BrokerSettings.of(user="payment")
@@ -59,7 +64,7 @@ class Settings(ServiceSettings):
     charge_give_up_seconds: float = Field(
         30,
         gt=0,
-        description="time from an order's arrival until its open charge is voided; keep it above the effect lease",
+        description="time from a request's arrival until its open charge is voided; keep it above the effect lease",
     )
     charge_retry_for_seconds: float = Field(
         0,
@@ -74,10 +79,16 @@ class Settings(ServiceSettings):
         le=7 * 24 * 3600,
         description="time for a customer to confirm a payment at the bank",
     )
+    off_session_ttl_seconds: float = Field(
+        Waiting.off_session_ttl_seconds,
+        gt=0,
+        le=7 * 24 * 3600,
+        description="replaces `QS_ACTION_TTL_SECONDS` for a charge of a saved card, whose customer is not present",
+    )
     void_unconfirmed: bool = Field(
         default=False,
         description="void and decline a charge that is unconfirmed after `QS_ACTION_TTL_SECONDS`, instead of waiting"
-        " for its order's cancellation",
+        " for its subject's cancellation",
     )
     provider_poll_seconds: float = Field(
         Waiting.poll_seconds,

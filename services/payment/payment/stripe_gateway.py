@@ -1,15 +1,17 @@
 """Payments at Stripe, through PaymentIntents and the official library. Copy this file for another provider.
 
-Three rules make every call safe to retry, and to run twice at the same time:
+Four rules make every call safe to retry, and to run twice at the same time:
 
 1. An intent is created first, and confirmed only after the saga has committed its id. An intent whose id was lost takes
    no money, because its client secret was never handed out.
 2. Every call reads the intent, and takes the next step from its status. No outcome is inferred from an error.
-3. Stripe lets an intent succeed once, and refunds no more than it has taken. Idempotency keys, which expire after 24
-   hours, only make concurrent attempts share one request.
+3. Stripe lets an intent succeed once, and refunds no more than it has taken. A partial refund is found by its metadata.
+4. After a restore, the subject's idempotency key finds its intent again. Keys expire after 24 hours, so an old subject
+   is searched for first. The search alone is not enough, because it lags.
 """
 
 import logging
+import re
 import ssl
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping
@@ -18,7 +20,7 @@ from datetime import UTC, date, datetime, time
 from fractions import Fraction
 from functools import partial
 from typing import Any, Self, TypeVar
-from uuid import UUID
+from uuid import UUID, uuid5
 
 import aiohttp
 import stripe
@@ -29,15 +31,28 @@ from stripe.params import PaymentIntentConfirmParams, PaymentIntentCreateParams,
 from chassis.effects import RateLimitedError, RetryableError
 from chassis.values import amount, digits
 from chassis.webhooks import Delivery, Sender, SignatureError
-from payment.gateway import Action, Charge, ChargeStatus, Gateway, LedgerEntry, RejectedError
+from payment.gateway import (
+    Action,
+    Charge,
+    ChargeStatus,
+    ConflictError,
+    Gateway,
+    LedgerEntry,
+    Part,
+    RejectedError,
+    same_charge,
+)
 from payment.settings import StripeSettings
 
 T = TypeVar("T")
 
-ORDER = "quicksand_order_id"  # in the metadata of our intents and refunds; Stripe copies it to an intent's charges
+SUBJECT = "quicksand_order_id"  # in the metadata of our intents and refunds; Stripe copies it to an intent's charges
+PART = "quicksand_refund_id"  # in the metadata of a partial refund
 PAID_BACK = "quicksand_paid_back"  # a person adds it to an intent's metadata if the money went back by another way
+SAVED_CARD = re.compile(r"(cus_\w+)/(\w+)")
 PAGE = 100  # the most that Stripe allows
 HOUR_SECONDS = 3600
+RECENT_SECONDS = 12 * HOUR_SECONDS  # half the life of an idempotency key
 ENDED = ("succeeded", "canceled")
 FAILED = ("failed", "canceled")  # of a refund
 # Card testers must not learn which cards are flagged: https://docs.stripe.com/declines/codes
@@ -58,7 +73,7 @@ class StripeEvent(BaseModel):
 
 
 class StripeSender(Sender):
-    """Stripe's webhooks. One only names an order, whose payment is then looked up."""
+    """Stripe's webhooks. One only names a subject, whose payment is then looked up."""
 
     name = "stripe"
 
@@ -75,16 +90,20 @@ class StripeSender(Sender):
 
     def read(self, headers: Mapping[str, str], body: bytes) -> Delivery | None:
         event = StripeEvent.model_validate_json(body)
-        order = _order(event.metadata)
-        if order is None or not event.type.startswith(("payment_intent.", "charge.", "refund.")):
+        subject = _subject(event.metadata)
+        if subject is None or not event.type.startswith(("payment_intent.", "charge.", "refund.")):
             return None
-        return Delivery(event.id, event.created, event.type, order, {})
+        return Delivery(event.id, event.created, event.type, subject, {})
 
 
 class StripeGateway(Gateway):
-    """A payment token is the id of a PaymentMethod, and a charge's id is that of its PaymentIntent."""
+    """A charge's id is that of its PaymentIntent.
+
+    A payment token is the id of a PaymentMethod. That of a saved card also names its Customer: `cus_../pm_..`.
+    """
 
     sender = StripeSender()
+    saves_cards = True
     request_seconds = 30.0  # for the settlement; an effect's own timeout is shorter
     idle_seconds = 10.0
 
@@ -112,11 +131,12 @@ class StripeGateway(Gateway):
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         if id_ is None:
-            return await self._create(key, body)
+            earlier = None if _is_recent(key) else await self._search(key)
+            return same_charge(_charge(earlier or await self._create(key, body), "created"), body)
         intent = await self._retrieve(id_)
         if intent.status != "requires_confirmation":
             return await self._outcome(intent)
-        params: PaymentIntentConfirmParams = {}
+        params: PaymentIntentConfirmParams = {"off_session": True} if _is_off_session(intent) else {}
         if self._settings.return_url:
             params["return_url"] = self._settings.return_url.replace("{order_id}", str(key))
         try:
@@ -130,16 +150,38 @@ class StripeGateway(Gateway):
         return _charge(intent, "captured") if intent.status == "succeeded" else await self._outcome(intent)
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
-        if id_ is None:  # no intent was confirmed
-            return Charge(status="voided")
+        if id_ is None:  # no intent was confirmed, unless a restore has lost its id
+            if _is_recent(key) or not (earlier := await self._search(key)):
+                return Charge(status="voided")
+            id_ = earlier.id
         intent = await self._cancel(await self._retrieve(id_))
         return _charge(intent, "voided") if intent.status == "canceled" else await self._refund(key, intent)
 
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
-        intent = await self._retrieve(id_)
-        if intent.status != "succeeded":
-            raise RejectedError(f"{id_} cannot be refunded: it is {intent.status}")
-        return await self._refund(key, intent)
+        return await self._refund(key, await self._refundable(id_))
+
+    async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
+        """Unlike a full refund, Stripe would make this one twice. So it is never sent without an idempotency key."""
+        intent = await self._refundable(id_)
+        params: RefundCreateParams = {
+            "payment_intent": intent.id,
+            "amount": _stripe_amount(amount_cents, intent.currency.upper()),
+            "metadata": {SUBJECT: str(key), PART: str(refund_id)},
+        }
+        create, spent_keys = partial(self._client.v1.refunds.create_async, params), 0
+        while True:
+            refunds = await self._refunds(intent)
+            part = (charge := _paid(intent, refunds)).parts.get(refund_id)
+            if part and part.amount_cents != amount_cents:
+                raise ConflictError(f"the refund {refund_id} was made with another amount: cancel the subject")
+            if part and part.status != "failed":
+                return charge
+            if not _is_kept(charge):
+                raise RejectedError(f"{id_} is {charge.status} already")
+            attempt = f"{refund_id}/{part.failures if part else 0}/{spent_keys}"
+            if (refund := await _post_once(attempt, create)) is not None:
+                return _paid(intent, [*refunds, refund])
+            spent_keys += 1
 
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
         try:
@@ -160,20 +202,57 @@ class StripeGateway(Gateway):
                 found += [_entry("refund", each, each.payment_intent) async for each in refunds.auto_paging_iter()]
             yield sorted(filter(None, found), key=lambda entry: entry.at)
 
-    async def _create(self, key: UUID, body: dict[str, Any]) -> Charge:
+    async def _create(self, key: UUID, body: dict[str, Any]) -> PaymentIntent:
+        """Create the subject's intent, or get the one that its idempotency key has created."""
         params: PaymentIntentCreateParams = {
             "amount": _stripe_amount(body["amount_cents"], body["currency"]),
             "currency": body["currency"].lower(),
             "payment_method": body["payment_token"],
-            "metadata": {ORDER: str(key)},
+            "metadata": {SUBJECT: str(key)},
             # While redirects are allowed, Stripe confirms nothing without a return URL.
             "automatic_payment_methods": {
                 "enabled": True,
                 "allow_redirects": "always" if self._settings.return_url else "never",
             },
         }
-        intent = await _post(f"{key}/create", partial(self._client.v1.payment_intents.create_async, params))
-        return _charge(intent, "created")
+        if body.get("save_card"):
+            create_customer = partial(self._client.v1.customers.create_async, {"metadata": {SUBJECT: str(key)}})
+            params["customer"] = (await _post(f"{key}/customer", create_customer)).id
+            params["setup_future_usage"] = "off_session"
+        elif body.get("off_session"):
+            if not (saved := SAVED_CARD.fullmatch(body["payment_token"])):
+                raise RejectedError("an off-session charge needs the token of a saved card")
+            params["customer"], params["payment_method"] = saved.groups()
+        create, attempt = partial(self._client.v1.payment_intents.create_async, params), f"{key}/create"
+        try:
+            while (intent := await _post_once(attempt, create)) is None:
+                attempt = str(uuid5(key, attempt))  # not a random one, which a restore would lose
+        except ConflictError:  # the key was used with other parameters, such as another card
+            if not self._settings.search:
+                raise
+            if (intent := await self._search(key)) is None:
+                raise RetryableError("the subject's earlier intent is not searchable yet", alive=True) from None
+        return intent
+
+    async def _search(self, key: UUID) -> PaymentIntent | None:
+        """The subject's intent that has come furthest. Raises `ConflictError` if the account has no search."""
+        if not self._settings.search:
+            return None
+        query = f"metadata['{SUBJECT}']:'{key}'"
+        try:
+            with _translated():
+                found = await self._client.v1.payment_intents.search_async({"query": query, "limit": PAGE})
+        except RejectedError as error:
+            advice = "if the account has no search, set QS_STRIPE_SEARCH=false; then replay"
+            raise ConflictError(f"the search for an earlier charge has failed ({error}): {advice}") from None
+        progress = {"requires_confirmation": 0, "canceled": 1, "succeeded": 3}  # the others are in flight
+        return max(found.data, key=lambda intent: progress.get(intent.status, 2), default=None)
+
+    async def _refundable(self, id_: str | None) -> PaymentIntent:
+        intent = await self._retrieve(id_)
+        if intent.status != "succeeded":
+            raise RejectedError(f"{id_} cannot be refunded: it is {intent.status}")
+        return intent
 
     async def _retrieve(self, id_: str | None) -> PaymentIntent:
         if id_ is None or not id_.startswith("pi_"):
@@ -185,12 +264,15 @@ class StripeGateway(Gateway):
         """A failed intent is cancelled before it counts as declined, because its client secret could still pay it."""
         error = intent.last_payment_error  # a cancellation may clear it
         if intent.status == "requires_payment_method":
+            # Off session, the bank's request for 3-D Secure is a card error. The customer confirms the intent again.
+            if _is_off_session(intent) and "authentication_required" in _codes(error):
+                return _charge(intent, "requires_action", action=Action(client_secret=intent.client_secret))
             intent = await self._cancel(intent)
         match intent.status:
             case "succeeded":
                 return _paid(intent, await self._refunds(intent))
             case "canceled":
-                reason = getattr(error, "decline_code", None) or getattr(error, "code", None) or "canceled"
+                reason = next(filter(None, _codes(error)), "canceled")
                 shown = "generic_decline" if reason in CONCEALED_DECLINES else reason
                 return _charge(intent, "declined", decline_reason=shown)
             case "requires_action":
@@ -217,7 +299,7 @@ class StripeGateway(Gateway):
         refunds = await self._refunds(intent)
         if not _is_kept(charge := _paid(intent, refunds)):
             return charge
-        params: RefundCreateParams = {"payment_intent": intent.id, "metadata": {ORDER: str(key)}}
+        params: RefundCreateParams = {"payment_intent": intent.id, "metadata": {SUBJECT: str(key)}}
         create = partial(self._client.v1.refunds.create_async, params)
         try:
             return _paid(intent, [*refunds, await _post(f"{intent.id}/refund/{len(refunds)}", create)])
@@ -230,30 +312,54 @@ class StripeGateway(Gateway):
         with _translated():
             page = await self._client.v1.refunds.list_async({"payment_intent": intent.id, "limit": PAGE})
             refunds = [refund async for refund in page.auto_paging_iter()]
-        return [await self._labelled(refund, _order(_metadata(intent))) for refund in refunds]
+        return [await self._labelled(refund, _subject(_metadata(intent))) for refund in refunds]
 
-    async def _labelled(self, refund: Refund, order: UUID | None) -> Refund:
-        """Add the order's id to a refund that a person has made. The webhook of its failure is ignored without it."""
-        if order is None or refund.status in FAILED or _order(_metadata(refund)):
+    async def _labelled(self, refund: Refund, subject: UUID | None) -> Refund:
+        """Add the subject to a refund that a person has made. The webhook of its failure is ignored without it."""
+        if subject is None or refund.status in FAILED or _subject(_metadata(refund)):
             return refund
         with suppress(RejectedError), _translated():  # that must not block the payment
-            return await self._client.v1.refunds.update_async(refund.id, {"metadata": {ORDER: str(order)}})
+            return await self._client.v1.refunds.update_async(refund.id, {"metadata": {SUBJECT: str(subject)}})
         return refund
 
 
 async def _post(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
-    """Send a request under an idempotency key, or under a random one if that key is spent.
+    """Send a request that may safely run twice: under an idempotency key, or under a random one if that is spent."""
+    with suppress(ConflictError):
+        if (result := await _post_once(key, send)) is not None:
+            return result
+    with _translated():
+        return await send({})
 
-    Stripe replays a key's first response for 24 hours, even a 500. It also rejects the key with other parameters.
+
+async def _post_once(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T | None:
+    """Send a request under an idempotency key. Raises `ConflictError` if the key was used with other parameters.
+
+    Returns `None` if the key is spent: Stripe replays its first response for 24 hours, even a 500.
     """
     with _translated():
         try:
             return await send({"idempotency_key": key})
+        except stripe.IdempotencyError:
+            raise ConflictError(f"Stripe has an earlier request {key} with other parameters: look it up") from None
         except stripe.StripeError as error:
-            replayed = (error.headers or {}).get("Idempotent-Replayed") == "true"
-            if not (replayed or isinstance(error, stripe.IdempotencyError)):
+            if (error.headers or {}).get("Idempotent-Replayed") != "true":
                 raise
-        return await send({})
+    return None
+
+
+def _is_recent(key: UUID) -> bool:
+    """Whether the time in a UUIDv7 shows that Stripe still has its idempotency key. A future time shows nothing."""
+    return key.version == 7 and abs(datetime.now(UTC).timestamp() - (key.int >> 80) / 1000) < RECENT_SECONDS
+
+
+def _is_off_session(intent: PaymentIntent) -> bool:
+    return bool(getattr(intent, "customer", None)) and not getattr(intent, "setup_future_usage", None)
+
+
+def _codes(error: object) -> list[str | None]:
+    """Of a card error, the more specific one first."""
+    return [getattr(error, name, None) for name in ("decline_code", "code")]
 
 
 @contextmanager
@@ -279,15 +385,29 @@ def _translated() -> Iterator[None]:
 
 def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
     """A succeeded intent. Refunds count by their sum, because a person can refund a part in Stripe's Dashboard."""
-    failed = sum(refund.status in FAILED for refund in refunds)
+    failed = sum(refund.status in FAILED and not _part_id(refund) for refund in refunds)
     sums: Counter[str | None] = Counter()
     for refund in refunds:
         sums[refund.status] += refund.amount
+    status: ChargeStatus = "refund_failed" if failed else "captured"
     if sums["succeeded"] >= intent.amount or _metadata(intent).get(PAID_BACK):
-        return _charge(intent, "refunded", failed_refunds=failed)
-    if sums["succeeded"] + sums["pending"] + sums["requires_action"] >= intent.amount:
-        return _charge(intent, "refund_pending", failed_refunds=failed)
-    return _charge(intent, "refund_failed" if failed else "captured", failed_refunds=failed)
+        status = "refunded"
+    elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= intent.amount:
+        status = "refund_pending"
+    return _charge(intent, status, failed_refunds=failed, parts=_parts(refunds))
+
+
+def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
+    """The partial refunds. Each attempt of one is a refund at Stripe."""
+    parts: dict[UUID, Part] = {}
+    for refund in refunds:
+        if id_ := _part_id(refund):
+            part = parts.setdefault(id_, Part(status="failed", amount_cents=_our_amount(refund)))
+            if refund.status in FAILED:
+                part.failures += 1
+            else:
+                part.status = "succeeded" if refund.status == "succeeded" else "pending"
+    return parts
 
 
 def _is_kept(charge: Charge) -> bool:
@@ -296,25 +416,36 @@ def _is_kept(charge: Charge) -> bool:
 
 def _charge(intent: PaymentIntent, status: ChargeStatus, **more: Any) -> Charge:
     currency = intent.currency.upper()
+    if intent.status == "succeeded" and getattr(intent, "setup_future_usage", None):
+        more["saved_card"] = f"{intent.customer}/{intent.payment_method}"
     return Charge(status=status, id=intent.id, amount_cents=_our_amount(intent), currency=currency, **more)
 
 
 def _entry(kind: str, move: PaymentIntent | Refund, intent: object) -> LedgerEntry | None:
-    """The ledger's line for money that has moved for one of our orders."""
-    order = _order(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
-    if order is None or move.status != "succeeded":
+    """The ledger's line for money that has moved for one of our subjects."""
+    subject = _subject(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
+    if subject is None or move.status != "succeeded":
         return None
     at, currency = datetime.fromtimestamp(move.created, UTC), move.currency.upper()
-    return LedgerEntry(key=str(order), kind=kind, amount_cents=_our_amount(move), currency=currency, at=at)
+    part = str(id_) if (id_ := _part_id(move)) else None
+    return LedgerEntry(key=str(subject), kind=kind, amount_cents=_our_amount(move), currency=currency, at=at, part=part)
 
 
 def _metadata(of: PaymentIntent | Refund) -> dict[str, Any]:
     return of.metadata.to_dict() if of.metadata else {}
 
 
-def _order(metadata: Mapping[str, Any] | None) -> UUID | None:
+def _subject(metadata: Mapping[str, Any] | None) -> UUID | None:
+    return _uuid((metadata or {}).get(SUBJECT))
+
+
+def _part_id(move: PaymentIntent | Refund) -> UUID | None:
+    return _uuid(_metadata(move).get(PART))
+
+
+def _uuid(value: object) -> UUID | None:
     try:
-        return UUID(str((metadata or {}).get(ORDER)))
+        return UUID(str(value))
     except ValueError:
         return None
 

@@ -21,7 +21,7 @@ COMMON = {
     "QS_REDIS_HOST": "127.0.0.1",
     "QS_REDIS_PASSWORD": "x",
     "QS_TOKEN_ISSUER": "https://127.0.0.1:1",  # instead of a key file
-    "QS_TOKEN_AUDIENCE": "shop",
+    "QS_TOKEN_AUDIENCE": "app",
 }
 STRIPE = {"QS_PROVIDER": "stripe", "QS_STRIPE_API_KEY": KEY, "QS_EFFECT_TIMEOUT_SECONDS": "8"}
 
@@ -48,7 +48,7 @@ def test_stripes_library_is_imported_only_if_it_is_chosen(variables, printed):
         ({"QS_STRIPE_API_KEY": ""}, "set the secret 'stripe_api_key'"),
         ({"QS_STRIPE_API_KEY": f"p{KEY[1:]}"}, "begins with sk_ or rk_"),
         ({"QS_STRIPE_API_BASE": "http://127.0.0.1:1"}, "live key, which HTTP would expose"),
-        ({"QS_STRIPE_RETURN_URL": "shop.example"}, "QS_STRIPE_RETURN_URL"),
+        ({"QS_STRIPE_RETURN_URL": "example.com"}, "QS_STRIPE_RETURN_URL"),
         ({"QS_EFFECT_TIMEOUT_SECONDS": "2"}, "set QS_EFFECT_TIMEOUT_SECONDS=10"),
     ],
 )

@@ -195,6 +195,47 @@ async def test_a_refund_in_parts_on_two_days_differs_only_if_it_is_incomplete(
     assert found(await settle(database, provider, day), id_) == {id_: expected}
 
 
+async def book_part(database: Database, payment: UUID, cents: int, days_ago: int = 0) -> UUID:
+    insert = "INSERT INTO partial_refunds VALUES (:id, :payment, 'k', :cents, 'succeeded', :at)"
+    id_, at = uuid7(), datetime.now(UTC) - timedelta(days=days_ago)
+    async with database.transaction("maintenance") as transaction:
+        await transaction.execute(text(insert), {"id": id_, "payment": payment, "cents": cents, "at": at})
+    return id_
+
+
+@pytest.mark.parametrize("days_ago", [0, 1])
+@pytest.mark.parametrize(("parts", "is_refunded"), [([200, 300], False), ([200], True), ([200, CENTS - 200], True)])
+async def test_partial_refunds_and_the_rest_agree(
+    database: Database, provider: Provider, today: date, parts: list[int], days_ago: int, *, is_refunded: bool
+) -> None:
+    id_ = await book(database, "captured", *["refunded"] * is_refunded)
+    await charge(provider, id_)
+    for cents in parts:
+        await provider.refund_part(id_, None, await book_part(database, id_, cents, days_ago), cents)
+    if is_refunded:
+        await provider.refund(id_)
+
+    for day in (today, today - timedelta(days=1)):
+        differences = (await settle(database, provider, day)).differences
+        assert [each for each in differences if str(id_) in each["key"]] == []
+
+
+async def test_a_partial_refund_that_differs_is_named(database: Database, provider: Provider, today: date) -> None:
+    id_, theirs = await book(database, "captured"), uuid7()
+    await charge(provider, id_)
+    ours, other = await book_part(database, id_, 100), await book_part(database, id_, 200)
+    await provider.refund_part(id_, None, theirs, 100)
+    await provider.refund_part(id_, None, other, 150)
+
+    differences = (await settle(database, provider, today)).differences
+
+    assert {each["key"]: each["what"] for each in differences if str(id_) in each["key"]} == {
+        f"{id_}/{ours}": "missing there",
+        f"{id_}/{theirs}": "missing here",
+        f"{id_}/{other}": "other amount",
+    }
+
+
 async def test_a_charge_that_the_other_side_booked_on_another_day_is_none(
     database: Database, provider: Provider, today: date
 ) -> None:

@@ -8,33 +8,34 @@ from uuid import UUID
 import pytest
 from prometheus_client import REGISTRY
 
-import payment.events
 from chassis.data import ParkError, Transaction
 from chassis.effects import Effect, EffectSettings, Performer, effect_guard
-from chassis.testing import attempt_at, deliver, emitted, events_of, requests, settle, uuid7
-from payment import metrics
+from chassis.testing import attempt_at, emitted, requests, settle, uuid7
+from payment import inputs, metrics
 from payment.effects import ChargeCard, Charger, RefundCharge, Refunder, VoidCharge, Voider
-from payment.events import (
+from payment.gateway import Charge, RejectedError
+from payment.handlers import handle_request
+from payment.inputs import (
     ActionRequired,
     CallRejected,
+    CancelRequested,
     ChargeCaptured,
     ChargeCreated,
     ChargeDeclined,
     ChargeGivenUp,
     ChargeRefunded,
+    ChargeRequested,
     ChargeVoided,
     DeadlinePassed,
-    OrderCancelled,
-    OrderPlaced,
+    RefundedInParts,
     RefundFailed,
     RefundPending,
 )
-from payment.gateway import Charge, RejectedError
-from payment.handlers import consumer
 from payment.models import PROVIDER_UNAVAILABLE, TRANSITIONS, Payment, Status
 from payment.provider import Provider
 
-PAIRS = [*product((None, *get_args(Status)), events_of(payment.events))]
+DECLARED = [each for each in vars(inputs).values() if isinstance(each, type) and each.__module__ == inputs.__name__]
+PAIRS = [*product((None, *get_args(Status)), [each for each in DECLARED if each is not inputs.RefundRequested])]
 STAY, PARK = "stay", "park"
 GIVING_BACK = ("voiding", "voided", "refunding", "refund_pending", "refunded")
 NOBODY = Provider("http://127.0.0.1:9", connections=1)  # never called: settling talks to nobody
@@ -50,20 +51,22 @@ OUTCOMES: dict[type, tuple[Performer[Any, Any], object]] = {
     ChargeDeclined: (CHARGER, ChargeDeclined("card_declined")),
     ChargeVoided: (VOIDER, ChargeVoided()),
     ChargeRefunded: (REFUNDER, ChargeRefunded()),
+    RefundedInParts: (REFUNDER, RefundedInParts()),
     CallRejected: (REFUNDER, CallRejected("no")),
 }
 
 # state, event -> next state, effect asked for, event emitted. It is written independently of the model's table.
 MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
-    (None, OrderPlaced): ("pending", ChargeCard(amount_cents=1200, currency="EUR", payment_token="tok_ok"), None),
-    (None, OrderCancelled): ("voided", None, None),
+    (None, ChargeRequested): ("pending", ChargeCard(amount_cents=1200, currency="EUR", payment_token="tok_ok"), None),
+    (None, CancelRequested): ("voided", None, None),
     ("pending", DeadlinePassed): ("declined", None, None),
     ("pending", ChargeCaptured): ("captured", None, "payment.captured.v1"),
     ("pending", ChargeDeclined): ("declined", None, "payment.declined.v1"),
     ("pending", ChargeGivenUp): ("voiding", VoidCharge(), None),
-    ("pending", OrderCancelled): ("voiding", VoidCharge(), None),
+    ("pending", CancelRequested): ("voiding", VoidCharge(), None),
     ("voiding", ChargeVoided): ("voided", None, "payment.voided.v1"),
-    ("captured", OrderCancelled): ("refunding", RefundCharge(), None),
+    ("captured", CancelRequested): ("refunding", RefundCharge(), None),
+    ("captured", RefundedInParts): ("refunded", None, "payment.refunded.v1"),
     ("refunding", ChargeRefunded): ("refunded", None, "payment.refunded.v1"),
     ("pending", ChargeCreated): (
         "pending",
@@ -74,7 +77,7 @@ MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
     ("requires_action", ChargeCaptured): ("captured", None, "payment.captured.v1"),
     ("requires_action", ChargeDeclined): ("declined", None, "payment.declined.v1"),
     ("requires_action", ChargeGivenUp): ("voiding", VoidCharge(), None),
-    ("requires_action", OrderCancelled): ("voiding", VoidCharge(), None),
+    ("requires_action", CancelRequested): ("voiding", VoidCharge(), None),
     ("voiding", RefundPending): ("refund_pending", None, None),
     ("refunding", RefundPending): ("refund_pending", None, None),
     ("refund_pending", ChargeRefunded): ("refunded", None, "payment.refunded.v1"),
@@ -83,8 +86,8 @@ MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
 RECORDED = set(
     product(("voiding", "voided"), (ChargeCreated, ActionRequired, ChargeCaptured, ChargeDeclined, ChargeGivenUp))
 )
-IGNORED = {(state, OrderCancelled) for state in ("declined", *GIVING_BACK)} | {
-    (state, OrderPlaced) for state in get_args(Status)
+IGNORED = {(state, CancelRequested) for state in ("declined", *GIVING_BACK)} | {
+    (state, ChargeRequested) for state in get_args(Status)
 }
 
 
@@ -110,10 +113,10 @@ async def given(transaction: Transaction, status: str | None, reason: str | None
 async def when(transaction: Transaction, payment: Payment | None, event: type) -> Payment | None:
     """Let it happen. Returns the payment as it is then."""
     id_ = payment.id if payment else uuid7()
-    if event is OrderCancelled:
-        await deliver(transaction, consumer, OrderCancelled(subject=id_))
-    elif event is OrderPlaced:
-        await deliver(transaction, consumer, placed(id_, expires_in_seconds=60))
+    if event is CancelRequested:
+        await handle_request(CancelRequested(subject=id_), transaction)
+    elif event is ChargeRequested:
+        await handle_request(requested(id_, expires_in_seconds=60), transaction)
     elif event is DeadlinePassed:
         (await transaction.locked_or_draft(Payment, id_)).apply(DeadlinePassed(), transaction)
     elif event is ChargeGivenUp:
@@ -125,15 +128,14 @@ async def when(transaction: Transaction, payment: Payment | None, event: type) -
     return await transaction.locked(Payment, id_)
 
 
-def placed(order_id: UUID, *, expires_in_seconds: float) -> OrderPlaced:
-    """The order was placed."""
-    return OrderPlaced(
-        subject=order_id,
+def requested(subject: UUID, *, expires_in_seconds: float) -> ChargeRequested:
+    return ChargeRequested(
+        subject=subject,
         customer="c",
-        total_cents=1200,
+        amount_cents=1200,
         currency="EUR",
         payment_token="tok_ok",
-        email="c@shop.example",
+        email="c@example.com",
         expires_at=datetime.now(UTC) + timedelta(seconds=expires_in_seconds),
     )
 
@@ -160,12 +162,12 @@ async def test_each_pair_does_what_the_table_says(transaction: Transaction, stat
     assert [one.type for one in emitted(transaction)] == ([emission] if emission else [])
 
 
-async def test_an_order_that_had_expired_when_it_was_heard_of_is_declined_and_not_charged(
+async def test_an_expired_request_is_declined_and_not_charged(
     transaction: Transaction,
 ) -> None:
-    order_id = uuid7()
-    await deliver(transaction, consumer, placed(order_id, expires_in_seconds=-1))
-    payment = await transaction.locked(Payment, order_id)
+    subject = uuid7()
+    await handle_request(requested(subject, expires_in_seconds=-1), transaction)
+    payment = await transaction.locked(Payment, subject)
     assert payment is not None
     assert (payment.status, payment.reason) == ("declined", "expired")
     assert requests(transaction) == []
@@ -173,7 +175,9 @@ async def test_an_order_that_had_expired_when_it_was_heard_of_is_declined_and_no
 
 
 @pytest.mark.parametrize("event", [ChargeVoided, RefundPending, RefundFailed])
-async def test_giving_up_is_told_as_a_decline_because_the_order_waits(transaction: Transaction, event: type) -> None:
+async def test_giving_up_is_told_as_a_decline_because_its_subscribers_wait(
+    transaction: Transaction, event: type
+) -> None:
     payment = await given(transaction, "voiding", PROVIDER_UNAVAILABLE)
     await when(transaction, payment, event)
     assert [one.type for one in emitted(transaction)] == ["payment.declined.v1"]
@@ -246,7 +250,7 @@ class Wordless(Provider):
         return Charge(status="declined")
 
 
-async def test_a_decline_without_a_reason_is_told_to_the_order(transaction: Transaction) -> None:
+async def test_a_decline_without_a_reason_is_published(transaction: Transaction) -> None:
     payment = await given(transaction, "pending")
     assert payment is not None
     charger = Charger(Wordless("http://127.0.0.1:9", connections=1), GUARD, give_up_seconds=2)
@@ -258,7 +262,7 @@ async def test_a_decline_without_a_reason_is_told_to_the_order(transaction: Tran
 
 async def test_cancelling_ends_the_charge_under_way(transaction: Transaction) -> None:
     payment = await given(transaction, "pending")
-    await when(transaction, payment, OrderCancelled)
+    await when(transaction, payment, CancelRequested)
     assert [request.supersedes for request in requests(transaction)] == ["charge"]
 
 

@@ -10,13 +10,13 @@ from sqlalchemy import text
 
 from chassis.data import ParkError
 from chassis.effects import EffectSettings, RetryableError, effect_guard, request
-from chassis.testing import apply_outcome, attempt_at, deliver, emitted, fire, requests, uuid7
+from chassis.testing import apply_outcome, attempt_at, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
 from payment import api, metrics
 from payment.effects import ChargeCard, Charger, CheckCharge, Checker, RefundCharge, Refunder, VoidCharge, Voider
-from payment.events import ActionRequired, ChargeVoided, OrderCancelled
 from payment.gateway import Charge, ChargeStatus, RejectedError
-from payment.handlers import check_charge, consumer, timers
+from payment.handlers import check_charge, handle_request, timers
+from payment.inputs import ActionRequired, CancelRequested, ChargeVoided
 from payment.models import Payment, Status
 from payment.polling import Waiting
 from payment.provider import Provider
@@ -180,7 +180,7 @@ async def test_the_providers_id_is_stored_before_money_can_be_taken_and_is_used_
     [confirm] = effects(transaction)
     with pytest.raises(RetryableError, match="still created"):
         await charger.perform(confirm, attempt)
-    await deliver(transaction, consumer, OrderCancelled(subject=payment.id))
+    await handle_request(CancelRequested(subject=payment.id), transaction)
 
     assert provider.ids == [None, "pi_1"]
     assert effects(transaction)[-1] == VoidCharge(provider_id="pi_1")
@@ -217,7 +217,7 @@ async def test_clients_see_only_the_statuses_that_they_know(transaction, status,
 async def test_a_check_that_keeps_failing_does_not_hold_up_a_cancellation(transaction, status, kind):
     payment = await given(transaction, status)
     request(transaction, payment, CheckCharge())
-    await deliver(transaction, consumer, OrderCancelled(subject=payment.id))
+    await handle_request(CancelRequested(subject=payment.id), transaction)
     await transaction.prepare()
     pending = text("SELECT array_agg(kind) FROM effects WHERE subject = :id AND done_at IS NULL")
     assert await transaction.scalar(pending, {"id": payment.id}) == [kind]

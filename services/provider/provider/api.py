@@ -23,12 +23,21 @@ from provider.faults import REGISTRY, Faults, Mishap, Mishaps
 from provider.ledger import Asked, Ledger
 from provider.problems import Problem, answer_defect, answer_problem, answer_routing
 from provider.processor import Processor
-from provider.requests import ChargeRequest, ChargesQuery, Keys, LedgerQuery, LogQuery, key_of, read, read_query
+from provider.requests import (
+    ChargeRequest,
+    ChargesQuery,
+    Keys,
+    LedgerQuery,
+    LogQuery,
+    RefundRequest,
+    key_of,
+    read,
+    read_query,
+)
 from simulator import page
 from simulator.expiry import Expiry
 
 OWN_MACHINE = r"http://(localhost|127\.0\.0\.1)(:\d+)?"
-SHOWN = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
 
 
 class Api:
@@ -77,8 +86,13 @@ class Api:
         return await self._give_back(request, "void", partial(charges.void, slow=self._mishaps.slow_refund()))
 
     async def refund(self, request: Request) -> Response:
-        """200 with the charge, whose refund is done or pending."""
-        return await self._give_back(request, "refund", partial(charges.refund, slow=self._mishaps.slow_refund()))
+        """200 with the charge, whose refund is done or pending. With an amount, the refund is a partial one."""
+        cents, slow = (await read(request, RefundRequest, optional=True)).amount_cents, self._mishaps.slow_refund()
+        if cents is None:
+            return await self._give_back(request, "refund", partial(charges.refund, slow=slow))
+        key = key_of(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
+        step = partial(charges.refund_part, key=key, amount_cents=cents, slow=slow)
+        return await self._give_back(request, "refund", step, cents)
 
     async def look_up(self, request: Request) -> Response:
         """200 with the charge, 404 if no request with this key ever arrived."""
@@ -132,8 +146,10 @@ class Api:
         """The process answers, also while it plays being down."""
         return JSONResponse({"status": "ok"})
 
-    async def _give_back(self, request: Request, command: Literal["void", "refund"], step: Step) -> Response:
-        asked = Asked(key_of(request.path_params["key"], "key"), command)
+    async def _give_back(
+        self, request: Request, command: Literal["void", "refund"], step: Step, cents: int = 0
+    ) -> Response:
+        asked = Asked(key_of(request.path_params["key"], "key"), command, cents)
         await self._meet_mishaps(asked)
         return await self._record(request, asked, step)
 
@@ -160,7 +176,7 @@ class Api:
 
     def _show(self, charge: Charge, status: int = 200) -> Response:
         action = {"url": f"{self._public_url}/bank/{charge.id}"} if charge.status is Status.REQUIRES_ACTION else None
-        return JSONResponse({**{name: getattr(charge, name) for name in SHOWN}, "action": action}, status)
+        return JSONResponse({**charge.document(), "action": action}, status)
 
 
 def create_app(ledger: Ledger, mishaps: Mishaps, processor: Processor, public_url: str) -> Starlette:

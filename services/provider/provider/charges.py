@@ -1,12 +1,13 @@
 """What may happen to a charge: one literal table, total over every status and command.
 
-A key is captured at most once, and its money goes back at most once and only after its capture. A void is final: it
-gives the money of a captured charge back, and a charge or a confirmation that arrives after it takes nothing. A command
-that changes nothing is answered with the charge as it is, so every command may be repeated.
+A key is captured at most once, and no more than its capture is refunded. A void is final: it refunds what is left of a
+captured charge, and a charge or a confirmation that arrives after it takes nothing. A command that changes nothing is
+answered with the charge as it is, so every command may be repeated. Partial refunds change the status only once they
+add up to the charge.
 """
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
@@ -66,6 +67,9 @@ class Refusal:
     http_status: int
     why: str
 
+
+SHOWN = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
+SHOWN_OF_PART = ("status", "amount_cents", "failures")
 
 STAY = None
 UNKNOWN = Refusal(404, "no charge has this key")
@@ -157,6 +161,18 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Refusal | None] = {
 
 
 @dataclass(frozen=True, slots=True)
+class Part:
+    """A partial refund under its merchant's key. `status` is `pending`, `succeeded` or `failed`."""
+
+    key: str
+    amount_cents: int
+    status: str = "succeeded"
+    failures: int = 0
+    due: float | None = None  # Unix time at which it ends, while it is pending
+    fails: bool = False  # how it ends
+
+
+@dataclass(frozen=True, slots=True)
 class Charge:
     """A charge under its merchant's key. `fingerprint` is of the request that made it; a tombstone has none."""
 
@@ -171,6 +187,21 @@ class Charge:
     failed_refunds: int = 0
     refund_due: float | None = None  # Unix time at which the pending refund ends
     refund_fails: bool = False  # how it ends
+    card_to_save: str | None = None  # its token for off-session charges
+    parts: tuple[Part, ...] = ()
+
+    def parts_cents(self, *statuses: str) -> int:
+        """The sum of the partial refunds with these statuses."""
+        return sum(part.amount_cents for part in self.parts if part.status in statuses)
+
+    def document(self) -> dict[str, object]:
+        """The charge as merchants see it. `saved_card` and `parts` are left out if there are none."""
+        shown: dict[str, object] = {name: getattr(self, name) for name in SHOWN}
+        if self.card_to_save and self.status not in (Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
+            shown["saved_card"] = self.card_to_save
+        if self.parts:
+            shown["parts"] = {part.key: {name: getattr(part, name) for name in SHOWN_OF_PART} for part in self.parts}
+        return shown
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,10 +211,20 @@ class Outcome:
     charge: Charge
     entries: tuple[Entry, ...]
     was: Status
+    parts: tuple[Part, ...] = ()  # the partial refunds that it has changed
 
     @property
     def changed(self) -> bool:
-        return self.charge.status is not self.was
+        return self.charge.status is not self.was or bool(self.parts)
+
+    def lines(self) -> Iterator[tuple[Entry, int, str | None]]:
+        """The ledger's new lines: each with its kind, its amount, and the key of a partial refund."""
+        yield from ((Entry.REFUND, part.amount_cents, part.key) for part in self.parts if part.status == "succeeded")
+        for entry in self.entries:
+            if entry is not Entry.REFUND:  # a void moves no money itself: what it gives back is the refund before it
+                yield entry, 0 if entry is Entry.VOID else self.charge.amount_cents, None
+            elif rest_cents := self.charge.amount_cents - self.charge.parts_cents("succeeded"):
+                yield entry, rest_cents, None
 
     @property
     def http_status(self) -> int:
@@ -225,8 +266,46 @@ def void(before: Charge, slow: SlowRefund | None = None) -> Outcome:
 
 
 def refund(before: Charge, slow: SlowRefund | None = None) -> Outcome:
-    """Give the money of a captured charge back, unless a refund is pending or done."""
+    """Refund what is left of a captured charge, unless that is pending or done."""
     return _give_back(before, Command.REFUND, slow)
+
+
+def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | None = None) -> Outcome:
+    """Refund this amount, unless the refund with this key is pending or done. Only its first attempt can fail."""
+    earlier = next((part for part in before.parts if part.key == key), Part(key, amount_cents, "failed"))
+    if earlier.amount_cents != amount_cents:
+        raise Problem(422, "this key was used with another amount: use a new one", "Idempotency-Key")
+    if earlier.status != "failed":
+        return Outcome(before, (), before.status)
+    is_kept = bool(_move(before, Command.REFUND).entries)
+    left_cents = before.amount_cents - before.parts_cents("pending", "succeeded") if is_kept else 0
+    if amount_cents > left_cents:
+        raise Problem(
+            409, f"only {left_cents} of the charge's {before.amount_cents} are left to refund", "amount_cents"
+        )
+    part = replace(earlier, status="succeeded")
+    if slow := SLOW_REFUNDS.get(before.card or "", slow):
+        part = replace(part, status="pending", due=time.time() + slow.seconds, fails=slow.fails and not part.failures)
+    return _with_parts(Outcome(before, (), before.status), part)
+
+
+def end_part(before: Charge, key: str) -> Outcome:
+    """The pending partial refund succeeds or fails, as was decided when it started."""
+    ended = [
+        Part(key, part.amount_cents, "failed" if part.fails else "succeeded", part.failures + part.fails)
+        for part in before.parts
+        if (part.key, part.status) == (key, "pending")
+    ]
+    return _with_parts(Outcome(before, (), before.status), *ended)
+
+
+def _with_parts(outcome: Outcome, *changed: Part) -> Outcome:
+    """The outcome with these changes. A charge is refunded once its partial refunds add up to it."""
+    parts = {part.key: part for part in (*outcome.charge.parts, *changed)}
+    after = replace(outcome.charge, parts=tuple(parts.values()))
+    if changed and not outcome.entries and after.parts_cents("succeeded") == after.amount_cents:
+        after = replace(after, status=Status.REFUNDED, refund_due=None, refund_fails=False)
+    return replace(outcome, charge=after, parts=changed)
 
 
 def end_refund(before: Charge) -> Outcome:
@@ -255,4 +334,8 @@ def _move(before: Charge, command: Command, after: Charge | None = None) -> Outc
         raise Problem(transition.http_status, transition.why)
     if transition is STAY:
         return Outcome(before, (), before.status)
-    return Outcome(replace(after or before, status=transition.status), transition.entries, before.status)
+    outcome = Outcome(replace(after or before, status=transition.status), transition.entries, before.status)
+    if before.parts and Entry.REFUND in transition.entries:  # the pending partial refunds arrive with the rest
+        pending = (part for part in before.parts if part.status == "pending")
+        return _with_parts(outcome, *(replace(part, status="succeeded", due=None, fails=False) for part in pending))
+    return outcome

@@ -9,13 +9,13 @@ import json
 import sqlite3
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field, fields
+from dataclasses import asdict, dataclass, field, fields
 from datetime import UTC, date, datetime
 from operator import attrgetter
 from secrets import token_hex
 from typing import Any, Literal, TypeVar
 
-from provider.charges import Charge, Entry, Outcome, Status, Step
+from provider.charges import Charge, Outcome, Part, Status, Step
 from provider.problems import Problem
 from simulator import Store, StoreError
 
@@ -23,18 +23,21 @@ SCHEMA = """
 CREATE TABLE IF NOT EXISTS charges (
     key TEXT PRIMARY KEY, status TEXT NOT NULL, amount_cents INTEGER NOT NULL,
     currency TEXT, decline_reason TEXT, fingerprint TEXT,
-    id TEXT, card TEXT, failed_refunds INTEGER, refund_due REAL, refund_fails INTEGER, changed_at TEXT
+    id TEXT, card TEXT, failed_refunds INTEGER, refund_due REAL, refund_fails INTEGER, changed_at TEXT,
+    card_to_save TEXT, parts TEXT
 ) STRICT, WITHOUT ROWID;
 CREATE UNIQUE INDEX IF NOT EXISTS challenged ON charges (id) WHERE card = 'tok_3ds';
 CREATE INDEX IF NOT EXISTS pending_refunds ON charges (refund_due) WHERE refund_due IS NOT NULL;
+CREATE INDEX IF NOT EXISTS with_parts ON charges (key) WHERE parts IS NOT NULL;
 CREATE TABLE IF NOT EXISTS webhooks (
     n INTEGER PRIMARY KEY, id TEXT NOT NULL, body BLOB NOT NULL, due REAL NOT NULL
 ) STRICT;
 CREATE TABLE IF NOT EXISTS ledger (
     n INTEGER PRIMARY KEY, key TEXT NOT NULL, kind TEXT NOT NULL,
-    amount_cents INTEGER NOT NULL, currency TEXT, at TEXT NOT NULL
+    amount_cents INTEGER NOT NULL, currency TEXT, at TEXT NOT NULL, part TEXT
 ) STRICT;
-CREATE UNIQUE INDEX IF NOT EXISTS each_kind_once_per_key ON ledger (key, kind);
+CREATE UNIQUE INDEX IF NOT EXISTS each_move_once ON ledger (key, kind, coalesce(part, ''));
+DROP INDEX IF EXISTS each_kind_once_per_key;
 CREATE INDEX IF NOT EXISTS by_day ON ledger (substr(at, 1, 10), n);
 CREATE TABLE IF NOT EXISTS requests (
     n INTEGER PRIMARY KEY, key TEXT NOT NULL, command TEXT NOT NULL, amount_cents INTEGER NOT NULL, currency TEXT,
@@ -45,8 +48,11 @@ CREATE INDEX IF NOT EXISTS requests_by_key ON requests (key);
 """
 FIND = "SELECT * FROM charges WHERE key = ?"
 CHALLENGED = "SELECT * FROM charges WHERE id = ? AND card = 'tok_3ds'"
-PENDING_REFUNDS = "SELECT * FROM charges WHERE refund_due IS NOT NULL"
-SAVE = "INSERT OR REPLACE INTO charges VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+PENDING_REFUNDS = """
+    SELECT * FROM charges WHERE refund_due IS NOT NULL UNION SELECT * FROM charges WHERE parts IS NOT NULL
+"""
+PLAIN = [column.name for column in fields(Charge) if column.name != "parts"]
+SAVE = f"INSERT OR REPLACE INTO charges ({', '.join(PLAIN)}, parts, changed_at) VALUES ({'?, ' * len(PLAIN)}?, ?)"  # noqa: S608  our own names
 CHARGES = """
     SELECT key, id, status, coalesce(failed_refunds, 0) AS failed_refunds, changed_at,
            (SELECT at FROM ledger WHERE key = charges.key AND kind IN ('capture', 'decline')) AS decided_at
@@ -54,11 +60,11 @@ CHARGES = """
 """
 OF_KEYS = "key IN (SELECT value FROM json_each(?))"
 ENQUEUE = "INSERT INTO webhooks VALUES (NULL, ?, ?, ?) RETURNING *"
-APPEND = "INSERT INTO ledger VALUES (NULL, ?, ?, ?, ?, ?)"
+APPEND = "INSERT INTO ledger VALUES (NULL, ?, ?, ?, ?, ?, ?)"
 LOG = "INSERT INTO requests VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
 PAGE_OF_DAY = "SELECT * FROM ledger WHERE substr(at, 1, 10) = ? AND n > ? ORDER BY n LIMIT ?"
 LAST = "SELECT coalesce(max(n), 0) FROM requests"
-AS_ROW = attrgetter(*(column.name for column in fields(Charge)))
+AS_ROW = attrgetter(*PLAIN)
 T = TypeVar("T")
 
 
@@ -140,6 +146,7 @@ class Ledger(Store):
         return None if row is None else _charge(row)
 
     def pending_refunds(self) -> list[Charge]:
+        """The charges that may have one."""
         return [_charge(row) for row in self.reader.execute(PENDING_REFUNDS)]
 
     def webhooks(self) -> list[Webhook]:
@@ -212,8 +219,9 @@ def _find(db: sqlite3.Connection, key: str) -> Charge | None:
 def _charge(row: sqlite3.Row) -> Charge:
     """The columns that an older release lacked are NULL in its rows."""
     refunds = {"failed_refunds": row["failed_refunds"] or 0, "refund_fails": bool(row["refund_fails"])}
-    stored = {column.name: row[column.name] for column in fields(Charge)}
-    return Charge(**{**stored, **refunds, "status": Status(row["status"])})
+    stored = {name: row[name] for name in PLAIN}
+    parts = tuple(Part(**part) for part in json.loads(row["parts"])) if row["parts"] else ()
+    return Charge(**{**stored, **refunds, "status": Status(row["status"]), "parts": parts})
 
 
 def _enqueue(db: sqlite3.Connection, charge: Charge, delays: list[float]) -> list[Webhook]:
@@ -228,8 +236,7 @@ def _now() -> str:
 
 def _write(db: sqlite3.Connection, outcome: Outcome, at: str) -> None:
     charge = outcome.charge
-    db.execute(SAVE, (*AS_ROW(charge), at))
-    for entry in outcome.entries:
-        # A void moves no money itself: what it gives back is the refund before it.
-        amount_cents = 0 if entry is Entry.VOID else charge.amount_cents
-        db.execute(APPEND, (charge.key, entry, amount_cents, charge.currency, at))
+    parts = json.dumps([asdict(part) for part in charge.parts]) if charge.parts else None
+    db.execute(SAVE, (*AS_ROW(charge), parts, at))
+    for entry, amount_cents, part in outcome.lines():
+        db.execute(APPEND, (charge.key, entry, amount_cents, charge.currency, at, part))

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Self
 
 from provider import charges
-from provider.charges import Charge, Outcome, Step
+from provider.charges import Charge, Outcome, Part, Step
 from provider.faults import Mishaps
 from provider.ledger import Asked, Ledger, Webhook
 from provider.problems import Problem
@@ -32,6 +32,7 @@ class Processor:
     async def __aenter__(self) -> Self:
         for charge in self._ledger.pending_refunds():
             self._end_refund_later(charge)
+            self._end_parts_later(charge.key, charge.parts)
         self._deliver_later(self._ledger.webhooks())
         return self
 
@@ -43,8 +44,9 @@ class Processor:
     async def request(self, asked: Asked, step: Step) -> Outcome:
         """A step that the merchant requested, and learns of by the response. Raises `Problem`."""
         outcome = await self._ledger.record(asked.key, step, asked)
-        if outcome.changed:
+        if outcome.charge.status is not outcome.was:
             self._end_refund_later(outcome.charge)
+        self._end_parts_later(asked.key, outcome.parts)
         return outcome
 
     async def announce(self, key: str, step: Step) -> Outcome:
@@ -57,6 +59,11 @@ class Processor:
     def _end_refund_later(self, charge: Charge) -> None:
         if charge.refund_due is not None:
             self._schedule(charge.refund_due, partial(self.announce, charge.key, charges.end_refund))
+
+    def _end_parts_later(self, key: str, parts: tuple[Part, ...]) -> None:
+        for part in parts:
+            if part.due is not None:
+                self._schedule(part.due, partial(self.announce, key, partial(charges.end_part, key=part.key)))
 
     def _deliver_later(self, webhooks: list[Webhook]) -> None:
         if self._endpoint:

@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 from starlette.requests import ClientDisconnect, Request
 
-from provider.cards import REMEMBERED, decline_reason
+from provider import cards
 from provider.charges import Charge
 from provider.problems import Problem
 
@@ -31,21 +31,32 @@ class ChargeRequest(BaseModel):
     amount_cents: Annotated[int, Field(gt=0, le=AMOUNT_LIMIT_CENTS)]
     currency: Annotated[str, Field(pattern=r"^[A-Z]{3}$")]
     payment_token: Annotated[str, Field(min_length=1, max_length=255)]
+    save_card: bool = False
+    off_session: bool = False
 
     def of(self, key: str) -> Charge:
         """The charge this asks for. Its fingerprint tells a replay from another request."""
         said = f"{self.amount_cents} {self.currency} {self.payment_token}"
-        fingerprint = blake2b(said.encode(), digest_size=16).hexdigest()
-        reason = decline_reason(self.payment_token)
+        said += " save_card" * self.save_card + " off_session" * self.off_session
+        id_, card = f"ch_{token_hex(12)}", cards.behind(self.payment_token) if self.off_session else self.payment_token
         return Charge(
             key,
             amount_cents=self.amount_cents,
             currency=self.currency,
-            decline_reason=reason,
-            fingerprint=fingerprint,
-            id=f"ch_{token_hex(12)}",
-            card=self.payment_token if self.payment_token in REMEMBERED else None,
+            decline_reason=cards.decline_reason(card),
+            fingerprint=blake2b(said.encode(), digest_size=16).hexdigest(),
+            id=id_,
+            card=card if card in cards.REMEMBERED else None,
+            card_to_save=cards.save(card, id_) if self.save_card else None,
         )
+
+
+class RefundRequest(BaseModel):
+    """The body of a refund. Without an amount, all that is left of the charge is refunded."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
+
+    amount_cents: Annotated[int, Field(gt=0, le=AMOUNT_LIMIT_CENTS)] | None = None
 
 
 class Decision(BaseModel):
@@ -101,12 +112,16 @@ def key_of(text: str | None, field: str) -> str:
     return text
 
 
-async def read(request: Request, model: type[Model]) -> Model:
+async def read(request: Request, model: type[Model], *, optional: bool = False) -> Model:
+    """The JSON body. If it is `optional`, an empty one gives the model's defaults."""
+    body = await _body(request)
+    if optional and body.strip() in (b"", b"null", b"{}"):
+        return model()
     if _media_type(request) != "application/json":
         raise Problem(415, "Content-Type must be application/json", "Content-Type")
     if request.headers.get("content-encoding", "identity").lower() != "identity":
         raise Problem(415, "Content-Encoding is not supported: send the body as it is", "Content-Encoding")
-    return _checked(model, await _body(request))
+    return _checked(model, body)
 
 
 def read_query(request: Request, model: type[Model]) -> Model:

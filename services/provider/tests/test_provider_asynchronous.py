@@ -61,6 +61,14 @@ class Merchant:
         assert status == 200, after
         return str(after["status"])
 
+    async def refund_part(self, charge: dict[str, Any], key: str, cents: object) -> tuple[int, Any]:
+        path, headers = f"/v1/charges/{charge['key']}/refund", {"Idempotency-Key": key}
+        return await self.call("POST", path, json={"amount_cents": cents}, headers=headers)
+
+    async def refunds(self, charge: dict[str, Any]) -> list[int]:
+        entries = (await self.call("GET", "/v1/ledger"))[1]["entries"]
+        return [each["amount_cents"] for each in entries if (each["key"], each["kind"]) == (charge["key"], "refund")]
+
     async def decide(self, charge: dict[str, Any], *, confirmed: bool = True) -> int:
         return (await self.call("POST", f"/bank/{charge['id']}", json={"confirmed": confirmed}))[0]
 
@@ -281,6 +289,38 @@ async def test_a_rejected_webhook_is_retried_unchanged_and_blocks_no_other(merch
     assert merchant.received[bad["key"]][0] == merchant.received[bad["key"]][1]
 
 
+async def test_a_partial_refund_that_fails_can_be_made_again(merchant: Merchant) -> None:
+    charge = await merchant.charge("tok_ok")
+    await merchant.faults(refund_delay_ms=1, refund_failure_rate=1)
+
+    for count, status in enumerate(("failed", "succeeded"), 1):
+        assert (await merchant.refund_part(charge, "a", 900))[1]["parts"]["a"]["status"] == "pending"
+        await merchant.webhooks(charge, count)
+        assert (await merchant.look_up(charge))["parts"] == {
+            "a": {"status": status, "amount_cents": 900, "failures": 1}
+        }
+    assert await merchant.refunds(charge) == [900]
+
+
+@pytest.mark.parametrize(("cents", "refunds"), [(900, [900, 350]), (1250, [1250])])
+async def test_a_pending_part_arrives_with_the_rest(merchant: Merchant, cents: int, refunds: list[int]) -> None:
+    charge = await merchant.charge("tok_ok")
+    await merchant.faults(refund_delay_ms=60_000)
+    await merchant.refund_part(charge, "a", cents)
+    await merchant.faults()
+
+    assert await merchant.request("refund", charge) == "refunded"
+    assert await merchant.refunds(charge) == refunds
+
+
+@pytest.mark.parametrize("body", [{"amount_cents": 0}, {"amount_cents": "900"}, {"amount": 900}])
+async def test_a_wrong_amount_refunds_nothing(merchant: Merchant, body: dict[str, Any]) -> None:
+    charge = await merchant.charge("tok_ok")
+
+    assert (await merchant.call("POST", f"/v1/charges/{charge['key']}/refund", json=body))[0] == 422
+    assert await merchant.refunds(charge) == []
+
+
 async def test_confirmations_refunds_and_webhooks_survive_a_kill(tmp_path: Path) -> None:
     port = free_port()
     with sending_to(port, tmp_path) as provider:
@@ -290,13 +330,15 @@ async def test_confirmations_refunds_and_webhooks_survive_a_kill(tmp_path: Path)
             pending = await merchant.charge("tok_refund_fails_once")
             assert await merchant.decide(unsent) == 200
             assert await merchant.request("refund", pending) == "refund_pending"
+            in_part = await merchant.charge("tok_slow_refund")
+            assert (await merchant.refund_part(in_part, "a", 1250))[1]["status"] == "captured"
             provider.kill()
         provider.start()
 
         async with aiohttp.ClientSession(provider.url) as client, listening(merchant := Merchant(client), port):
             assert await merchant.decide(waiting) == 200
-            statuses = [await merchant.webhooks(charge, 1) for charge in (waiting, unsent, pending)]
-            assert statuses == [["captured"], ["captured"], ["refund_failed"]]
+            statuses = [await merchant.webhooks(charge, 1) for charge in (waiting, unsent, pending, in_part)]
+            assert statuses == [["captured"], ["captured"], ["refund_failed"], ["refunded"]]
 
             await merchant.faults(refund_delay_ms=60_000)
             assert await merchant.request("refund", waiting) == "refund_pending"
@@ -311,12 +353,13 @@ async def test_a_released_ledger_opens_and_works_without_webhooks(tmp_path: Path
         old = {"key": db.execute("SELECT key FROM charges WHERE status = 'captured'").fetchone()[0]}
 
     async def refunded() -> bool:
-        return await merchant.ledger(old) == ["capture", "refund"]
+        return await merchant.ledger(old) == ["capture", "refund", "refund", "refund"]
 
     with provider:
         async with aiohttp.ClientSession(provider.url) as client:
             merchant = Merchant(client)
             assert (await merchant.look_up(old))["failed_refunds"] == 0
+            assert [(await merchant.refund_part(old, key, 1))[0] for key in "ab"] == [200, 200]
             await merchant.faults(refund_delay_ms=1)
             assert await merchant.request("refund", old) == "refund_pending"
             await until(refunded)

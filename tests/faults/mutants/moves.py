@@ -8,7 +8,7 @@ from typing import Any
 
 import notification.events as notification
 import order.events as order
-import payment.events as payment
+import payment.inputs as payment
 from chassis.data.transitions import Table
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around
@@ -35,8 +35,8 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ("order", "pending", order.DeadlinePassed): ("expired", "stock is kept for an order that nobody will pay", (2,)),
     ("order", "pending", order.CancelRequested): ("withdrawn", "has cancelled, and is charged", (12,)),
     ("order", "confirmed", order.CancelRequested): ("returned", "has cancelled, and gets no money back", (12,)),
-    ("payment", None, payment.OrderPlaced): ("paid", "is never charged, and the order expires", (10,)),
-    ("payment", None, payment.OrderCancelled): ("overtaken", "is charged for a cancelled order", (3,)),
+    ("payment", None, payment.ChargeRequested): ("paid", "is never charged, and the order expires", (10,)),
+    ("payment", None, payment.CancelRequested): ("overtaken", "is charged for a cancelled order", (3,)),
     ("payment", "pending", payment.ChargeCaptured): ("paid", "is charged, and the order expires", (16,)),
     ("payment", "pending", payment.ChargeDeclined): (
         "declined",
@@ -44,14 +44,14 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
         (16,),
     ),
     ("payment", "pending", payment.ChargeGivenUp): ("unanswered", "is charged, and the order expires", (16,)),
-    ("payment", "pending", payment.OrderCancelled): ("withdrawn", "is charged for a cancelled order", (3,)),
+    ("payment", "pending", payment.CancelRequested): ("withdrawn", "is charged for a cancelled order", (3,)),
     ("payment", "voiding", payment.ChargeVoided): ("unanswered", "waits for an answer until the order expires", (3,)),
-    ("payment", "captured", payment.OrderCancelled): ("returned", "gets no money back", (3,)),
+    ("payment", "captured", payment.CancelRequested): ("returned", "gets no money back", (3,)),
     ("payment", "refunding", payment.ChargeRefunded): ("returned", "is never told of the refund", (3,)),
     ("payment", "pending", payment.ActionRequired): ("abandoned", "is never asked to confirm", (16,)),
     ("payment", "requires_action", payment.ChargeCaptured): ("confirmed", "has paid, and the order expires", (12,)),
     ("payment", "requires_action", payment.ChargeDeclined): ("rejected", "waits until the order expires", (12,)),
-    ("payment", "requires_action", payment.OrderCancelled): ("abandoned", "can still pay for an expired order", (3,)),
+    ("payment", "requires_action", payment.CancelRequested): ("abandoned", "can still pay for an expired order", (3,)),
     ("payment", "voiding", payment.RefundPending): ("voided slowly", "waits until the order expires", (3,)),
     ("payment", "refunding", payment.RefundPending): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.ChargeRefunded): ("refunded slowly", "is never told of the refund", (3,)),
@@ -71,6 +71,7 @@ HARMLESS = {("payment", "pending", payment.DeadlinePassed)}
 UNREACHABLE = {
     ("notification", "failed", ResendRequested),
     ("payment", "pending", payment.ChargeCreated),
+    ("payment", "captured", payment.RefundedInParts),
     ("payment", "requires_action", payment.ChargeGivenUp),
     *(("payment", state, payment.RefundFailed) for state in ("voiding", "voided", "refunding", "refunded")),
 }

@@ -79,12 +79,12 @@ def include_tools(compose: Path) -> None:
 
 
 def copy(source: Path, target: Path, *, tests: bool) -> None:
-    """A file or a folder. Most tests need more than one service, and so do the checks for `verify`."""
+    """A file or a folder. Most tests need more than one service, and so do its checks and operations."""
     if source.is_file():
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
     else:
-        for name, file in sources.files(source, "checks", *([] if tests else ["tests"])).items():
+        for name, file in sources.files(source, "checks", f"{source.name}_ops", *([] if tests else ["tests"])).items():
             copy(file, target / name, tests=tests)
 
 

@@ -1,4 +1,4 @@
-"""What was found when a day was settled."""
+"""The HTTP API of the settlement's results."""
 
 from datetime import date, datetime
 from typing import Annotated, Literal

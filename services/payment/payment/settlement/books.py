@@ -1,11 +1,10 @@
-"""The daily settlement: what moved by our books and by the provider's ledger, side by side, and every difference.
+"""The daily settlement: compares our captures and refunds with the provider's ledger, one by one.
 
-A batch beside the stream: it finds what the stream cannot know of itself. Payments are compared one by one, not sums.
-Both books are read in step, a page at a time, and what stands in both is forgotten. What is left is looked up on the
+Both ledgers are read in step, a page at a time, and matching entries are discarded. What is left is looked up on the
 other side, which may have booked it on another day: around midnight the two clocks differ.
 
-No transaction is open while the provider is asked. The result of a day is one row, written whole by one transaction:
-run again, it is replaced; killed half-way, it is as it was.
+No transaction is open during a call to the provider. A day's result is one row, which one transaction replaces, so the
+settlement may be killed or repeated.
 """
 
 import re
@@ -21,26 +20,39 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Database
-from payment.gateway import Gateway
+from payment.gateway import Gateway, LedgerEntry
 
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
 
 ALONE = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
-BOOKED = text("""
+# A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund is of the rest.
+REST = """payments.amount_cents - (
+    SELECT CAST(coalesce(sum(amount_cents), 0) AS bigint) FROM partial_refunds
+    WHERE payment_id = payments.id AND status = 'succeeded')"""
+BOOKED = text(f"""
     SELECT CAST(id AS text) AS key, 'capture' AS kind, amount_cents, currency FROM payments
     WHERE captured_at >= :since AND captured_at < :until
     UNION ALL
-    SELECT CAST(id AS text), 'refund', amount_cents, currency FROM payments
+    SELECT CAST(id AS text), 'refund', {REST}, currency FROM payments
     WHERE refunded_at >= :since AND refunded_at < :until
-""")
-KNOWN = text("""
-    SELECT id, provider_id, status, amount_cents, currency, captured_at, refunded_at
+    UNION ALL
+    SELECT concat(payment_id, '/', id), 'refund', amount_cents, (SELECT currency FROM payments WHERE id = payment_id)
+    FROM partial_refunds WHERE refunded_at >= :since AND refunded_at < :until
+""")  # noqa: S608  our own constant
+KNOWN = text(f"""
+    SELECT CAST(id AS text) AS key, id, provider_id, status, amount_cents, {REST} AS refund_cents, currency,
+           captured_at, refunded_at, CAST(NULL AS uuid) AS part
     FROM payments WHERE id = ANY(CAST(:ids AS uuid[]))
-""")
+    UNION ALL
+    SELECT concat(payment_id, '/', part.id), payment_id, provider_id, 'refunding', 0, part.amount_cents, currency,
+           NULL, part.refunded_at, part.id
+    FROM partial_refunds AS part JOIN payments ON payments.id = payment_id
+    WHERE payment_id = ANY(CAST(:ids AS uuid[]))
+""")  # noqa: S608  likewise
 ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")  # other keys are not ours
 
-# A charge that we called off or heard nothing of: what it took must have been given back.
+# The provider must have refunded whatever it has captured for a payment in one of these statuses.
 CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
 # Of the provider's charges:
@@ -59,13 +71,13 @@ class Settlement(Base):
     differences: Mapped[list[dict[str, Any]]] = mapped_column(JSONB)
 
 
-Entry = tuple[str, str]  # a payment's id, and what happened to it: `capture` or `refund`
+Entry = tuple[str, str]  # a key, and the kind: `capture` or `refund`
 Money = tuple[int, str | None]  # in the minor unit of the currency, and the currency
 Entries = dict[Entry, Money]
 
 
 class Books:
-    """Two books of one day as they are read: the entries that stand in one of them so far, totals, and differences."""
+    """Both ledgers of one day while they are read: the entries without a match so far, totals, and differences."""
 
     def __init__(self) -> None:
         self.ours: Entries = {}
@@ -74,7 +86,7 @@ class Books:
         self._totals: defaultdict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0, 0])
 
     def add(self, ours: Entries, theirs: Entries) -> None:
-        """Go on in both."""
+        """Add the next entries of both ledgers, and compare those that both have."""
         for book, entries in (("ours", ours), ("theirs", theirs)):
             for (_, kind), (cents, currency) in entries.items():
                 total = self._totals[book, kind, currency or ""]
@@ -83,11 +95,11 @@ class Books:
         self.ours |= ours
         _accumulate(self.theirs, theirs.items())
         for entry in self.ours.keys() & self.theirs.keys():
-            if not _is_part(entry, self.ours[entry], self.theirs[entry]):
+            if not _is_incomplete(entry, self.ours[entry], self.theirs[entry]):
                 self.compare(entry, self.ours.pop(entry), self.theirs.pop(entry))
 
     def compare(self, entry: Entry, ours: Money | None, theirs: Money | None) -> None:
-        """Note a difference, if there is one. `None` stands for a book that does not have the entry."""
+        """Record a difference, if there is one. `None` means that a ledger lacks the entry."""
         if ours != theirs:
             what = "missing there" if theirs is None else "missing here" if ours is None else "other amount"
             difference: dict[str, Any] = {"key": entry[0], "kind": entry[1], "what": what}
@@ -97,14 +109,14 @@ class Books:
 
     @property
     def totals(self) -> list[dict[str, Any]]:
-        """What each book says of each kind and currency."""
+        """Each ledger's count and sum, by kind and currency."""
         return [
             {"book": book, "kind": kind, "currency": currency, "count": count, "cents": cents}
             for (book, kind, currency), (count, cents) in sorted(self._totals.items())
         ]
 
 
-def _is_part(entry: Entry, ours: Money, theirs: Money) -> bool:
+def _is_incomplete(entry: Entry, ours: Money, theirs: Money) -> bool:
     """Whether the provider has refunded less on this day. It may have refunded the rest on another."""
     return entry[1] == "refund" and theirs[1] == ours[1] and theirs[0] < ours[0]
 
@@ -116,15 +128,15 @@ def _accumulate(entries: Entries, more: Iterable[tuple[Entry, Money]]) -> None:
 
 
 class BusyError(Exception):
-    """Another instance settles this moment."""
+    """Another instance is settling."""
 
 
 async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
-    """Compare a UTC day and keep the result. Raises `BusyError`, or `RetryableError` while the provider is away."""
+    """Compare a UTC day and store the result. Raises `BusyError`, or `RetryableError` if the provider is down."""
     async with alone(database) as connection:
         books = await _read(connection, ledger, day)
-        ids = [key for key, _ in (*books.ours, *books.theirs) if ID.fullmatch(key)]
-        payments = {str(row.id): row for row in await connection.execute(KNOWN, {"ids": ids})}
+        ids = [found[0] for key, _ in (*books.ours, *books.theirs) if (found := ID.match(key))]
+        payments = {row.key: row for row in await connection.execute(KNOWN, {"ids": ids})}
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
             books.compare((key, kind), money, await _there(ledger, payments[key], kind) or part)
@@ -139,10 +151,10 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
 
 @asynccontextmanager
 async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
-    """Nobody else settles within the block. Raises `BusyError`.
+    """Hold the settlement's advisory lock. Raises `BusyError`.
 
-    The lock is the connection's, not a transaction's: the server ends one that is idle for as long as a slow provider
-    takes. The connection is not used again, so that the lock ends with it however the block does.
+    It is a session lock, because the server would end a transaction that idles during a slow call. The connection is
+    closed afterwards, which releases the lock after any error.
     """
     async with database.engines["primary"].connect() as connection:
         await connection.execution_options(isolation_level="AUTOCOMMIT")
@@ -155,7 +167,7 @@ async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
 
 
 async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Books:
-    """Both books: for each page of the ledger, what we booked until its last entry."""
+    """Read each page of the provider's ledger, and our entries up to the time of its last one."""
     books = Books()
     since = datetime.combine(day, time.min, UTC)
     end = since + DAY
@@ -163,27 +175,37 @@ async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Book
         until = max([since, *(line.at for line in page)])
         theirs: Entries = {}
         moves = [line for line in page if line.kind in KINDS]
-        _accumulate(theirs, [((line.key, line.kind), (line.amount_cents, line.currency)) for line in moves])
+        _accumulate(theirs, [((_key(line), line.kind), (line.amount_cents, line.currency)) for line in moves])
         books.add(await _booked(connection, since, until), theirs)
         since = until
     books.add(await _booked(connection, since, end), {})
     return books
 
 
+def _key(line: LedgerEntry) -> str:
+    return f"{line.key}/{line.part}" if line.part else line.key
+
+
 async def _booked(connection: AsyncConnection, since: datetime, until: datetime) -> Entries:
     rows = await connection.execute(BOOKED, {"since": since, "until": until})
-    return {(row.key, row.kind): (row.amount_cents, row.currency) for row in rows}
+    return {(row.key, row.kind): (row.amount_cents, row.currency) for row in rows if row.amount_cents}
 
 
 async def _there(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
     """What the provider has captured or refunded, on whatever day."""
     charge = await ledger.look_up(payment.id, payment.provider_id)
-    held = GIVEN_BACK if kind == "refund" else TAKEN
-    return (charge.amount_cents, charge.currency) if charge and charge.status in held else None
+    if charge is None:
+        return None
+    if kind == "capture":
+        return (charge.amount_cents, charge.currency) if charge.status in TAKEN else None
+    parts = {id_: part.amount_cents for id_, part in charge.parts.items() if part.status == "succeeded"}
+    if payment.part:
+        return (parts[payment.part], charge.currency) if payment.part in parts else None
+    return (charge.amount_cents - sum(parts.values()), charge.currency) if charge.status in GIVEN_BACK else None
 
 
 async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:
-    """What is left of the provider's day: booked by us on another, of a charge that we called off, or a second one."""
+    """Compare the provider's unmatched entries. We may have booked one on another day, or have voided its charge."""
     for (key, kind), money in books.theirs.items():
         payment, total = payments.get(key), money
         here: Money | None
@@ -193,10 +215,10 @@ async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row
             given_back = (key, "refund") in books.theirs or await _there(ledger, payment, "refund")
             here = money if given_back else None
         else:
-            here = (payment.amount_cents, payment.currency)
+            here = (payment.amount_cents if kind == "capture" else payment.refund_cents, payment.currency)
             booked = payment.captured_at if kind == "capture" else payment.refunded_at
             if booked and booked.astimezone(UTC).date() == day:  # so an earlier page had our entry's counterpart
                 total = (here[0] + money[0], money[1])
-            elif _is_part((key, kind), here, money) and await _there(ledger, payment, kind) == here:
+            elif _is_incomplete((key, kind), here, money) and await _there(ledger, payment, kind) == here:
                 continue
         books.compare((key, kind), here, total)

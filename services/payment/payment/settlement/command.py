@@ -31,12 +31,12 @@ def main() -> None:
     try:
         settlement = asyncio.run(_settle(settings, day))
     except BusyError:
-        raise SystemExit("another process settles this moment: try again") from None
+        raise SystemExit("another process is settling: try again") from None
     except (RetryableError, RejectedError, ConnectError) as error:
         raise SystemExit(f"{day} was not settled, nothing has changed: {error}") from None
     except DATABASE_FAILED as error:
         reason = f"{getattr(error, 'orig', None) or error}".partition("\n")[0]
-        # A commit whose answer was lost may have been made.
+        # A commit whose response was lost may have been made.
         raise SystemExit(f"{day} is settled whole or as it was before, run it again: {reason}") from None
     print("\n".join(report(settlement)))
     raise SystemExit(1 if settlement.differences else 0)
@@ -52,7 +52,7 @@ async def _settle(settings: Settings, day: date) -> Settlement:
 
 
 def report(settlement: Settlement) -> list[str]:
-    """A settlement in lines a person reads."""
+    """The settlement as lines of text."""
     day = settlement.day
     totals = (
         f"{day} {each['book']:6} {each['kind']:7} {each['count']:7} {amount(each['cents'], each['currency']):>18}"
@@ -67,7 +67,7 @@ def report(settlement: Settlement) -> list[str]:
 
 
 def _held(difference: dict[str, Any], book: str) -> str:
-    """The amount that one book has."""
+    """The amount in one ledger."""
     cents = difference[f"{book}_cents"]
     return "nothing" if cents is None else amount(cents, difference[f"{book}_currency"] or "")
 

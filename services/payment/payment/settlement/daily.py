@@ -11,7 +11,7 @@ from payment.settlement import metrics
 from payment.settlement.books import DAY, BusyError, settle
 
 PACE_SECONDS = 60.0
-AFTER = timedelta(minutes=30)  # by then what was under way at midnight is done with
+AFTER = timedelta(minutes=30)  # by then the payments that were in flight at midnight have ended
 # A day that a person settled before its end does not count. Missed days are settled one after the other, so the
 # differences of the latest day alone would hide theirs.
 SETTLED = text("""

@@ -1,4 +1,4 @@
-"""What the settlement shows."""
+"""The settlement's metrics."""
 
 from prometheus_client import Gauge
 

@@ -2,14 +2,19 @@
 
 from collections import Counter
 from collections.abc import Iterable
+from datetime import datetime
 from typing import NamedTuple, Self
+from uuid import UUID
 
 from chassis.values import amount
+from payment_ops.providers import Providers
+from payment_ops.stripe_account import Document
 from quicksand.clients.database import Connection
-from {{ name }}_ops.providers import Providers
-from {{ name }}_ops.stripe_account import Document
 
-PAYMENTS = "SELECT id::text, upper(currency), status, amount_cents FROM payments"
+PAYMENTS = """
+    SELECT id::text, upper(currency), status, amount_cents - refunded_cents, refunding_cents FROM payments
+    WHERE $1::uuid[] IS NULL OR id = ANY($1)
+"""
 SIGNS = {"capture": 1, "refund": -1}
 MISSING = "missing"
 UNPAID = (MISSING, "declined", "voided", "refunded")
@@ -35,9 +40,9 @@ class Ledger:
         self._add(entries)
 
     @classmethod
-    async def read(cls, providers: Providers) -> Self:
+    async def read(cls, providers: Providers, since: datetime | None = None) -> Self:
         ledger = cls()
-        async for page in providers.ledger_pages():
+        async for page in providers.ledger_pages(since):
             ledger._add(page)
         return ledger
 
@@ -46,13 +51,13 @@ class Ledger:
             if sign := SIGNS.get(entry["kind"]):
                 self.kept[entry["key"], entry["currency"].upper()] += sign * entry["amount_cents"]
 
-    async def differences(self, database: Connection) -> list[Difference]:
-        """For a payment that is in flight, the provider may keep its amount or nothing."""
-        payments = {(key, currency): (status, cents) for key, currency, status, cents in await database.fetch(PAYMENTS)}
+    async def differences(self, database: Connection, subjects: list[UUID] | None = None) -> list[Difference]:
+        """While a charge or a refund is in flight, the provider may keep the amount before it or after it."""
+        payments = {(key, currency): rest for key, currency, *rest in await database.fetch(PAYMENTS, subjects)}
         found = []
         for key, currency in payments.keys() | self.kept.keys():
-            status, cents = payments.get((key, currency), (MISSING, 0))
+            status, cents, refunding_cents = payments.get((key, currency), (MISSING, 0, 0))
             due, kept = 0 if status in UNPAID else cents, self.kept[key, currency]
-            if kept != due and (kept or status == "captured"):
+            if not (max(0, due - refunding_cents) <= kept <= due or (not kept and status != "captured")):
                 found.append(Difference(key, currency, status, due, kept))
         return sorted(found)

@@ -8,6 +8,10 @@ import asyncio
 import sys
 from uuid import UUID
 
+from payment.mapping import CHARGED_ON
+from payment_ops.ledger import MISSING, UNPAID, Difference, Ledger
+from payment_ops.providers import Providers
+from payment_ops.stripe_account import account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
@@ -15,11 +19,7 @@ from quicksand.clients.database import Node
 from quicksand.clients.http import session
 from quicksand.clients.primary import primary
 from quicksand.clients.retries import RetryShed
-from {{ name }}_ops.ledger import MISSING, UNPAID, Difference, Ledger
-from {{ name }}_ops.providers import Providers
-from {{ name }}_ops.stripe_account import account_of
 
-CHARGED_ON = ["{{ event.type }}"]  # the events that mapping.py turns into a charge
 REQUESTED = "SELECT EXISTS (SELECT FROM outbox WHERE subject = $1 AND type = ANY($2))"
 STORED = "SELECT EXISTS (SELECT FROM payments WHERE id = $1)"
 REFUNDED = "refunded now"
@@ -29,7 +29,7 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
     """Print each difference with its remedy. Returns how many are left."""
     addresses = Addresses.load(stack)
     async with session(middlewares=[RetryShed()]) as client, primary(addresses) as databases:
-        payments = databases["{{ name }}"]
+        payments = databases["payment"]
         stripe = await account_of(payments, client, to_refund=apply)
         providers = Providers(client, addresses.simulators["provider"], stripe)
         differences = await (await Ledger.read(providers)).differences(payments)
@@ -47,7 +47,7 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
 
 async def _repair(difference: Difference, databases: Node, providers: Providers, *, apply: bool) -> str:
     if difference.status not in UNPAID:
-        return "correct it at the provider" if difference.kept_cents else "if it was refunded, cancel its {{ subject }} again"
+        return _advice(difference)
     try:
         key = UUID(difference.key)
     except ValueError:
@@ -63,10 +63,20 @@ async def _repair(difference: Difference, databases: Node, providers: Providers,
     return REFUNDED
 
 
+def _advice(difference: Difference) -> str:
+    """For a payment that is not unpaid. A restore may have lost its refund."""
+    if difference.kept_cents > difference.due_cents:
+        return "correct it at the provider"
+    if difference.kept_cents:
+        return "if a part was refunded, request that again with its key: it is not made twice"
+    return "if it was refunded, cancel its subject again"
+
+
 async def _is_requested(key: UUID, databases: Node) -> bool:
     """Whether a restore has not lost the request: its event may be in flight or parked, or its payment deleted."""
-    published = [await database.fetchval(REQUESTED, key, CHARGED_ON) for database in databases.values()]
-    return any(published) or bool(await databases["{{ name }}"].fetchval(STORED, key))
+    types = [event.type for event in CHARGED_ON]
+    published = [await database.fetchval(REQUESTED, key, types) for database in databases.values()]
+    return any(published) or bool(await databases["payment"].fetchval(STORED, key))
 
 
 def main() -> None:

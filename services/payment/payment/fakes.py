@@ -1,0 +1,102 @@
+"""The payment provider of `quicksand explore` and of the fixture `system`."""
+
+from collections.abc import AsyncIterator
+from datetime import UTC, date, datetime
+from typing import Any
+from uuid import UUID
+
+from payment.gateway import Action, Charge, LedgerEntry, Part, RejectedError, same_charge
+from payment.provider import Provider
+
+PAYING = ("tok_ok", "tok_declined_later", "tok_3ds_later")
+ONCE_SAVED = {"tok_declined_later": "tok_insufficient_funds", "tok_3ds_later": "tok_3ds"}
+DECLINES = {"tok_insufficient_funds": "insufficient_funds", "tok_expired_card": "expired_card"}
+
+
+class FakeProvider(Provider):
+    """Has the simulator's tokens: those in `PAYING` pay, `tok_3ds` waits for `confirm`, and any other is declined."""
+
+    def __init__(self) -> None:
+        self.charges: dict[UUID, Charge] = {}
+        self.ledger: list[LedgerEntry] = []
+        self._cards_to_save: dict[UUID, str] = {}
+
+    async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        if key not in self.charges:
+            card = body["payment_token"].partition(".")[2] if body.get("off_session") else body["payment_token"]
+            charge = Charge(status="requires_action", amount_cents=body["amount_cents"], currency=body["currency"])
+            self.charges[key] = charge
+            if body.get("save_card"):
+                self._cards_to_save[key] = f"card_{key.hex}.{ONCE_SAVED.get(card, 'tok_ok')}"
+            if card in PAYING:
+                self.confirm(key)
+            elif card == "tok_3ds":
+                charge.action = Action(url=f"https://bank.example/{key}")
+            else:
+                charge.status, charge.decline_reason = "declined", DECLINES.get(card, "card_declined")
+        return self._snapshot(key) if self.charges[key].status == "voided" else same_charge(self._read(key), body)
+
+    def confirm(self, key: UUID) -> None:
+        """The customer confirms the charge at the bank. That has no effect after a void."""
+        charge = self.charges[key]
+        if charge.status == "requires_action":
+            charge.status, charge.action, charge.saved_card = "captured", None, self._cards_to_save.get(key)
+            self._book(key, "capture", charge.amount_cents)
+
+    def reject(self, key: UUID) -> None:
+        """The customer rejects the charge at the bank."""
+        charge = self.charges[key]
+        if charge.status == "requires_action":
+            charge.status, charge.action, charge.decline_reason = "declined", None, "authentication_failed"
+
+    async def void(self, key: UUID, id_: str | None = None) -> Charge:
+        charge = self.charges.setdefault(key, Charge(status="voided"))
+        if charge.status == "captured":
+            self._book(key, "refund", self._left_cents(key))
+        if charge.status in ("captured", "requires_action"):
+            charge.status = "voided"
+        return self._snapshot(key)
+
+    async def refund(self, key: UUID, id_: str | None = None) -> Charge:
+        charge = self._refundable(key)
+        if charge.status == "captured":
+            self._book(key, "refund", self._left_cents(key))
+            charge.status = "refunded"
+        return self._snapshot(key)
+
+    async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
+        charge = self._refundable(key)
+        if refund_id not in charge.parts:
+            if amount_cents > self._left_cents(key):
+                raise RejectedError(f"only {self._left_cents(key)} of the charge are left to refund")
+            charge.parts[refund_id] = Part(status="succeeded", amount_cents=amount_cents)
+            self._book(key, "refund", amount_cents, str(refund_id))
+            charge.status = "captured" if self._left_cents(key) else "refunded"
+        elif charge.parts[refund_id].amount_cents != amount_cents:
+            raise RejectedError(f"the refund {refund_id} was made with another amount")
+        return self._snapshot(key)
+
+    async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
+        return self._snapshot(key) if key in self.charges else None
+
+    async def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
+        yield [entry for entry in self.ledger if entry.at.date() == day]
+
+    def _snapshot(self, key: UUID) -> Charge:
+        return self.charges[key].model_copy(deep=True)
+
+    def _refundable(self, key: UUID) -> Charge:
+        if key not in self.charges or self.charges[key].status not in ("captured", "refunded"):
+            raise RejectedError("only a captured charge can be refunded")
+        return self.charges[key]
+
+    def _left_cents(self, key: UUID) -> int:
+        charge = self.charges[key]
+        refunded_cents = sum(part.amount_cents for part in charge.parts.values())
+        return charge.amount_cents - refunded_cents if charge.status == "captured" else 0
+
+    def _book(self, key: UUID, kind: str, cents: int, part: str | None = None) -> None:
+        currency, now = self.charges[key].currency, datetime.now(UTC)
+        self.ledger.append(
+            LedgerEntry(key=str(key), kind=kind, amount_cents=cents, currency=currency, at=now, part=part)
+        )

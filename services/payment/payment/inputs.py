@@ -1,0 +1,135 @@
+"""The inputs of a payment's state machine: the requests of `mapping.py`, and the outcomes of calls to the provider."""
+
+import re
+from dataclasses import dataclass, field
+from datetime import datetime
+from uuid import UUID
+
+from chassis.data import ParkError
+
+CURRENCY = re.compile("[A-Z]{3}")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChargeRequested:
+    """Charge a card. A subject is charged once: any further request for it is ignored, even after a decline."""
+
+    subject: UUID
+    customer: str  # the caller who may read the payment
+    amount_cents: int  # in the currency's minor unit
+    currency: str  # ISO 4217, in capitals
+    payment_token: str = field(repr=False)
+    email: str = ""  # for the subscribers of a refund
+    expires_at: datetime | None = None  # a request that is handled later is declined
+    save_card: bool = False  # publish a token for off-session charges
+    off_session: bool = False  # the customer is not present, and `payment_token` is that of a saved card
+
+    def __post_init__(self) -> None:
+        """Raises `ParkError`: a mistake in the mapping must not charge a wrong amount, or look like a declined card."""
+        if not (_is_amount(self.amount_cents) and CURRENCY.fullmatch(self.currency)):
+            advice = "let mapping.py give a positive integer and a currency in capitals, or no request; then replay"
+            raise ParkError(f"{self.amount_cents!r} {self.currency} cannot be charged: {advice}")
+        if self.save_card and self.off_session:
+            advice = "let mapping.py give either save_card or off_session, then replay"
+            raise ParkError(f"the card of an off-session charge is saved already: {advice}")
+
+
+@dataclass(frozen=True, kw_only=True)
+class RefundRequested:
+    """Refund a part of the subject's captured charge, once for each `key`."""
+
+    subject: UUID
+    key: str  # such as the number of a credit note
+    amount_cents: int
+
+    def __post_init__(self) -> None:
+        """Raises `ParkError` for a mistake in the mapping."""
+        if not (_is_amount(self.amount_cents) and isinstance(self.key, str) and self.key):
+            advice = "let mapping.py give a positive integer and a string as the key; then replay"
+            raise ParkError(f"{self.amount_cents!r} cannot be refunded under the key {self.key!r}: {advice}")
+
+
+@dataclass(frozen=True, kw_only=True)
+class CancelRequested:
+    """Void the subject's charge, or refund what is left of it. A later request for a charge is ignored."""
+
+    subject: UUID
+
+
+Request = ChargeRequested | RefundRequested | CancelRequested
+
+
+def _is_amount(cents: object) -> bool:
+    return type(cents) is int and cents > 0
+
+
+class DeadlinePassed:
+    """The request had expired before the service handled it."""
+
+
+@dataclass(frozen=True)
+class ChargeCreated:
+    """The provider has assigned an id to the charge, and waits for its confirmation. It needs the card again."""
+
+    provider_id: str
+    payment_token: str
+    save_card: bool = False
+
+
+@dataclass(frozen=True)
+class ActionRequired:
+    """The bank asks the customer to confirm the charge (3-D Secure)."""
+
+    provider_id: str | None
+    url: str | None
+    client_secret: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True)
+class ChargeCaptured:
+    """The provider has captured the charge, and has saved the card if that was requested."""
+
+    provider_id: str | None = None
+    saved_card: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True)
+class ChargeDeclined:
+    """The provider has declined the charge. That is final."""
+
+    reason: str
+    provider_id: str | None = None
+
+
+@dataclass(frozen=True)
+class ChargeGivenUp:
+    """The charge has timed out, and its outcome is unknown."""
+
+    unconfirmed: bool = False  # the customer has not responded, rather than the provider
+
+
+class ChargeVoided:
+    """The provider keeps no money, and rejects a late charge."""
+
+
+class ChargeRefunded:
+    """The provider has refunded the whole charge."""
+
+
+class RefundedInParts:
+    """The partial refunds add up to the whole charge."""
+
+
+class RefundPending:
+    """The provider has accepted the refund, and the customer does not have the money yet."""
+
+
+class RefundFailed:
+    """The customer's bank has returned a refund, which may have looked successful before."""
+
+
+@dataclass(frozen=True)
+class CallRejected:
+    """The provider has rejected a call, and a retry cannot help. No status allows this, so the effect is parked."""
+
+    reason: str

@@ -1,0 +1,74 @@
+"""The events that the payment service publishes. Their subject is that of the charge."""
+
+from chassis.messaging import Event
+
+
+class PaymentActionRequired(Event, type="payment.action_required.v1"):
+    """The customer has `ttl_seconds` to confirm the payment: at `url`, or in the provider's SDK with the secret."""
+
+    url: str | None
+    client_secret: str | None
+    ttl_seconds: float
+
+
+class PaymentCardSaved(Event, type="payment.card_saved.v1"):
+    """The card of a captured charge was saved. An off-session charge takes this `payment_token`."""
+
+    customer: str
+    payment_token: str
+
+
+class PaymentCaptured(Event, type="payment.captured.v1"):
+    """The customer was charged."""
+
+    amount_cents: int
+    currency: str
+
+
+class PaymentDeclined(Event, type="payment.declined.v1"):
+    """The customer was not charged, and will not be."""
+
+    reason: str
+
+
+class PaymentVoided(Event, type="payment.voided.v1"):
+    """The charge was cancelled before its outcome was known. The provider keeps no money."""
+
+
+class PaymentRefunded(Event, type="payment.refunded.v1"):
+    """The whole charge is refunded. The amount is that of the charge, and includes earlier partial refunds."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+
+
+class PaymentPartiallyRefunded(Event, type="payment.partially_refunded.v1"):
+    """The partial refund with this `key` has succeeded."""
+
+    key: str
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+
+
+class PaymentRefundRejected(Event, type="payment.refund_rejected.v1"):
+    """A request for a partial refund had no effect. `reason` is `not_captured`, `exceeds_charge` or `key_reused`."""
+
+    key: str
+    amount_cents: int
+    reason: str
+
+
+PUBLISHED = (
+    PaymentActionRequired,
+    PaymentCaptured,
+    PaymentDeclined,
+    PaymentVoided,
+    PaymentRefunded,
+    PaymentCardSaved,
+    PaymentPartiallyRefunded,
+    PaymentRefundRejected,
+)

@@ -1,0 +1,65 @@
+"""Where a payment's money can be: at the simulator, or at Stripe. A stack that has switched has payments at both."""
+
+from collections import defaultdict
+from collections.abc import AsyncIterator, Mapping
+from datetime import datetime
+from uuid import UUID
+
+import aiohttp
+
+from payment_ops.stripe_account import KEY, Document, StripeAccount
+from quicksand.base.errors import StackError
+from quicksand.clients.http import ask
+
+PAGE = 10_000
+
+
+class Providers:
+    """Read the ledger first: it tells which subjects were paid at Stripe. The methods raise `StackError`."""
+
+    def __init__(self, client: aiohttp.ClientSession, simulator_url: str, stripe: StripeAccount | None) -> None:
+        if not (simulator_url or stripe):
+            raise StackError(f"the provider's ledger is needed: set PROVIDER_URL, or {KEY}")
+        self._client = client
+        self._url = simulator_url
+        self._stripe = stripe
+        self._intents: defaultdict[str, list[str]] = defaultdict(list)  # those that were paid, by subject
+
+    async def ledger_pages(self, since: datetime | None = None) -> AsyncIterator[list[Document]]:
+        window = {"since": since.isoformat()} if since else {}
+        after = 0 if self._url else None
+        while after is not None:
+            response = await ask(self._client, "GET", f"{self._url}/v1/ledger", after=after, limit=PAGE, **window)
+            after = response["next"]
+            yield response["entries"]
+        if self._stripe:
+            async for page in self._stripe.ledger_pages(self._client, since):
+                for entry in page:
+                    if entry["kind"] == "capture":
+                        self._intents[entry["key"]].append(entry["id"])
+                yield page
+
+    async def entries(self, provider_ids: Mapping[UUID, str | None]) -> list[Document]:
+        """The ledger's entries of up to 1,000 subjects. Stripe is asked for the intents that their payments name."""
+        found: list[Document] = []
+        if self._url:
+            keys = {"keys": [str(subject) for subject in provider_ids]}
+            found += (await ask(self._client, "POST", f"{self._url}/v1/ledger/search", keys))["entries"]
+        for id_ in provider_ids.values():
+            if self._stripe and id_ and id_.startswith("pi_"):
+                found += await self._stripe.entries(self._client, id_)
+        return found
+
+    async def is_kept(self, subject: UUID) -> bool:
+        """Whether the provider has the subject's money now, and is not refunding it."""
+        if self._stripe and (intents := self._intents.get(str(subject))):
+            return any([await self._stripe.keeps(self._client, intent) for intent in intents])
+        charge = await ask(self._client, "GET", f"{self._url}/v1/charges/{subject}")
+        return charge["status"] in ("captured", "refund_failed")
+
+    async def refund(self, subject: UUID) -> None:
+        if self._stripe and (intents := self._intents.get(str(subject))):
+            for intent in intents:
+                await self._stripe.refund(self._client, intent)
+        else:
+            await ask(self._client, "POST", f"{self._url}/v1/charges/{subject}/refund")

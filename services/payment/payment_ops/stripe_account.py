@@ -1,0 +1,168 @@
+"""A Stripe account's PaymentIntents, read as a ledger like the simulator's. No code is shared with the payment service.
+
+`STRIPE_LEDGER_KEY`, or the file `STRIPE_LEDGER_KEY_FILE`, has the API key. The name is not the usual one, so that a
+key which a shell has for other programs is never used.
+"""
+
+import os
+import re
+from collections.abc import AsyncIterator, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+from typing import Any, Self
+
+import aiohttp
+
+from quicksand.base import text
+from quicksand.base.errors import StackError
+from quicksand.clients.database import Connection
+from quicksand.clients.http import NotThereError
+from quicksand.clients.retries import RetryShed
+
+KEY = "STRIPE_LEDGER_KEY"
+SUBJECT = "quicksand_order_id"
+PART = "quicksand_refund_id"  # in the metadata of a partial refund that the service has made
+PAID_BACK = "quicksand_paid_back"  # in the metadata of an intent whose money went back by another way
+PAGE = 100
+# ISO 4217's minor units for 100 of Stripe's, where they differ: https://docs.stripe.com/currencies
+PER_HUNDRED = {"ISK": 1, "UGX": 1, "MGA": 10_000}
+LATEST_INTENT = "SELECT provider_id FROM payments WHERE starts_with(provider_id, 'pi_') ORDER BY id DESC LIMIT 1"
+
+Document = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class StripeAccount:
+    """Its methods wait for Stripe's rate limit, and raise `StackError`."""
+
+    url: str
+    key: str = field(repr=False)
+    retry: RetryShed = field(default_factory=RetryShed, repr=False, compare=False)
+
+    @classmethod
+    def load(cls, given: Mapping[str, str] = os.environ) -> Self | None:
+        """The account that the environment names, if any."""
+        key = given.get(KEY, "").strip()
+        if not key and (file := given.get(f"{KEY}_FILE")):
+            try:
+                key = next((line.strip() for _, line in text.lines(Path(file))), "")
+            except OSError as error:
+                raise StackError(f"{file} cannot be read ({error.strerror}): correct {KEY}_FILE") from None
+        elif not key:
+            return None
+        if not re.fullmatch(r"[sr]k_\w+", key, re.ASCII):
+            raise StackError(f"{KEY} or its file has no API key of Stripe: one begins with rk_ or sk_")
+        return cls((given.get("STRIPE_LEDGER_URL") or "https://api.stripe.com").rstrip("/"), key)
+
+    async def ledger_pages(
+        self, client: aiohttp.ClientSession, since: datetime | None = None
+    ) -> AsyncIterator[list[Document]]:
+        """The entries of the intents that name a subject, and were created since then. Each has its intent's `id`."""
+        query = {"limit": str(PAGE), "expand[]": "data.latest_charge.refunds"}
+        if since:
+            query["created[gte]"] = str(int(since.timestamp()))
+        while True:
+            page = await self._request(client, "GET", "payment_intents", params=query)
+            for intent in page["data"]:
+                await self._complete(client, intent)
+            yield [entry for intent in page["data"] for entry in _entries(intent)]
+            if not page["has_more"]:
+                return
+            query["starting_after"] = page["data"][-1]["id"]
+
+    async def entries(self, client: aiohttp.ClientSession, intent_id: str) -> list[Document]:
+        """Those of one intent."""
+        return list(_entries(await self._intent(client, intent_id)))
+
+    async def keeps(self, client: aiohttp.ClientSession, intent_id: str) -> bool:
+        """Whether the intent was paid, and its refund is neither done nor pending."""
+        intent = await self._intent(client, intent_id)
+        return intent["status"] == "succeeded" and not _refund_status(intent)
+
+    async def refund(self, client: aiohttp.ClientSession, intent_id: str) -> None:
+        """Refund what the intent keeps. Stripe rejects a second refund of the same money."""
+        if await self.keeps(client, intent_id):
+            await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})
+
+    async def _intent(self, client: aiohttp.ClientSession, intent_id: str) -> Document:
+        query = {"expand[]": "latest_charge.refunds"}
+        intent: Document = await self._request(client, "GET", f"payment_intents/{intent_id}", params=query)
+        await self._complete(client, intent)
+        return intent
+
+    async def _complete(self, client: aiohttp.ClientSession, intent: Document) -> None:
+        """Add the intent's further refunds: an expanded list has only the first ten."""
+        page = refunds = intent["latest_charge"]["refunds"] if intent["status"] == "succeeded" else {}
+        while page.get("has_more"):
+            query = {"payment_intent": intent["id"], "limit": str(PAGE), "starting_after": page["data"][-1]["id"]}
+            page = await self._request(client, "GET", "refunds", params=query)
+            refunds["data"] += page["data"]
+
+    async def _request(self, client: aiohttp.ClientSession, method: str, path: str, **options: Any) -> Any:
+        url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}"}
+        try:
+            async with client.request(
+                method, url, headers=headers, allow_redirects=False, middlewares=[self.retry], **options
+            ) as response:
+                if response.status in (401, 403):  # the body quotes a part of the key
+                    raise StackError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")
+                if response.status != 200:
+                    kind = NotThereError if response.status == 404 else StackError
+                    raise kind(f"{url} responded {response.status}: {(await response.text())[:200]}")
+                return await response.json()
+        except (aiohttp.ClientError, TimeoutError, ValueError) as error:
+            raise StackError(f"{url} does not respond ({type(error).__name__})") from None
+
+
+async def account_of(
+    payments: Connection, client: aiohttp.ClientSession, *, to_refund: bool = False
+) -> StripeAccount | None:
+    """The configured account, if any. Raises `StackError` unless it has this database's latest payment at Stripe.
+
+    All payments in another stack's account would look lost, and `reconcile` would refund them.
+    """
+    account, latest = StripeAccount.load(), await payments.fetchval(LATEST_INTENT)
+    if account and latest:
+        try:
+            await account.keeps(client, latest)
+        except NotThereError:
+            raise StackError(f"the account of {KEY} lacks the payment {latest}: use this stack's key") from None
+    elif latest:
+        raise StackError(f"payments were made at Stripe, so its ledger is needed: set {KEY} to an API key")
+    elif account and to_refund:
+        raise StackError(f"this stack has no payment at Stripe, so the account may be another's: unset {KEY}")
+    return account
+
+
+def _entries(intent: Document) -> Iterator[Document]:
+    """`open`: the customer can still pay. An intent that was never confirmed has no entry: nobody has its secret."""
+    subject, currency = intent["metadata"].get(SUBJECT), intent["currency"].upper()
+    if not subject or intent["status"] == "requires_confirmation":
+        return
+    cents = _our_amount(intent)
+    entry = {"key": subject, "id": intent["id"], "amount_cents": cents, "currency": currency}
+    # Not `void`: Stripe does not say why an intent was cancelled.
+    yield entry | {"kind": {"succeeded": "capture", "canceled": "decline"}.get(intent["status"], "open")}
+    if intent["status"] != "succeeded":
+        return
+    for refund in intent["latest_charge"]["refunds"]["data"]:
+        if refund["status"] == "succeeded" and (refund["metadata"] or {}).get(PART):
+            cents -= _our_amount(refund)
+            yield entry | {"kind": "refund", "amount_cents": _our_amount(refund)}
+    if cents and _refund_status(intent) == "done":
+        yield entry | {"kind": "refund", "amount_cents": cents}
+
+
+def _our_amount(move: Document) -> int:
+    return int(move["amount"]) * PER_HUNDRED.get(move["currency"].upper(), 100) // 100
+
+
+def _refund_status(intent: Document) -> str:
+    """`done` or `pending` once the refunds add up to the whole amount."""
+    if intent["metadata"].get(PAID_BACK):
+        return "done"
+    refunds = intent["latest_charge"]["refunds"]["data"]
+    done = sum(refund["amount"] for refund in refunds if refund["status"] == "succeeded")
+    started = sum(refund["amount"] for refund in refunds if refund["status"] not in ("failed", "canceled"))
+    return "done" if done >= intent["amount"] else "pending" if started >= intent["amount"] else ""
