@@ -45,6 +45,12 @@ def stored(base, kind="pay", **fields):
     return describe([Contract("ride", "rides", (), {})], {"ride": [model]})
 
 
+def sidecar(**fields):
+    """`ride` is a sidecar, and its application emits these fields."""
+    event = create_model("Ended", __base__=Event, __cls_kwargs__={"type": TYPE}, **fields)
+    return describe([Contract("ride", "rides", (event,), {})], {}, sidecars={"ride"})
+
+
 def legs(**fields):
     return {"legs": list[create_model("Leg", **fields)]}
 
@@ -122,6 +128,10 @@ BREAKING = {
     "unsubscribed": (both(), events({}, None), "wallet no longer has it"),
     "unpublished": (events({}, None), events(None, None), "ride no longer has it"),
     "external consumer": (external(tip=int), external(), "wallet cannot read .*: tip is required"),
+    "sidecar's new field": (sidecar(), sidecar(tip=int), "ride would block .*: tip is required"),
+    "sidecar's field required later": (sidecar(tip=OPTIONAL), sidecar(tip=int), "would block .*: tip is required"),
+    "sidecar's field narrowed": (sidecar(tip=int | None), sidecar(tip=int), "would block .*: tip can be null"),
+    "sidecar of 1.3": (replace(sidecar(), intake={}), sidecar(tip=int), "would block .*: tip is required"),
     "effect's new field": (
         stored(Effect),
         stored(Effect, tip=int),
@@ -345,6 +355,17 @@ def up(repository, database_address, monkeypatch):
                 raise InterruptedError
 
     return deploy
+
+
+def test_a_sidecars_field_becomes_required_once_that_is_accepted(repository, up):
+    for version in (replace(sidecar(km=int), intake={}), sidecar(km=int), sidecar(km=int, tip=OPTIONAL)):
+        assert repository.commit(version) == []
+        up(version)
+    required = sidecar(km=int, tip=int)
+    with pytest.raises(StackError, match="ride would block what its application emits"):
+        up(required)
+    repository.commit(required, TYPE)
+    up(required)
 
 
 def test_up_stops_two_committed_steps_in_one_deployment(repository, up):

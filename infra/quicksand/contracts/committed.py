@@ -47,7 +47,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
 
 def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:
     name = key.partition(",")[0]
-    return old.payloads.get(name) == new.payloads.get(name)
+    return (old.payloads.get(name), old.intake.get(name)) == (new.payloads.get(name), new.intake.get(name))
 
 
 def generated(root: Path = CHECKOUT) -> Snapshot | None:

@@ -1,7 +1,7 @@
 """The schemas that the services' code writes and reads. As a program, it prints them."""
 
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import redirect_stdout
 from typing import Any
 
@@ -12,7 +12,7 @@ from pydantic_core import core_schema
 from chassis.effects import Effect
 from chassis.messaging.events import Contract, Event
 from chassis.timers import Timer
-from quicksand.base.services import SERVICES
+from quicksand.base.services import SERVICES, SIDECARS
 from quicksand.contracts.reading import KEYS
 from quicksand.contracts.snapshot import Payload, Raw, Snapshot
 from quicksand.topology.asyncapi import AsSent
@@ -120,7 +120,9 @@ def _bare(schema: Json) -> Json:
     return found
 
 
-def describe(contracts: Sequence[Contract], stored: Mapping[str, Iterable[Stored]]) -> Snapshot:
+def describe(
+    contracts: Sequence[Contract], stored: Mapping[str, Iterable[Stored]], sidecars: Container[str] = ()
+) -> Snapshot:
     """Returns the snapshot of these contracts, and of each service's effects and timers."""
     readers: dict[str, dict[str, Raw | None]] = {}
     for contract in contracts:
@@ -138,12 +140,13 @@ def describe(contracts: Sequence[Contract], stored: Mapping[str, Iterable[Stored
             payloads[f"{service}.{kind}.{model.kind}"] = Payload(
                 kind, service, written(model), {service: expected(model)}
             )
-    return Snapshot([each.service for each in contracts], dict(sorted(payloads.items())))
+    intake = {event.type: expected(event) for each in contracts if each.service in sidecars for event in each.publishes}
+    return Snapshot([each.service for each in contracts], dict(sorted(payloads.items())), intake=intake)
 
 
 def of_services(contracts: Sequence[Contract]) -> Snapshot:
     """Returns the project's snapshot. Imports the services' modules."""
-    return describe(contracts, {name: _stored(name) for name in SERVICES})
+    return describe(contracts, {name: _stored(name) for name in SERVICES}, SIDECARS)
 
 
 def _stored(service: str) -> Iterator[Stored]:

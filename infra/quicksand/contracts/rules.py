@@ -47,6 +47,10 @@ class Rule(Enum):
         "{reader} no longer has it",
         "keep it until no such {kind} is written or waiting, then accept its removal",
     )
+    INTAKE = (
+        "{reader} would block what its application emits today",
+        "give a new field a default, and accept old values while the application emits them; or add a new {version}",
+    )
     DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
     SUPERSEDED = ("{reader} gets nothing once {writer} emits only the newer version", "")
     UNWRITTEN = ("{reader} always uses a default", "")
@@ -84,7 +88,7 @@ class Finding:
 
 def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
     """Returns the problems of the new snapshot, and those of the change to it."""
-    found = {*_superseded(new)}
+    found = {*_superseded(new), *_narrowed(old, new)}
     for name, payload in new.with_history([old]).payloads.items():
         for reader in payload.readers:
             for rule, problem, harmless in _problems(old.payloads.get(name), payload, reader):
@@ -115,6 +119,17 @@ def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
         for reader in payload.readers.keys() - events[successor].readers.keys():
             problem = f"it does not consume {successor}"
             yield Finding(name, payload.kind, payload.writer, reader, Rule.SUPERSEDED, problem, harmless=True)
+
+
+def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
+    """The events of which a sidecar accepts less than before. Its application may emit all that was accepted."""
+    for name in new.intake.keys() & old.payloads.keys():
+        payload, reader = new.payloads[name], new.intake[name]
+        # A snapshot of version 1.3 has only what the sidecar writes.
+        before, now = (old.intake[name], reader) if name in old.intake else (old.payloads[name].writes, payload.writes)
+        if before and now:
+            for problem in _read(before, reader).problems - _read(now, reader).problems:
+                yield Finding(name, payload.kind, payload.writer, payload.writer, Rule.INTAKE, problem)
 
 
 def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple[Rule, str, bool]]:

@@ -6,6 +6,7 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
 
 Raw = Mapping[str, Any]  # a JSON schema
+OPTIONAL = ("personal", "intake")  # the file has these only if they are not empty
 
 
 @dataclass(frozen=True)
@@ -30,6 +31,7 @@ class Snapshot:
 
     `accepted` are the findings that the user has allowed. `known` are those that only cause a warning.
     `personal` has the names under which each service stores personal data.
+    `intake` has, for each event of a sidecar, the schema that it accepts from its application.
     """
 
     services: list[str] = field(default_factory=list)
@@ -37,6 +39,7 @@ class Snapshot:
     accepted: list[str] = field(default_factory=list)
     known: list[str] = field(default_factory=list)
     personal: Mapping[str, list[str]] = field(default_factory=dict)
+    intake: Mapping[str, Raw] = field(default_factory=dict)
 
     @classmethod
     def parse(cls, text: str) -> Self | None:
@@ -44,7 +47,8 @@ class Snapshot:
         try:
             raw = json.loads(text)
             payloads = {name: Payload(**each) for name, each in raw["payloads"].items()}
-            return cls(raw["services"], payloads, raw["accepted"], raw["known"], dict(raw.get("personal", {})))
+            optional = {key: dict(raw.get(key, {})) for key in OPTIONAL}
+            return cls(raw["services"], payloads, raw["accepted"], raw["known"], **optional)
         except (ValueError, LookupError, TypeError, AttributeError):
             return None
 
@@ -57,7 +61,7 @@ class Snapshot:
 
     def dump(self) -> str:
         """As JSON, with one schema on each line."""
-        return _text({key: value for key, value in asdict(self).items() if value or key != "personal"}, 0) + "\n"
+        return _text({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
 
     def with_history(self, others: Iterable["Snapshot"]) -> Self:
         """Returns a copy that also has the schemas which these snapshots have written."""
