@@ -1,22 +1,34 @@
 """Create a sidecar: a service on an existing application's database, which publishes that application's events."""
 
+import os
 import re
+import ssl
 import sys
 from functools import partial
-from urllib.parse import parse_qs, unquote, urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
+from quicksand.base import home
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.services.schema import NAME
 from quicksand.dev.scaffold import answers, commands, template
+from quicksand.dev.scaffold.trial import Trial
 
 LOCAL = ("localhost", "127.0.0.1", "::1")
 URL = "postgresql://ROLE@HOST:PORT/DATABASE"
 TEMPLATE = f"{template.TEMPLATE.rpartition('/')[0]}/sidecar"
+CA_FILE = "database-ca.crt"  # in the sidecar's package, so that every image has it
+# The parameters that demand TLS, as libpq, JDBC, asyncpg and node-postgres write them, and the values that do not.
+SWITCHES = ("sslmode", "ssl", "requiressl")
+REQUIRED = ("require", "verify-ca", "verify-full", "true", "1")
+NOT_REQUIRED = ("prefer", "allow")
+DISABLED = ("disable", "false", "0")
+# These configure only the application's own client.
+IRRELEVANT = re.compile(r"(fallback_)?application_name|connect_timeout|(client_)?encoding|pool|keepalives\w*")
+CERTIFICATES = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
 NEXT = """before quicksand up:
   declare the events' fields in services/{name}/{name}/events.py, and run quicksand generate
   quicksand sidecar-sql {name} | psql URL_OF_AN_ADMINISTRATOR
-  let the application's pg_dump run as that administrator: its own role cannot read the new schema
 then the application can: SELECT {name}_sidecar.emit_event('{type}', KEY, JSON)"""
 
 
@@ -34,8 +46,55 @@ def server(name: str, address: str) -> dict[str, object]:
         raise malformed
     if role in (f"{name}_{kind}" for kind in ("app", "owner", "verifier", "emitter", "sidecar")):
         raise StackError(f"a sidecar called {name} needs the name {role} for itself: choose another name")
-    tls = parse_qs(url.query).get("sslmode", [""])[-1].startswith(("require", "verify"))
-    return {"hosts": f"{host}:{port}", "database": database, "role": role, "tls": tls}
+    return {"hosts": f"{host}:{port}", "database": database, "role": role, "tls": tls(address)[0]}
+
+
+def tls(address: str) -> tuple[bool, str]:
+    """Whether the URL demands TLS, and the certificates of the CA that it names, in PEM.
+
+    As for libpq, PGSSLMODE and PGSSLROOTCERT are defaults. Raises `StackError` for a parameter that would be lost.
+    """
+    parameters = dict(parse_qsl(urlsplit(address).query.replace("+", "%2B"), keep_blank_values=True))
+    ca_file = parameters.pop("sslrootcert", None)
+    switches = {name: parameters.pop(name).lower() for name in SWITCHES if name in parameters}
+    if not switches and (mode := os.environ.get("PGSSLMODE")):
+        switches = {"PGSSLMODE": mode}
+    for name in parameters:
+        if name in {"sslcert", "sslkey"}:
+            advice = "remove it, and set QS_DATABASE_CERTIFICATE_FILE and QS_DATABASE_KEY_FILE afterwards"
+            raise StackError(f"--database has {name}, and no private key is copied into the project: {advice}")
+        if not IRRELEVANT.fullmatch(name):
+            raise StackError(f"--database has the parameter {name}, which a sidecar cannot apply: remove it")
+    for name, value in switches.items():
+        if value not in (*REQUIRED, *NOT_REQUIRED, *DISABLED):
+            raise StackError(f"a sidecar has no {name}={value}: it uses sslmode=verify-full, or sslmode=disable")
+    is_required = bool(ca_file) or any(value in REQUIRED for value in switches.values())
+    if disabled := [name for name, value in switches.items() if value in DISABLED]:
+        if is_required:
+            raise StackError(f"--database demands TLS, and {disabled[0]} turns it off: remove one of them")
+        return False, ""
+    ca_file = ca_file or os.environ.get("PGSSLROOTCERT", "")
+    return is_required or bool(ca_file), "" if ca_file in {"", "system"} else _certificates(ca_file)
+
+
+def _certificates(path: str) -> str:
+    """Without whatever else the file has, such as a private key."""
+    try:
+        content = home.expanded(path).read_bytes()
+        found = "".join(f"{each}\n" for each in CERTIFICATES.findall(content.decode(errors="replace")))
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=found)
+    except (ssl.SSLError, ValueError, TypeError):
+        raise StackError(f"sslrootcert names {path}, which has no certificate: put the CA's there, in PEM") from None
+    except OSError as error:
+        raise StackError(f"sslrootcert names {path}, which cannot be read ({error.strerror}): correct it") from None
+    return found
+
+
+def _write(trial: Trial, name: str, given: dict[str, object], certificates: str) -> None:
+    ca_file = f"{name}/{CA_FILE}" if certificates else ""
+    template.fill(trial, TEMPLATE, given | {"ca_file": ca_file})
+    if ca_file:
+        (trial.root / "services" / name / ca_file).write_text(certificates, encoding="ascii")
 
 
 def _events(text: str) -> dict[str, str]:
@@ -58,7 +117,7 @@ def main() -> None:
         answers.refuse_name(name)
         events = _events(arguments.emits)
         given = {"name": name, "emits": events, "port_offset": answers.free_ports(), **server(name, arguments.database)}
-        write = partial(template.fill, source=TEMPLATE, answers=given)
+        write = partial(_write, name=name, given=given, certificates=tls(arguments.database)[1])
         commands.add(name, write, dry_run=arguments.dry_run, page="sidecars")
     except StackError as error:
         sys.exit(str(error))
