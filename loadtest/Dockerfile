@@ -13,7 +13,9 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
 
 FROM ${IMAGE_PYTHON} AS declarations
 COPY services /services
-RUN for folder in /services/*; do [ ! -e "$folder/service.toml" ] || rm -rf "${folder:?}/${folder##*/}" || exit; done
+# Of each service's package only certificates stay: the control room connects to a sidecar's database.
+RUN for folder in /services/*; do package=$folder/${folder##*/}; [ ! -e "$folder/service.toml" ] || [ ! -e "$package" ] \
+    || find "$package" \( ! -type d ! -name '*.crt' ! -name '*.pem' -o -type d -empty \) -delete || exit; done
 
 # The official image has no bytecode of the standard library, and a read-only container would compile it at every start.
 FROM ${IMAGE_PYTHON} AS runtime

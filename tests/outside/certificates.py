@@ -48,10 +48,11 @@ class Authority:
             own = own.add_extension(x509.KeyUsage(*[False] * 5, *[True] * 2, *[False] * 2), critical=True)
         self.file.write_bytes(own.sign(self._key, hashes.SHA256()).public_bytes(PEM))
 
-    def issue(self, address: str = HOST, *, days: tuple[int, int] = (-1, 1)) -> Issued:
-        """A certificate for this address, valid between these days from now."""
+    def issue(self, address: str = HOST, *, days: tuple[int, int] = (-1, 1), host_name: str = "") -> Issued:
+        """A certificate for this address and host name, valid between these days from now."""
         key = ec.generate_private_key(ec.SECP256R1())
-        names = x509.SubjectAlternativeName([x509.IPAddress(ip_address(address))])
+        host_names = [x509.DNSName(host_name)] if host_name else []
+        names = x509.SubjectAlternativeName([x509.IPAddress(ip_address(address)), *host_names])
         signed = self._builder(_name(), key, days).add_extension(names, critical=False).sign(self._key, hashes.SHA256())
         private = key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
         stem = self._directory / uuid4().hex

@@ -15,9 +15,9 @@ from typing import TYPE_CHECKING, Self, TypeVar
 from quicksand import runtimes
 from quicksand.base import addresses, own_servers, passwords, text
 from quicksand.base.errors import StackError
-from quicksand.base.services import SIDECARS
+from quicksand.base.services import HOSTS, PER_ENVIRONMENT, SIDECARS, TLS_FILES
 from quicksand.base.simulators import SIMULATORS
-from quicksand.stack import Settings, simulated
+from quicksand.stack import Settings, Stack, simulated
 
 if TYPE_CHECKING:
     from chassis.data import DatabaseSettings
@@ -57,6 +57,11 @@ class Addresses:
     own: "Servers | None" = None
     replaced: frozenset[str] = frozenset()  # simulators that the services no longer use
     sidecars: "Mapping[str, DatabaseSettings]" = dataclasses.field(default_factory=dict)
+    sidecar_roles: Mapping[str, str] = dataclasses.field(default_factory=dict)
+
+    def role_of(self, service: str) -> str:
+        """The database role as which the service runs."""
+        return self.sidecar_roles.get(service) or (self.own.roles[service] if self.own else f"{service}_app")
 
     def external_database(self, service: str) -> "DatabaseSettings | None":
         """How the observer connects, unless the database is on the stack's Postgres."""
@@ -86,7 +91,7 @@ class Addresses:
         settings: Settings = {}
         if not ({*VARIABLES, *SECRETS} <= {*values, "pushgateway"} and {*SIMULATED} <= {*simulators}):
             running = runtimes.running(stack or given.get("STACK"))
-            known, settings = _named(running.addresses), running.settings if SIDECARS else {}
+            known, settings = _named(running.addresses), _of_sidecars(running)
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
             its = _named(running.addresses, SIMULATED)
             simulators = dict.fromkeys(SIMULATED, "") | its | simulators
@@ -94,7 +99,7 @@ class Addresses:
             replaced |= {name for name in simulated.replaced(running.environments) if simulators[name] == its.get(name)}
             if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
                 raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
-        found = cls(**values, simulators=simulators, own=None, replaced=replaced, sidecars={})
+        found = cls(**values, simulators=simulators, own=None, replaced=replaced, sidecars={}, sidecar_roles={})
         return _with_sidecars(found, given, settings)
 
     @classmethod
@@ -110,15 +115,39 @@ class Addresses:
         servers = {"amqp": f"{own.broker.host}:{own.broker.port}", "postgres_primary": "", "postgres_replica": ""}
         simulators = dict.fromkeys(SIMULATED, "") | _named(told, SIMULATED)
         values = dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets
-        return cls(**values, simulators=simulators, own=own, replaced=simulated.declared_replaced(told), sidecars={})
+        return cls(
+            **values,
+            simulators=simulators,
+            own=own,
+            replaced=simulated.declared_replaced(told),
+            sidecars={},
+            sidecar_roles={},
+        )
 
 
 def _with_sidecars(found: AddressesT, given: Mapping[str, str], settings: Settings) -> AddressesT:
     if not SIDECARS:
         return found
-    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  see there
+    from quicksand.clients.servers import sidecar_databases, sidecar_variables  # noqa: PLC0415  see there
 
-    return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings))
+    roles = {name: sidecar_variables(name, given, settings)["QS_DATABASE_USER"] for name in SIDECARS}
+    return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings), sidecar_roles=roles)
+
+
+def _of_sidecars(stack: Stack) -> Settings:
+    """What the sidecars run with, where that differs from their manifests, except files that only containers have."""
+    if not SIDECARS or stack.runtime not in {"compose", "kubernetes"}:
+        return stack.settings if SIDECARS else {}
+    found, environments = {}, stack.environments
+    for name, sidecar in SIDECARS.items():
+        usual = dict.fromkeys(TLS_FILES, "") | sidecar.database_variables(stack.runtime)
+        own = environments.get(name, {}).items() - usual.items()
+        found[name] = {
+            key: value.replace(HOSTS[stack.runtime], HOSTS["native"])
+            for key, value in own
+            if key in PER_ENVIRONMENT and not (key in TLS_FILES and value.startswith("/"))
+        }
+    return found
 
 
 def _published(stack: str | None) -> dict[str, str]:

@@ -14,6 +14,7 @@ from chassis.data import DatabaseSettings
 from chassis.messaging import BrokerSettings
 from chassis.runtime import CheckedSettings, SettingsGroup
 from chassis.runtime.settings import PREFIX, sentence
+from chassis.schema.namespace import sidecar_role
 from quicksand.base import own_servers
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARED, IN_CONTAINER, SERVICES, SIDECARS
@@ -64,15 +65,23 @@ class Servers:
 def sidecar_databases(
     given: Mapping[str, str], verifier_password: str, settings: Mapping[str, Mapping[str, str]]
 ) -> dict[str, DatabaseSettings]:
-    """How the observer reaches each sidecar's schema. `settings` are those of `up`. Raises `StackError`."""
+    """How the observer reaches each sidecar's schema. `settings` are the running stack's. Raises `StackError`."""
     found = {}
-    for name, sidecar in SIDECARS.items():
-        variables = {**sidecar.database_variables(given.get(IN_CONTAINER, "native")), **settings.get(name, {})}
-        if own_servers.in_use(given):
-            variables |= own_servers.variables(name, given)
-        login = {"user": f"{name}_verifier", "password": verifier_password}
-        found[name] = _group(DatabaseSettings, "database", {"QS_DATABASE_NAME": sidecar.database} | variables, **login)
+    for name in SIDECARS:
+        variables = sidecar_variables(name, given, settings)
+        verifier = sidecar_role(name, variables.get("QS_DATABASE_OWNER", ""), "verifier")
+        found[name] = _group(DatabaseSettings, "database", variables, user=verifier, password=verifier_password)
     return found
+
+
+def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str, Mapping[str, str]]) -> dict[str, str]:
+    """A sidecar's `QS_DATABASE_*` in this environment, with the address by which this process reaches its server."""
+    sidecar = SIDECARS[name]
+    variables = {"QS_DATABASE_NAME": sidecar.database, "QS_DATABASE_USER": f"{name}_app"}
+    variables |= sidecar.database_variables(given.get(IN_CONTAINER, "native"))
+    if own_servers.in_use(given):
+        return sidecar.in_checkout(variables | own_servers.variables(name, given))
+    return sidecar.in_checkout({**variables, **sidecar.overridden(given), **settings.get(name, {})})
 
 
 def _group(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:

@@ -69,10 +69,11 @@ def output_as(service: str, *module_and_arguments: str) -> str:
 
 
 def _remote_variables(service: str) -> dict[str, str]:
-    secrets = str(Path(os.environ["QUICKSAND_SECRETS"]) / service)
-    found = {"QS_SECRETS_DIR": secrets, **SERVICES[service].variables(**ADDRESSES), **own_servers.variables(service)}
-    # This container's environment names the stack's Postgres, which is not a sidecar's.
-    return found if own_servers.in_use() else found | SERVICES[service].database_variables("compose")
+    secrets, declared = str(Path(os.environ["QUICKSAND_SECRETS"]) / service), SERVICES[service]
+    found = {"QS_SECRETS_DIR": secrets, **declared.variables(**ADDRESSES), **own_servers.variables(service)}
+    if not own_servers.in_use():  # this container's environment names the stack's Postgres, which is not a sidecar's
+        found |= declared.database_variables("compose") | declared.overridden()
+    return declared.in_checkout(found)
 
 
 def _exec(stack: ContainerStack, service: str, *options: str) -> list[str]:

@@ -116,8 +116,8 @@ async def _in_sidecars(stack: Stack, statement: str) -> None:
     """As each sidecar's own role: the stack has no administrator on that server."""
     addresses, logins = Addresses.load(stack.name), {}
     for name, settings in addresses.sidecars.items():
-        role = f"{name}_app"
-        logins[name] = settings.model_copy(update={"user": role, "password": SecretStr(stack.secret(role))})
+        password = SecretStr(stack.secret(f"{name}_app"))
+        logins[name] = settings.model_copy(update={"user": addresses.role_of(name), "password": password})
     async with primary(replace(addresses, sidecars=logins)) as node:
         for name in logins:
             await node[name].execute(statement)

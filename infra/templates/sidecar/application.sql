@@ -1,2 +1,2 @@
 -- The application's tables that the handlers use. Only tests, `explore` and `new-migration` run this file, on a scratch
--- database. To write it: pg_dump --schema-only --no-owner --no-privileges --exclude-schema='*_sidecar' URL
+-- database. To write it: pg_dump --schema-only URL

@@ -3,6 +3,7 @@
 The declaration is TOML and not Python, because those who read it have none of the service's libraries.
 """
 
+import os
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -10,7 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from quicksand.base import login, toml_file
+from quicksand.base import env_file, login, toml_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services.names import conflict
@@ -22,6 +23,12 @@ DECLARATION = "service.toml"
 # Of clusters, only Docker Desktop's and kind on it know this name.
 HOSTS = {"native": "127.0.0.1"} | dict.fromkeys(("compose", "swarm", "kubernetes"), "host.docker.internal")
 IN_CONTAINER = "SIDECARS_RUNTIME"  # set for the tools' containers, which reach a sidecar's server as the sidecar does
+# What may differ between a sidecar's environments: LIBRARY_QS_DATABASE_NAME overrides QS_DATABASE_NAME of `library`.
+TLS_FILES = ("QS_DATABASE_CA_FILE", "QS_DATABASE_CERTIFICATE_FILE", "QS_DATABASE_KEY_FILE")
+PER_ENVIRONMENT = (
+    *("QS_DATABASE_HOSTS", "QS_DATABASE_NAME", "QS_DATABASE_OWNER", "QS_DATABASE_USER", "QS_APPLICATION_ROLE"),
+    *("QS_DATABASE_TLS", *TLS_FILES),
+)
 
 
 class Address(NamedTuple):
@@ -81,15 +88,35 @@ class Service:
         return {name: value for name, value in variables.items() if name.startswith("QS_DATABASE_")}
 
     def passed(self, runtime: str) -> dict[str, str]:
-        """The variables of `pass_env` that the shell or .env sets, and its own environment does not."""
+        """What the shell or .env sets: the variables of `pass_env` that it does not declare, and `overridden`."""
         declared = self.environment | self.overrides.get(runtime, {})
-        return login.given(*(name for name in self.pass_env if name not in declared))
+        return login.given(*(name for name in self.pass_env if name not in declared)) | self.overridden()
+
+    @property
+    def overriding(self) -> dict[str, str]:
+        """For each of a sidecar's settings that differ between environments, the variable that overrides it."""
+        return {name: f"{self.name.upper()}_{name}" for name in PER_ENVIRONMENT if self.sidecar}
+
+    def overridden(self, given: Mapping[str, str] = os.environ) -> dict[str, str]:
+        """The settings that those variables override. This process' own environment includes .env."""
+        if self.sidecar and given is os.environ and (file := CHECKOUT / ".env").exists():
+            given = {**env_file.read(file), **given}
+        return {name: given[variable] for name, variable in self.overriding.items() if variable in given}
+
+    def in_checkout(self, variables: Mapping[str, str]) -> dict[str, str]:
+        """The variables for a process outside the service's image, with absolute paths of the database's TLS files.
+
+        A relative path begins at the directory that has the service's package: in the image, the working directory.
+        """
+        folder = CHECKOUT / "services" / self.name
+        files = {name: folder / variables[name] for name in TLS_FILES if variables.get(name)}
+        return {**variables, **{name: str(file) for name, file in files.items() if os.path.isfile(file)}}  # noqa: PTH113  `Path` may raise
 
     @property
     def calls_host(self) -> bool:
         """Whether its containers must know the host's address."""
         values = self.variables("compose", **ADDRESSES).values()
-        return any(HOSTS["compose"] in value for value in values)
+        return self.sidecar or any(HOSTS["compose"] in value for value in values)
 
 
 def read(directory: Path) -> dict[str, Service]:

@@ -16,6 +16,7 @@ from quicksand.base.services.names import redis_user
 from quicksand.base.shared_secrets import SHARED_SECRETS, SharedSecret
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
 from quicksand.dev.generate import openapi, uploads
+from quicksand.ops import sidecar_sql
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
 NETWORKS = ("edge", "broker", "data", "tracing")  # of every service
@@ -180,10 +181,12 @@ def _on_own_servers(one: Service) -> str:
     variables += "".join(f"      {key}:\n" for key in one.pass_env if kept.get(key, "") is None)
     needed = [f"migrate-{name}: *done", *map(_started, one.depends_on)]
     files = f'[*settings, {{path: "${{OWN_SERVERS}}/{name}.env", required: false}}]'
+    database = {key: value for key, value in one.database_variables("compose").items() if key not in OUR_ADDRESSES}
+    migrating = "".join(f", {key}: {json.dumps(value)}" for key, value in database.items())
     return f"""
   migrate-{name}:
     depends_on: !override {{secrets: *done}}
-    environment: !override {{ENVIRONMENT: "${{ENVIRONMENT}}"}}
+    environment: !override {{ENVIRONMENT: "${{ENVIRONMENT}}"{migrating}}}
     env_file: {files}
     volumes: *certificates
   {name}:
@@ -208,7 +211,9 @@ def _watched(name: str) -> str:
 def _holders() -> str:
     redis = {"redis": "redis", "redis_exporter": "redis_exporter"}
     broker = {user: f"{user}_password" for user in RABBITMQ_USERS}
-    to_sidecars = f"    environment: {{{IN_CONTAINER}: compose}}\n{HOST_GATEWAY}" if SIDECARS else ""
+    overriding = dict.fromkeys(variable for one in SIDECARS.values() for variable in one.overriding.values())
+    environment = json.dumps({IN_CONTAINER: "compose", **overriding})
+    to_sidecars = f"    environment: {environment}\n{HOST_GATEWAY}" if SIDECARS else ""
     return "".join(
         [
             "  postgres-1:\n    secrets: &postgres\n",
@@ -237,7 +242,7 @@ def _simulator(one: Simulator) -> str:
 
 
 def _migration(name: str) -> str:
-    variables = SERVICES[name].database_variables("compose")
+    variables = SERVICES[name].database_variables("compose") | _per_environment(SERVICES[name])
     server = f"    environment: {json.dumps(variables)}\n{HOST_GATEWAY}" if variables else ""
     return f"""\
   migrate-{name}:
@@ -252,7 +257,9 @@ def _migration(name: str) -> str:
 def _service(one: Service) -> str:
     name = one.name
     needed = [f"migrate-{name}: *done", "topology: *done", *map(_started, one.depends_on)]
-    variables = [f"{variable}: {json.dumps(value)}" for variable, value in _variables(one).items()]
+    variables = [
+        f"{variable}: {json.dumps(value)}" for variable, value in (_variables(one) | _per_environment(one)).items()
+    ]
     passwords = {user: file for file, user in of_service(name).items()}
     host = HOST_GATEWAY if one.calls_host else ""
     base = f"    extends: {{file: {compose_files.COMMON}, service: spooling}}\n" if _spools(one) else ""
@@ -278,6 +285,12 @@ def _spools(one: Service) -> bool:
 def _variables(one: Service) -> dict[str, str | None]:
     """Compose takes a variable without a value from the shell or from .env."""
     return dict.fromkeys(one.pass_env) | one.variables(**ADDRESSES) | _paths(_shared_with(one))
+
+
+def _per_environment(one: Service) -> dict[str, str]:
+    """A sidecar's settings that the shell or .env may override."""
+    declared = sidecar_sql.declared(one.name, "compose") if one.sidecar else {}
+    return {setting: f"${{{one.overriding[setting]}-{value}}}" for setting, value in declared.items()}
 
 
 def _shared_with(one: Service) -> list[SharedSecret]:

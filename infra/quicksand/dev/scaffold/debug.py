@@ -60,7 +60,8 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
     reached |= {one.container: one.served.name for one in SIMULATORS.values()}
     if missing := sorted({*reached.values(), *stack.nodes, "rabbitmq", "redis"} - published.keys()):
         raise StackError(f"{missing[0]} does not run: quicksand up")
-    ports = Ports(published["edge"])
+    ports, service = Ports(published["edge"]), SERVICES[name]
+    declared = service.variables("native", **{key: Address(HOST, published[port]) for key, port in reached.items()})
     return {
         "QS_HTTP_PORT": str(ports[name]),
         "QS_INTERNAL_PORT": str(ports.internal(name)),
@@ -71,9 +72,8 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
         "QS_REDIS_PORT": str(published["redis"]),
         "QS_TOKEN_KEYS_FILE": str(stack.secrets / "token-keys" / "token_keys.json"),
         **login.given(*login.EVERY_SERVICE),
-        **SERVICES[name].passed("native"),
         **{f"QS_{file.upper()}": stack.secret(user) for file, user in of_service(name).items()},
-        **SERVICES[name].variables("native", **{key: Address(HOST, published[port]) for key, port in reached.items()}),
+        **service.in_checkout(declared | service.passed("native")),
     }
 
 

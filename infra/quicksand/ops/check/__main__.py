@@ -83,7 +83,8 @@ def _natively(name: str) -> Callable[[str], int]:
 
     def check(service: str) -> int:
         command = [str(PYTHON), *_words(service, PLAIN_DEFINITIONS)]
-        variables = jobs.environment(stack.layout) | stack.variables(service)
+        overridden = SERVICES[service].in_checkout(SERVICES[service].overridden())  # before the first `up`, too
+        variables = jobs.environment(stack.layout) | stack.variables(service) | overridden | {"STACK": name}
         return subprocess.run(command, env=variables, check=False).returncode  # noqa: S603  our own program
 
     return check
@@ -91,7 +92,7 @@ def _natively(name: str) -> Callable[[str], int]:
 
 def _in_containers(name: str) -> Callable[[str], int]:
     run, definitions = _compose(name)
-    return lambda service: run(service, "python", *_words(service, definitions))
+    return lambda service: run("--env", f"STACK={name}", service, "python", *_words(service, definitions))
 
 
 def _in_pods(name: str) -> Callable[[str], int]:

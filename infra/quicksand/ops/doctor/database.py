@@ -62,9 +62,8 @@ FAILING = f"""
 NAMED = 3  # tables
 
 
-async def obstacles(service: str, connection: Connection, needed: int, name: str = "") -> AsyncIterator[Finding]:
-    """`needed`: how many connections all its instances may want to open. `name` is its role, if not ours."""
-    name = name or f"{service}_app"
+async def obstacles(service: str, connection: Connection, needed: int, name: str) -> AsyncIterator[Finding]:
+    """`needed`: how many connections all its instances may want to open. `name` is its role."""
     role = await connection.fetchrow(ROLE, name)
     if role is None or not role["logs_in"]:
         yield broken(service, f"its database role {name} is gone, has expired or may not log in", REFUSED)

@@ -203,7 +203,7 @@ async def _databases(
                     needed = await asyncio.to_thread(signals.by_service, prometheus, signals.NEEDED)
                     ages = await asyncio.to_thread(signals.by_service, prometheus, signals.SNAPSHOT_AGE)
             for service, connection in node.items():
-                role = addresses.own.roles[service] if addresses.own else ""
+                role = addresses.role_of(service)
                 obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
                 found += [finding async for finding in obstacles]
             found += await snapshots.findings(addresses, node, ages)

@@ -4,7 +4,7 @@ from quicksand.base import addresses, extras
 from quicksand.base.checkout import CHECKOUT, PACKAGE, PYTHON
 from quicksand.base.ports import HOST
 from quicksand.base.project import FILE, PROJECT
-from quicksand.base.services import ROOM, SERVICES
+from quicksand.base.services import ROOM, SERVICES, SIDECARS
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
@@ -25,6 +25,12 @@ IN_CONTAINERS = {"grafana"}
 def program(layout: Layout, plan: Plan) -> Program:
     port = plan.ports[ROOM]
     places = {name: f"{HOST}:{plan.ports[name]}" for name in ASKED if name not in IN_CONTAINERS}
+    of_sidecars = {
+        variable: plan.settings[name][setting]
+        for name, sidecar in SIDECARS.items()
+        for setting, variable in sidecar.overriding.items()
+        if setting in plan.settings.get(name, {})
+    }
     return Program(
         name=ROOM,
         command=(str(PYTHON), "-m", "quicksand.control_room"),
@@ -44,6 +50,7 @@ def program(layout: Layout, plan: Plan) -> Program:
             **addresses.variables(places),
             "POSTGRES_PRIMARY": f"{HOST}:{plan.ports['postgres-1']}",
             "POSTGRES_REPLICA": f"{HOST}:{plan.ports['postgres-2']}",
+            **of_sidecars,
         },
         files=CODE,
         stop_seconds=60,  # it undoes what is broken from there

@@ -30,6 +30,7 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
     names = {"edge": "edge", "edge_internal": "edge-internal"}
     names |= {one.container: one.served.name for one in SIMULATORS.values()}
     addresses = {name: Address(HOST, ports[component]) for name, component in names.items()}
+    own = {**SERVICES[service].variables("native", **addresses), **plan.settings.get(service, {})}
     return {
         "QS_SECRETS_DIR": str(passwords.directory(layout, service)),
         "QS_HTTP_HOST": HOST,
@@ -40,8 +41,7 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
         "QS_BROKER_PORT": str(ports["rabbitmq"]),
         "QS_REDIS_HOST": HOST,
         "QS_REDIS_PORT": str(ports["redis"]),
-        **SERVICES[service].variables("native", **addresses),
-        **plan.settings.get(service, {}),
+        **SERVICES[service].in_checkout(own),
     }
 
 

@@ -1,8 +1,10 @@
 """What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
 
 import asyncio
+import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from typing import Any, TypeAlias
 
 import asyncpg
@@ -109,7 +111,12 @@ async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
 async def check_sidecar(service: str, settings: DatabaseSettings, application_role: str) -> list[Finding]:
     """The same in an application's database."""
     connector = _connector(settings)
-    return await _run([_SidecarCheck(service, settings, connector, node, application_role) for node in settings.nodes])
+    checks: list[_Check] = [
+        _SidecarCheck(service, settings, connector, node, application_role) for node in settings.nodes
+    ]
+    warning = "warning: the connection to {} is in plain text: set QS_DATABASE_TLS=true"
+    warnings = [Finding(ok=True, sentence=warning.format(host)) for host in sidecar.plain_text_hosts(settings)]
+    return [*await _run(checks), *warnings]
 
 
 async def check_reader(service: str, settings: DatabaseSettings, password_file: str) -> list[Finding]:
@@ -273,7 +280,12 @@ class _SidecarCheck(_Check):
     async def _schema(self, session: Session) -> Finding:
         if obstacles := await sidecar.obstacles(session, self._service, self._settings.user):
             return Finding(ok=False, sentence="; ".join(obstacles))
-        return await super()._schema(session)
+        finding = await super()._schema(session)
+        if await sidecar.breaks_dumps(session, self._service, self._application_role):
+            advice = f"run the output of quicksand sidecar-sql {self._service} again"
+            warning = f"pg_dump fails for {self._application_role}, which cannot read the schema: {advice}"
+            return replace(finding, sentence=f"{finding.sentence}; warning: {warning}")
+        return finding
 
     async def _lacks(self, session: Session) -> list[str]:
         return [*await sidecar.lacks(session, self._service, self._application_role), *await super()._lacks(session)]
@@ -285,7 +297,8 @@ class _SidecarCheck(_Check):
         return finding
 
     def _repair(self) -> str:
-        return psql.command(self._service, [], sidecar.script(self._service, self._settings, self._application_role))
+        script = sidecar.script(self._service, self._settings, self._application_role, stack=os.getenv("STACK", ""))
+        return psql.command(self._service, [], [f"\\connect {psql.name(self._settings.name)}", *script])
 
 
 class _ReaderCheck(_Check):

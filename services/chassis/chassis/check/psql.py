@@ -23,7 +23,9 @@ def password(role: str, file: str) -> list[str]:
 
 
 def member_of(role: str) -> str:
-    return unless(f"pg_has_role({text(role)}, 'USAGE')", f"GRANT {name(role)} TO CURRENT_USER")
+    """Names the grantee: `GRANT .. TO CURRENT_USER` restarts a Supabase server with supautils before 3.2.3."""
+    grant = f"format('GRANT %I TO %I', {text(role)}, current_user)"
+    return f"SELECT {grant} WHERE NOT pg_has_role({text(role)}, 'USAGE') \\gexec"
 
 
 def command(service: str, files: Iterable[str], statements: list[str]) -> str:

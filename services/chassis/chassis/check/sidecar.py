@@ -1,5 +1,6 @@
 """What a sidecar and its application need of the application's database, and the script that provides it."""
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -9,10 +10,11 @@ from chassis.check import psql
 from chassis.data import DatabaseSettings
 from chassis.data.driver.pool import PLANNER
 from chassis.schema import migrations, sidecar_grants
-from chassis.schema.namespace import application_tables, sidecar_schema
+from chassis.schema.namespace import application_reads, application_tables, sidecar_role, sidecar_schema
 
 # The application's database may have other defaults.
 SESSION = psql.TIME_LIMITS | {"default_transaction_isolation": "read committed", "timezone": "UTC"}
+SESSION |= {"synchronous_commit": "on"}
 # $1 is the schema, and $2 the application's role.
 LACKS = """
     SELECT format('the schema %s is missing, or not first in the search_path of %s', $1::text, current_user)
@@ -20,6 +22,9 @@ LACKS = """
     UNION ALL
     SELECT format('the application''s role %s (QS_APPLICATION_ROLE) does not exist', $2::text)
     WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = $2)
+    UNION ALL
+    SELECT format('synchronous_commit is off for %s, so a crash may lose what it has acknowledged', current_user)
+    WHERE current_setting('synchronous_commit') = 'off'
     UNION ALL
     SELECT format('%s may not call %s.emit_event', rolname, nspname) FROM pg_roles AS role, pg_namespace AS schema
     WHERE rolname = $2 AND nspname = $1 AND (NOT has_schema_privilege(role.oid, schema.oid, 'USAGE') OR EXISTS (
@@ -35,8 +40,25 @@ HIDES_ROWS = """
 # Its subscriber would stop at the first row of a table that it lacks, and its slot would fill the disk.
 PUBLISHES_ALL = "SELECT pubname FROM pg_publication WHERE puballtables"
 NARROW_IT = "a publication FOR ALL TABLES would replicate the sidecar's tables: recreate it FOR TABLES IN SCHEMA public"
-FOREIGN = "the {} exists, and does not belong to this sidecar: {}"
-FOREIGN_ROLE = "SELECT FROM pg_roles WHERE rolname = {} AND shobj_description(oid, 'pg_authid') IS DISTINCT FROM {}"
+THIS_HOST = re.compile(r"localhost|127(\.\d+){3}|\[?::1\]?|host\.docker\.internal|/.*")  # or a socket
+UNREADABLE = """
+    SELECT true FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+    WHERE nspname = $1 AND relkind IN ('r', 'p', 'S') AND NOT has_table_privilege($2::name, pg_class.oid, 'SELECT')
+"""
+NOT_OUR_ROLE = "the role {} exists, and does not belong to this sidecar: choose another name"
+NOT_OUR_SCHEMA = (
+    "the schema {} exists, and does not belong to this sidecar: in a copy of another environment, drop it; after a"
+    " restore, restore it with its owner {}; else choose another name"
+)
+OTHER_ENVIRONMENT = (
+    "the role {0} belongs to another database or stack, which its comment names: give this environment its own roles,"
+    " with {2}_QS_DATABASE_OWNER={1}_staging_owner and {2}_QS_DATABASE_USER={1}_staging_app, or replace the other one"
+    " with quicksand sidecar-sql {1} --take-over"
+)
+COMMENT = "concat(shobj_description(oid, 'pg_authid'), ';') AS comment"
+# For a role of version 1.3, whose comment names no database.
+CONNECTS_ONLY_ELSEWHERE = """(SELECT NOT bool_or(datname = current_database())
+    FROM pg_database, aclexplode(datacl) WHERE grantee = pg_roles.oid)"""
 FOREIGN_SCHEMA = "SELECT FROM pg_namespace WHERE nspname = '{}' AND pg_get_userbyid(nspowner) <> {}"
 RESTORE_EXECUTE = """SELECT format('GRANT EXECUTE ON FUNCTION %s TO {emitter}', CAST(oid AS regprocedure)) FROM pg_proc
 WHERE pronamespace = CAST('{schema}' AS regnamespace) AND proname IN ('emit_event', 'subject_of') \\gexec"""
@@ -62,40 +84,56 @@ async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str)
     return found
 
 
-def script(service: str, settings: DatabaseSettings, application_role: str) -> list[str]:
-    """Lines for psql: one idempotent transaction. It fails if a role or the schema belongs to something else."""
-    schema, database = sidecar_schema(service), psql.name(settings.name)
+async def breaks_dumps(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> bool:
+    """Whether the application's role cannot read the whole schema, although the sidecar has not opted out."""
+    return application_reads(service) and bool(
+        await session.fetchval(UNREADABLE, sidecar_schema(service), application_role)
+    )
+
+
+def plain_text_hosts(settings: DatabaseSettings) -> list[str]:
+    """The other hosts to which the sidecar connects without TLS."""
+    return [] if settings.tls else [host for host, _ in settings.nodes if not THIS_HOST.fullmatch(host)]
+
+
+def script(
+    service: str, settings: DatabaseSettings, application_role: str, *, stack: str = "", take_over: bool = False
+) -> list[str]:
+    """Lines for psql: one idempotent transaction that creates the sidecar's roles, schema and privileges.
+
+    It fails, and changes nothing, in another application database than that of `settings`, and if a role or the schema
+    belongs to something else. With `take_over` it accepts this sidecar's roles of another database or stack.
+    """
+    schema, database, owner_name = sidecar_schema(service), psql.name(settings.name), settings.owner_of(service)
     logins = {
-        settings.owner_of(service): f"postgres/{service}_owner",
+        owner_name: f"postgres/{service}_owner",
         settings.user: f"postgres/{service}_app",
-        f"{service}_verifier": "postgres/verifier",
+        sidecar_role(service, owner_name, "verifier"): "postgres/verifier",
     }
-    owner, app, reader, emitter = map(psql.name, (*logins, f"{service}_emitter"))
+    roles = [*logins, sidecar_role(service, owner_name, "emitter")]
+    owner, app, reader, emitter = map(psql.name, roles)
+    application = psql.name(application_role)
     # The application's triggers and extensions expect `public`. Migrations and checks must not find its tables.
     paths = {owner: schema, app: f"{schema}, public", reader: schema}
     return [
         *map(psql.needs_file, logins.values()),
-        f"\\connect {database}",
+        *_enter(service, settings.name),
         "BEGIN;",
         "SET LOCAL client_min_messages = warning;",
         _reject(PUBLISHES_ALL, NARROW_IT),
-        *(line for role in (*logins, f"{service}_emitter") for line in _role(role, service)),
+        *(line for role in roles for line in claim(role, service, settings.name, stack, take_over=take_over)),
         *(line for role, file in logins.items() for line in psql.password(role, file)),
         *(f"ALTER ROLE {role} SET search_path = {path};" for role, path in paths.items()),
         *(f"ALTER ROLE {role} SET {name} = '{value}';" for role in (owner, app) for name, value in SESSION.items()),
         *(f"ALTER ROLE {app} SET {name} = '{value}';" for name, value in PLANNER.items()),
-        psql.member_of(settings.owner_of(service)),
+        psql.member_of(owner_name),
         f"GRANT CONNECT ON DATABASE {database} TO {owner}, {app}, {reader};",
-        _reject(
-            FOREIGN_SCHEMA.format(schema, psql.text(settings.owner_of(service))),
-            FOREIGN.format(f"schema {schema}", "choose another name, or restore its dump with the owners"),
-        ),
-        *sidecar_grants.statements(service, owner, app),
-        f"GRANT USAGE ON SCHEMA {schema} TO {reader};",
-        f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} GRANT SELECT ON TABLES TO {reader};",
-        f"GRANT SELECT ON ALL TABLES IN SCHEMA {schema} TO {reader};",
+        _reject(FOREIGN_SCHEMA.format(schema, psql.text(owner_name)), NOT_OUR_SCHEMA.format(schema, owner_name)),
+        *sidecar_grants.statements(service, owner, app, emitter),
+        *sidecar_grants.reading(service, owner, reader),
+        *sidecar_grants.reading(service, owner, application, allowed=application_reads(service)),
         RESTORE_EXECUTE.format(schema=schema, emitter=emitter),
-        f"GRANT {emitter} TO {psql.name(application_role)};",
+        f"GRANT {emitter} TO {application};",
         *(
             f"CREATE EXTENSION IF NOT EXISTS {psql.name(extension)} SCHEMA {schema} CASCADE;"
             for extension in migrations.missing_extensions(settings, installed=())
@@ -104,12 +142,39 @@ def script(service: str, settings: DatabaseSettings, application_role: str) -> l
     ]
 
 
-def _role(role: str, service: str) -> Iterator[str]:
-    """The comment marks the role as ours, so that no password of the application is ever replaced."""
-    comment = psql.text(f"of the Quicksand sidecar {service}")
-    yield _reject(FOREIGN_ROLE.format(psql.text(role), comment), FOREIGN.format(f"role {role}", "choose another name"))
+def _enter(service: str, database: str) -> list[str]:
+    """Leave a maintenance database for the application's. Any other one is probably another environment's."""
+    advice = f"connect psql to that one, or set {service.upper()}_QS_DATABASE_NAME"
+    return [
+        "SELECT current_database() IN ('postgres', 'template1', 'defaultdb') AS in_maintenance_database \\gset",
+        r"\if :in_maintenance_database",
+        rf"\connect {psql.name(database)}",
+        r"\endif",
+        _reject(
+            f"SELECT WHERE current_database() <> {psql.text(database)}",
+            f"this script is for the database {database}, and psql is in another: {advice}",
+        ),
+    ]
+
+
+def claim(role: str, service: str, database: str, stack: str = "", *, take_over: bool = False) -> Iterator[str]:
+    """Create the role, unless it is ours already.
+
+    Its comment names the sidecar, the database and the stack, so that no password of the application or of another
+    environment is ever replaced. A part that the comment or the caller lacks is not compared.
+    """
+    ours = f"of the Quicksand sidecar {service};"
+    comment = f"{ours} database {database};{f' stack {stack};' if stack else ''}"
+    existing = f"SELECT FROM pg_roles, {COMMENT} WHERE rolname = {psql.text(role)}"
+    yield _reject(f"{existing} AND NOT starts_with(comment, {psql.text(ours)})", NOT_OUR_ROLE.format(role))
+    is_known = f"starts_with(comment, {psql.text(comment)})"
+    if not take_over:
+        is_other = f"NOT ({is_known} OR starts_with({psql.text(comment)}, comment))"
+        is_other += f" OR comment = {psql.text(ours)} AND {CONNECTS_ONLY_ELSEWHERE}"
+        yield _reject(f"{existing} AND ({is_other})", OTHER_ENVIRONMENT.format(role, service, service.upper()))
     yield psql.create_role(role)
-    yield f"COMMENT ON ROLE {psql.name(role)} IS {comment};"
+    marking = f"COMMENT ON ROLE {psql.name(role)} IS {psql.text(comment.removesuffix(';'))}"
+    yield psql.unless(f"EXISTS ({existing} AND {is_known})", marking)
 
 
 def _reject(query: str, message: str) -> str:

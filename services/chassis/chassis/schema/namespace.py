@@ -41,6 +41,11 @@ def application_tables(service: str) -> Mapping[str, str]:
     return getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_TABLES", {})
 
 
+def application_reads(service: str) -> bool:
+    """Whether the application's role may read the sidecar's schema, as its `pg_dump` must."""
+    return bool(getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_READS", True))
+
+
 def relocated(sql: str, schema: str) -> str:
     """The chassis' own SQL for this schema. Released migrations name `public`, and cannot be edited."""
     return NAMES_PUBLIC.sub(schema, sql)

@@ -1,6 +1,6 @@
 """The SQL that gives a sidecar's roles their schema and privileges, in a deployment and in tests.
 
-It only adds. It revokes nothing from the application, and changes the owner of nothing.
+It revokes nothing that the application had before it joined, and changes the owner of nothing.
 """
 
 import re
@@ -30,11 +30,11 @@ def needed(service: str) -> Iterator[tuple[str, str]]:
         yield from ((table, privilege) for privilege in listed)
 
 
-def statements(service: str, owner: str, app: str) -> Iterator[str]:
-    """The roles' names are quoted."""
+def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str]:
+    """Create the schema, and grant what the handlers need. The roles' names are quoted."""
     schema = sidecar_schema(service)
     yield f"CREATE SCHEMA IF NOT EXISTS {schema} AUTHORIZATION {owner};"
-    yield f'GRANT USAGE ON SCHEMA {schema} TO {app}, "{service}_emitter";'
+    yield f"GRANT USAGE ON SCHEMA {schema} TO {app}, {emitter};"
     for things, rights in RIGHTS.items():
         yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} GRANT {rights} ON {things} TO {app};"
         yield f"GRANT {rights} ON ALL {things} IN SCHEMA {schema} TO {app};"
@@ -45,3 +45,13 @@ def statements(service: str, owner: str, app: str) -> Iterator[str]:
         yield f"GRANT {privilege} ON {table} TO {app};"
         if privilege == "INSERT":
             yield SEQUENCES.format(table=table, app=app)
+
+
+def reading(service: str, owner: str, reader: str, *, allowed: bool = True) -> Iterator[str]:
+    """Grant or revoke what `pg_dump` needs in the schema, also for future tables. The roles' names are quoted."""
+    schema = sidecar_schema(service)
+    verb, whom = ("GRANT", f"TO {reader}") if allowed else ("REVOKE", f"FROM {reader}")
+    yield f"{verb} USAGE ON SCHEMA {schema} {whom};"
+    for things in ("TABLES", "SEQUENCES"):
+        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} {verb} SELECT ON {things} {whom};"
+        yield f"{verb} SELECT ON ALL {things} IN SCHEMA {schema} {whom};"

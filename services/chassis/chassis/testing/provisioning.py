@@ -5,7 +5,6 @@ them, so they are never altered. Each database gets two login roles instead, who
 """
 
 import importlib
-import re
 import secrets
 import warnings
 from collections.abc import AsyncIterator, Iterable
@@ -19,9 +18,9 @@ from pydantic import SecretStr
 from chassis.data import DatabaseSettings
 from chassis.schema import sidecar_grants
 from chassis.schema.namespace import is_sidecar, sidecar_schema
+from chassis.testing import application_sql
 
 KINDS = ("owner", "app")
-PSQL_COMMAND = re.compile(r"^\\(un)?restrict .*", re.MULTILINE)  # in the output of pg_dump
 PASSWORD = secrets.token_hex()  # one per process, so that an open pool can connect to a database that was created again
 # As infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
 PRIVILEGES = """
@@ -44,6 +43,7 @@ FOR_SETUP = """
     GRANT SELECT, INSERT, UPDATE, DELETE, TRUNCATE ON ALL TABLES IN SCHEMA {schema} TO "{service}_owner";
     GRANT USAGE ON ALL SEQUENCES IN SCHEMA {schema} TO "{service}_owner";
 """
+WITH_POLICIES = "SELECT CAST(CAST(oid AS regclass) AS text) FROM pg_class WHERE relrowsecurity"
 
 
 class ProvisioningError(Exception):
@@ -104,30 +104,30 @@ async def create_application_tables(admin: DatabaseSettings, service: str) -> No
     """Run a sidecar's `application.sql`. Raises `ProvisioningError`."""
     file = Path(importlib.import_module(service).__path__[0]).with_name("application.sql")
     try:
-        sql = PSQL_COMMAND.sub("", file.read_text(encoding="utf-8-sig"))
         async with connected(admin) as connection:
-            await connection.execute(f"{sql}\n; SELECT")  # the driver rejects a script of comments alone
-    except (FileNotFoundError, UnicodeError, asyncpg.PostgresError) as error:
-        advice = "write it with pg_dump --schema-only --no-owner --no-privileges --exclude-schema='*_sidecar'"
-        raise ProvisioningError(f"{file} cannot be run ({error}): {advice}") from None
+            await application_sql.load(connection, file, service)
+    except application_sql.UnusableError as error:
+        raise ProvisioningError(str(error)) from None
 
 
 async def _provision_sidecar(admin: DatabaseSettings, service: str, extensions: Iterable[str]) -> Logins:
     """A sidecar always has its roles, because their search paths separate its tables from the application's."""
-    await create_application_tables(admin, service)
-    schema = sidecar_schema(service)
+    schema, roles = sidecar_schema(service), (f'"{service}_{kind}"' for kind in (*KINDS, "emitter"))
     try:
         logins = await _create_roles(admin, service, f"{service}_emitter")
+        await create_application_tables(admin, service)  # after the roles, which its policies may name
         async with connected(admin) as connection:
             usual = (await connection.fetchval("SHOW search_path")).split(", ")
             others = [each for each in usual if each not in ("public", '"$user"')]
             await connection.execute(f"""
-                {"".join(sidecar_grants.statements(service, f'"{service}_owner"', f'"{service}_app"'))}
+                {"".join(sidecar_grants.statements(service, *roles))}
                 ALTER DATABASE "{admin.name}" SET search_path = {", ".join([schema, "public", *others])};
                 ALTER ROLE "{logins.owner.user}" SET search_path = {", ".join([schema, *others])};
             """)
             for [theirs] in await connection.fetch(SCHEMAS):
                 await connection.execute(FOR_SETUP.format(schema=theirs, service=service))
+            for [table] in await connection.fetch(WITH_POLICIES):
+                await connection.execute(f'CREATE POLICY test_setup ON {table} TO "{service}_owner" USING (true)')
     except asyncpg.InsufficientPrivilegeError:
         raise ProvisioningError(
             f"{service} needs its roles: name a user with CREATEROLE in TEST_DATABASE_URL"
@@ -166,10 +166,11 @@ async def _create_roles(admin: DatabaseSettings, service: str, *others: str) -> 
         for role in (*roles, *logins, *others, "verifier"):
             if not await _exists(server, role):
                 await server.execute(f'CREATE ROLE "{role}"')
+        administrator = await server.fetchval("SELECT quote_ident(current_user)")  # see `psql.member_of`
         for role, login in zip(roles, logins, strict=True):
             await server.execute(f"""
                 GRANT "{role}" TO "{login}";
-                GRANT "{login}" TO CURRENT_USER;
+                GRANT "{login}" TO {administrator};
                 ALTER ROLE "{login}" LOGIN PASSWORD '{PASSWORD}';
                 ALTER ROLE "{login}" SET role = '{role}';
             """)
