@@ -39,6 +39,7 @@ pod:
   tolerations: []
   affinity: {}
   priorityClassName: ""
+  hostAliases: []
   spreadOverZones: false   # true on a cluster whose nodes all have a zone; pods are always spread over nodes
   # With fewer schedulable nodes, a member of Postgres or RabbitMQ stays Pending instead of sharing a node. Set 3 if
   # volumes can move between nodes: a drain would put two members on one node, and Kubernetes does not rebalance them.
@@ -151,6 +152,9 @@ controlRoom:
 # The jobs, `helm test`, and commands that `quicksand` runs in the cluster.
 tools:
   env: {}
+  verify:                  # a CronJob that checks the invariants while the system serves
+    schedule: ""           # such as "*/5 * * * *"; empty: none
+    since: 15m             # the window: several times the period
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}

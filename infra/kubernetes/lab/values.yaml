@@ -1,6 +1,8 @@
 # The chart's values in the lab, unless `quicksand up --values` sets others.
 
-pod: {minNodes: 3}
+pod:
+  minNodes: 3
+  hostAliases: [{ip: 10.95.0.254, hostnames: [host.docker.internal]}]  # `{host}` in a service.toml: this host
 
 # These have one pod with a local volume. On node-3, they keep running while a drill breaks another node.
 simulators:

@@ -56,8 +56,10 @@ def _start(
             "the native runtime is for development, and ENVIRONMENT=production: give --runtime compose, or take it out"
             " of the shell and .env"
         )
-    if SIDECARS and runtime not in PLACES:
-        raise StackError(f"the sidecar {min(SIDECARS)} does not run with RUNTIME={runtime}: use native or compose")
+    if SIDECARS and runtime not in {*PLACES, "kubernetes"}:
+        raise StackError(
+            f"the sidecar {min(SIDECARS)} does not run with RUNTIME={runtime}: use native, compose or kubernetes"
+        )
     report(f"{runtime}: {why}")
     if base_port is None and "EDGE_PORT" not in os.environ:
         base_port = remembered.base_port(name)

@@ -73,7 +73,7 @@ spec:
         matchLabels: {{- include "quicksand.selector" $ | nindent 10 }}
     {{- end }}
     {{- end }}
-  {{- range $field, $value := dict "tolerations" $tolerations "nodeSelector" $pod.nodeSelector "affinity" $pod.affinity "priorityClassName" $pod.priorityClassName }}
+  {{- range $field, $value := dict "tolerations" $tolerations "nodeSelector" $pod.nodeSelector "affinity" $pod.affinity "priorityClassName" $pod.priorityClassName "hostAliases" $pod.hostAliases }}
   {{- with $value }}
   {{ $field }}: {{- toYaml . | nindent 4 }}
   {{- end }}

@@ -29,6 +29,11 @@
 {{- if not (and .Values.postgres.enabled .Values.rabbitmq.enabled .Values.redis.enabled) }}true{{ end }}
 {{- end }}
 
+{{/* Not empty if the project has a sidecar. */}}
+{{- define "quicksand.hasSidecar" -}}
+{{- range (include "quicksand.project" . | fromYaml).services }}{{ if .overriding }}true{{ end }}{{ end }}
+{{- end }}
+
 {{/* Not empty if the control room runs. It injects faults into the bundled servers. */}}
 {{- define "quicksand.hasControlRoom" -}}
 {{- $parts := and .Values.simulators.enabled .Values.monitoring.enabled (not (include "quicksand.external" .)) }}
@@ -60,7 +65,10 @@ QS_REDIS_HOST: {{ .Values.redis.enabled | ternary "redis" .Values.redis.host | q
 {{- $declared := get (include "quicksand.project" .root | fromYaml).services .name }}
 {{- $defaults := dict "env" (include "quicksand.serverSettings" .root | fromYaml) }}
 {{- $_ := set $defaults.env "ENVIRONMENT" .root.Values.environment }}
-{{- $service := mergeOverwrite $defaults $declared (deepCopy .root.Values.service) (get .root.Values.services .name | default dict | deepCopy) }}
+{{- $common := deepCopy .root.Values.service }}
+{{- /* A sidecar, which has `overriding`, is on its application's server: the other services' is not its concern. */}}
+{{- range $setting, $_ := $declared.overriding }}{{ $_ := unset ($common.env | default dict) $setting }}{{ end }}
+{{- $service := mergeOverwrite $defaults $declared $common (get .root.Values.services .name | default dict | deepCopy) }}
 {{- $own := get .root.Values.services .name | default dict }}
 {{- $_ := set $service "replicas" (hasKey $own "replicas" | ternary $own.replicas (max $declared.replicas $service.minReplicas)) }}
 {{- toYaml $service }}
@@ -84,6 +92,14 @@ POSTGRES_REPLICA: postgres-standby:5432
 PROMETHEUS_URL: {{ .Values.monitoring.enabled | ternary "http://prometheus:9090" "" | quote }}
 {{- if .Values.monitoring.enabled }}
 PUSHGATEWAY_URL: http://pushgateway:9091
+{{- end }}
+{{- range $name, $declared := (include "quicksand.project" . | fromYaml).services }}
+{{- with $declared.overriding }}
+{{- $env := (include "quicksand.service" (dict "root" $ "name" $name) | fromYaml).env }}
+{{- range $setting, $variable := . }}
+{{ $variable }}: {{ dig $setting "" $env | toJson }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -42,10 +42,11 @@
 {{- define "quicksand.checkPod" }}
 {{- $service := include "quicksand.service" . | fromYaml }}
 {{- $secrets := merge (dict) $service.secrets $service.migration.secrets }}
+{{- $env := merge (dict "STACK" .root.Release.Name) $service.env }}
 {{- include "quicksand.pod" (dict "root" .root "name" (print "check-" .name) "user" 10001 "networks" $service.networks "values" .root.Values.tools.pod) }}
   restartPolicy: Never
   containers:
-    - {{- include "quicksand.container" (dict "root" .root "name" "check" "image" (include "quicksand.image" .) "resources" .root.Values.tools.resources "env" $service.env) | nindent 6 }}
+    - {{- include "quicksand.container" (dict "root" .root "name" "check" "image" (include "quicksand.image" .) "resources" .root.Values.tools.resources "env" $env) | nindent 6 }}
       command: [python, -m, chassis, check, {{ .name }}]
       volumeMounts:
         - {name: secrets, mountPath: /run/secrets, readOnly: true}

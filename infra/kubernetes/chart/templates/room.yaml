@@ -25,10 +25,16 @@ spec:
             timeoutSeconds: 5
           volumeMounts:
             - {name: secrets, mountPath: /run/secrets, readOnly: true}
+            {{- if include "quicksand.hasSidecar" . }}
+            - {name: certificates, mountPath: /certificates, readOnly: true}
+            {{- end }}
             - {name: scratch, mountPath: /var/tmp}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {{- include "quicksand.secretsVolume" (merge (dict "root" .) $room) | nindent 10 }}
+        {{- if include "quicksand.hasSidecar" . }}
+        - {{- include "quicksand.certificatesVolume" . | nindent 10 }}
+        {{- end }}
         - {name: scratch, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
 {{- include "quicksand.serviceObject" (merge (dict "ports" (dict "http" 8080)) $it) }}

@@ -7,6 +7,7 @@
 {{- $env := merge (dict) $root.Values.tools.env (include "quicksand.addresses" $root | fromYaml) (include "quicksand.serverSettings" $root | fromYaml)
       (pick $tools.env "RUNTIME" "LOAD_METRICS_HOST" "LOAD_METRICS_PORT" "QS_HTTP_PORT" "QS_INTERNAL_PORT") }}
 {{- $external := include "quicksand.external" $root }}
+{{- $hasSidecar := include "quicksand.hasSidecar" $root }}
 {{- if $external }}{{ $_ := set $env "OWN_SERVERS" "/own-servers" }}{{ end }}
 {{- include "quicksand.pod" (merge (dict "user" 10001 "networks" $tools.networks "values" $root.Values.tools.pod) $it) }}
   restartPolicy: Never
@@ -18,6 +19,9 @@
         - {name: runs, mountPath: /opt/quicksand/loadtest/runs}
         - {name: scratch, mountPath: /var/tmp}
         - {name: tmp, mountPath: /tmp}
+        {{- if $hasSidecar }}
+        - {name: certificates, mountPath: /certificates, readOnly: true}
+        {{- end }}
         {{- if $external }}
         - {name: certificates, mountPath: /own-servers/certificates, readOnly: true}
         {{- range $name := append (keys $project.services | sortAlpha) "servers" }}
@@ -29,8 +33,10 @@
     - {name: runs, emptyDir: {}}
     - {name: scratch, emptyDir: {}}
     - {name: tmp, emptyDir: {}}
-    {{- if $external }}
+    {{- if or $external $hasSidecar }}
     - {{- include "quicksand.certificatesVolume" $root | nindent 6 }}
+    {{- end }}
+    {{- if $external }}
     - {name: settings, configMap: {name: tools}}
     {{- end }}
 {{- end }}

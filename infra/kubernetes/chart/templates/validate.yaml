@@ -42,10 +42,11 @@
 {{- if and (include "quicksand.hasControlRoom" .) (ne $values.edge.service.type "ClusterIP") }}
 {{- fail (printf "the control room has no login, and a %s would publish it: set controlRoom.enabled=false" $values.edge.service.type) }}
 {{- end }}
-{{- range $name, $_ := $project.services }}
+{{- range $name, $declared := $project.services }}
 {{- $env := (include "quicksand.service" (dict "root" $ "name" $name) | fromYaml).env }}
 {{- range $server, $prefix := dict "postgres" "QS_DATABASE" "rabbitmq" "QS_BROKER" "redis" "QS_REDIS" }}
-{{- if and (get $values $server).enabled (has (get $env (print $prefix "_TLS") | toString | lower) (list "true" "1" "yes" "on")) }}
+{{- $isBundled := and (get $values $server).enabled (not (and $declared.overriding (eq $server "postgres"))) }}
+{{- if and $isBundled (has (get $env (print $prefix "_TLS") | toString | lower) (list "true" "1" "yes" "on")) }}
 {{- fail (printf "the bundled %s has no TLS: remove %s_TLS%s from the services' env" $server $prefix (eq $server "rabbitmq" | ternary " and QS_BROKER_PORT" "")) }}
 {{- end }}
 {{- end }}

@@ -142,6 +142,7 @@ def _service(one: Service, components: Mapping[str, Row]) -> Row:
         "env": shared | one.variables("kubernetes", **IN_CLUSTER),
         "resources": {"limits": {"memory": _quantity(one.memory)}},
         "migration": {"networks": migration["networks"], "secrets": migration["secrets"]},
+        **({"overriding": one.overriding} if one.sidecar else {}),
     }
 
 
