@@ -91,7 +91,7 @@ def main() -> None:
         stack = arguments.stack or remembered.name_or_default()
         runtime, _ = select.for_up(stack)
         secrets, variables = _secrets(runtime, stack), declared(name, runtime)
-        variables |= own_servers.variables(name) if own_servers.in_use() else SIDECARS[name].overridden()
+        variables |= own_servers.variables(name) if own_servers.in_use() else SIDECARS[name].passed(runtime)
         refuse_public_password(passwords.read(secrets, f"{name}_app"), variables["QS_DATABASE_HOSTS"])
         print(script(name, secrets, variables, stack, take_over=arguments.take_over))
 

@@ -290,6 +290,8 @@ def _variables(one: Service) -> dict[str, str | None]:
 def _per_environment(one: Service) -> dict[str, str]:
     """A sidecar's settings that the shell or .env may override."""
     declared = sidecar_sql.declared(one.name, "compose") if one.sidecar else {}
+    for setting in declared.keys() & {*one.pass_env} - one.variables(**ADDRESSES).keys():
+        declared[setting] = f"${{{setting}:-{declared[setting]}}}"
     return {setting: f"${{{one.overriding[setting]}-{value}}}" for setting, value in declared.items()}
 
 
