@@ -83,10 +83,10 @@ class Payment(StateMachine):
     amount_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     currency: Mapped[str] = mapped_column(default=NO_CURRENCY)
     email: Mapped[str] = mapped_column(default="")
-    off_session: Mapped[bool] = mapped_column(default=False, server_default="false")
+    off_session: Mapped[bool] = mapped_column(default=False)
     # The sums of its partial refunds: those that are done, and those that are pending.
-    refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
-    refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0)
 
     def apply(self, event: object, changes: Changes) -> bool:
         """Make the transition, and store the input's reason and provider id."""

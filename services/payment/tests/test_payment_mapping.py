@@ -6,11 +6,13 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.data import ParkError
+from chassis.data.orm.plain import is_plain
 from chassis.testing import deliver, requests, uuid7
 from payment.effects import ChargeCard, VoidCharge
 from payment.events import OrderCancelled, OrderPlaced
 from payment.handlers import consumer
 from payment.mapping import to_request
+from payment.models import Payment
 
 CARD = {"currency": "EUR", "payment_token": "tok_ok"}
 PLACED = OrderPlaced(
@@ -35,3 +37,8 @@ async def test_an_order_is_charged_once_and_its_cancellation_voids_the_charge(tr
 def test_a_wrong_amount_is_dead_lettered_and_not_declined(wrong):
     with pytest.raises(ParkError, match="cannot be charged"):
         replace(to_request(PLACED), **wrong)
+
+
+def test_payments_are_written_in_batches():
+    """A `server_default` in the model, for one, would give each event a transaction of its own."""
+    assert is_plain(Payment)
