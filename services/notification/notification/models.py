@@ -38,7 +38,7 @@ class Notification(StateMachine):
     order_id: Mapped[UUID]
     customer: Mapped[str]
     kind: Mapped[str]
-    key: Mapped[str] = mapped_column(default="", server_default="")
+    key: Mapped[str] = mapped_column(default="")
     reason: Mapped[str | None]
     email: Mapped[str]
 

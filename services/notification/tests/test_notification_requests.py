@@ -32,6 +32,8 @@ def subject():
 def ask(transaction, monkeypatch, subject):
     """Handles an event that the mapping turns into a request with these fields. Returns the latest effect's request."""
 
+    monkeypatch.delitem(ATTACHMENTS, KIND, raising=False)
+
     async def handle(**fields):
         wanted = MailRequested(**{"customer": "ann", "email": "ann@example.com", **CONTENT, **fields})
         monkeypatch.setattr(handlers, "to_request", lambda _: wanted)

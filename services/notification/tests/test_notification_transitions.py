@@ -10,6 +10,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from chassis.data import ParkError, Transaction
+from chassis.data.orm.plain import is_plain
 from chassis.effects import Effect, EffectSettings, effect_guard
 from chassis.messaging import Event
 from chassis.testing import attempt_at, deliver, emitted, requests, settle, uuid7
@@ -152,3 +153,8 @@ def test_a_mail_says_the_same_amount_again_whatever_release_sent_it_first() -> N
         text, html = (part.get_payload(decode=True) for part in message.get_payload())
         assert amount in text
         assert b">%s<" % amount.strip() in html
+
+
+def test_notifications_are_written_in_batches() -> None:
+    """A `server_default` in the model, for one, would give each event a transaction of its own."""
+    assert is_plain(Notification)
