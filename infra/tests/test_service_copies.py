@@ -3,7 +3,6 @@
 import os
 import re
 import sys
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -17,7 +16,6 @@ from chassis.messaging import Event
 from launcher import write
 from outside.checkout import run
 from quicksand.base.checkout import KIT
-from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.copies import origins, renaming, writing
 from quicksand.dev.scaffold.copies.events import consumed
 from quicksand.dev.scaffold.copies.plan import Plan
@@ -148,10 +146,20 @@ def test_a_users_event_does_not_hide_a_class_of_the_copy():
     assert [each.class_name for each in events] == ["IncomingChargeRequested", "OrderPlaced"]
 
 
-def test_an_edit_that_no_longer_applies_is_an_error():
-    recipe = replace(Recipe.load("payment"), edits={"README.md": [("no such text", "")]})
-    with pytest.raises(StackError, match=r"README\.md does not contain 'no such text': correct services/payment/templ"):
-        recipe.edited("README.md", str, str)
+@pytest.mark.parametrize("source", ["payment", "notification"])
+def test_only_imports_and_listed_whole_identifiers_are_renamed_in_code(source):
+    recipe = Recipe.load(source)
+    rename = renaming.Renaming(renaming.of_tokens({"order_id": "fee_id"}) | renaming.of_service(recipe, "own"))
+    kept = f"_renamed({source}.models, order, border_id, order_ids).order_by(Ordered)  # from {source} to order"
+
+    assert rename(f"from {source}.models import order_id\n{kept}") == f"from own.models import fee_id\n{kept}"
+
+
+@pytest.mark.parametrize("source", ["payment", "notification"])
+def test_a_recipe_names_no_code_but_a_few_identifiers(source):
+    names = Recipe.load(source).names
+    assert len(names) < 10
+    assert not [name for name in names if name.startswith("_") or re.search(r"[\n(=]", name)]
 
 
 def test_a_new_copy_records_its_origin_and_lacks_no_correction(project):

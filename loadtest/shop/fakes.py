@@ -8,8 +8,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from notification.mail import Mailer
-from notification.message import Mail
+from notification.fakes import FakeMailer
 from payment.gateway import Charge, LedgerEntry, RejectedError, same_charge
 from payment.provider import Provider
 from provider import charges
@@ -17,7 +16,9 @@ from provider.cards import SlowRefund
 from provider.problems import Problem
 from provider.requests import ChargeRequest
 
-UNKNOWN_RECIPIENT = "nobody@shop.example"
+__all__ = ["UNKNOWN_RECIPIENT", "FakeMailer", "FakeProvider"]
+
+UNKNOWN_RECIPIENT = "nobody@shop.example"  # which FakeMailer rejects
 
 
 class FakeProvider(Provider):
@@ -77,14 +78,3 @@ class FakeProvider(Provider):
         entry = partial(LedgerEntry, key=charge.key, currency=charge.currency, at=datetime.now(UTC))
         self.ledger += [entry(kind=kind, amount_cents=cents, part=part) for kind, cents, part in outcome.lines()]
         return charge
-
-
-class FakeMailer(Mailer):
-    def __init__(self) -> None:
-        self.sent: list[Mail] = []
-
-    async def send(self, mail: Mail) -> str | None:
-        if mail.recipient == UNKNOWN_RECIPIENT:
-            return "550 no such mailbox"
-        self.sent.append(mail)
-        return None

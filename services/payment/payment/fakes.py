@@ -34,7 +34,7 @@ class FakeProvider(Provider):
                 charge.action = Action(url=f"https://bank.example/{key}")
             else:
                 charge.status, charge.decline_reason = "declined", DECLINES.get(card, "card_declined")
-        return self._snapshot(key) if self.charges[key].status == "voided" else same_charge(self._read(key), body)
+        return self._snapshot(key) if self.charges[key].status == "voided" else same_charge(self._snapshot(key), body)
 
     def confirm(self, key: UUID) -> None:
         """The customer confirms the charge at the bank. That has no effect after a void."""

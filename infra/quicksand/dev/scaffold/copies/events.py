@@ -50,7 +50,6 @@ class Consumed:
 def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
     """`source` is the publisher's class."""
     wanted = {**recipe.needs, **recipe.optional}
-    taken = {*recipe.words.values()}.union(*recipe.identifiers) - recipe.words.keys()
     words = re.findall(r"[a-z0-9]+", heard["type"].rpartition(".")[0].lower())
     name = "".join(map(str.capitalize, words))
     schema = source.model_json_schema(mode="serialization")
@@ -65,7 +64,7 @@ def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
         publisher=heard["publisher"],
         vhost=heard["vhost"],
         kind="_".join(words),
-        class_name=f"Incoming{name}" if name in taken else name,
+        class_name=f"Incoming{name}" if name in recipe.identifiers else name,
         fields=fields,
         others=[key for key in heard["fields"] if key not in fields],
         mapped=mapped,

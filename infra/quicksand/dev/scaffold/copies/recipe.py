@@ -5,10 +5,9 @@ paths, NAME stands for the package, and KIND for each of the user's events. A fi
 """
 
 import io
-import re
 import tokenize
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 from typing import Self
@@ -20,7 +19,6 @@ from quicksand.dev.scaffold import sources
 from quicksand.dev.scaffold.copies.origins import CORRECTIONS
 
 FILE = f"{sources.TEMPLATE}/template.toml"
-ANYTHING = "[..]"  # in the old text of an edit
 
 
 @dataclass(frozen=True)
@@ -33,11 +31,7 @@ class Recipe:
     first_event: str  # what it does
     other_events: str  # if they do something else, they need no fields
     without: Sequence[str]  # patterns of files that are not copied
-    names: Mapping[str, str] = field(default_factory=dict)  # whole tokens, and Jinja templates of what replaces them
-    subject: str = ""
-    also: Mapping[str, str] = field(default_factory=dict)
-    words: Mapping[str, str] = field(default_factory=dict)
-    edits: Mapping[str, Sequence[tuple[str, str]]] = field(default_factory=dict)
+    names: Mapping[str, str]  # whole tokens, and Jinja templates of what replaces them
 
     @classmethod
     def load(cls, name: str) -> Self:
@@ -66,23 +60,13 @@ class Recipe:
     @cached_property
     def sources(self) -> list[str]:
         """The text of each Python file that is copied."""
-        return [self.read(name) for name in (*self.copied, *self.also) if name.endswith(".py")]
+        return [self.read(name) for name in self.copied if name.endswith(".py")]
 
     @cached_property
-    def identifiers(self) -> list[set[str]]:
-        """Those of each Python file that is copied."""
+    def identifiers(self) -> set[str]:
+        """Those of the Python files that are copied."""
         files = (tokenize.generate_tokens(io.StringIO(text).readline) for text in self.sources)
-        return [{token.string for token in tokens if token.type == tokenize.NAME} for tokens in files]
+        return {token.string for tokens in files for token in tokens if token.type == tokenize.NAME}
 
     def read(self, name: str) -> str:
         return (self.folder / name).read_text(encoding="utf-8")
-
-    def edited(self, name: str, rename: Callable[[str], str], render: Callable[[str], str]) -> str:
-        """A file with its edits rendered, and the rest renamed. Raises `StackError` if an edit no longer applies."""
-        text, edits = self.read(name), self.edits.get(name, ())
-        for number, (old, _) in enumerate(edits):
-            pattern = ".*?".join(map(re.escape, old.split(ANYTHING)))
-            text, count = re.subn(pattern, f"\0{number}\0", text, flags=re.DOTALL)
-            if not count:
-                raise StackError(f"{name} does not contain {old!r}: correct services/{self.name}/{FILE}")
-        return re.sub("\0(\\d+)\0", lambda mark: render(edits[int(mark[1])][1]), rename(text))

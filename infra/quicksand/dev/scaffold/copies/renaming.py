@@ -1,9 +1,7 @@
 """Replaces a service's name and its recipe's `names` in a text, in one pass: a user's word is never replaced again."""
 
-import builtins
 import re
 from collections.abc import Mapping
-from keyword import iskeyword
 
 from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold.copies.recipe import Recipe
@@ -14,7 +12,6 @@ NEUTRAL = "subject"
 BEFORE = ("quicksand-", "services/", "-m ", "serve ", "check ", "exec ", "env ", "logs ", "test_")
 AFTER = ("_app", "_owner", " service", " alone", ":8080")
 BEFORE_PLURAL = ('vhost="', 'vhost = "', 'database = "', 'DATABASE = "', r'databases\["', r'\(name="')
-VOWEL_SOUND = re.compile("[aeio]|u[^sn]")
 
 
 class Renaming:
@@ -42,8 +39,6 @@ def of_service(recipe: Recipe, name: str) -> dict[str, str]:
         *(rf"(?<={before}){several}\b" for before in BEFORE_PLURAL),
         rf"(?<=/){several}\b(?!\.md)",
     ]
-    if recipe.subject:
-        places += [rf"(?<=from |port ){one}(?![a-z])", rf"\b{one}(?=\.(?:{modules})\b)", rf"(?<=`){several}\b"]
     return dict.fromkeys(places, name)
 
 
@@ -62,27 +57,9 @@ def of_simulator(simulator: Simulator) -> dict[str, str]:
     }
 
 
-def of_subject(old: str, new: str) -> dict[str, str]:
-    """The rules that replace a noun, also as a part of a name, with its plural and its article."""
-    article = "an" if VOWEL_SOUND.match(new) else "a"
-    rules = {rf"\ban?(?=\s+{old}\b)": article, rf"\bAn?(?=\s+{old}\b)": article.title()}
-    rules[rf"(?<=_)an?(?=_{old})"] = article
-    for before, after in zip(forms(old), forms(new), strict=True):
-        for case in (str.lower, str.title, str.upper):
-            rules[rf"(?<![A-Za-z]){case(before)}(?![A-Za-z])"] = case(after)
-    return rules
-
-
 def subject(recipe: Recipe, event_type: str) -> str:
-    """What a copy calls its subject: `invoice` for `invoice.issued.v1`, unless its code has another use for that."""
+    """The noun in a copy's identifiers: `invoice` for `invoice.issued.v1`, unless `invoice_id` is taken."""
     noun = forms(event_type.partition(".")[0])[0]
     if not re.fullmatch("[a-z][a-z0-9]+", noun) or noun == recipe.name:
         return NEUTRAL
-    if not recipe.subject:
-        return NEUTRAL if any(f"{noun}_id" in names - recipe.names.keys() for names in recipe.identifiers) else noun
-    rename = Renaming(of_subject(recipe.subject, noun))
-    for names in recipe.identifiers:
-        changed = {new for name in names if (new := rename(name)) != name}
-        if any(new in names or iskeyword(new) or hasattr(builtins, new) for new in changed):
-            return NEUTRAL
-    return noun
+    return NEUTRAL if f"{noun}_id" in recipe.identifiers - recipe.names.keys() else noun

@@ -9,7 +9,7 @@ from posixpath import dirname, join, normpath, relpath
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from launcher import write
-from quicksand.base.checkout import INSTALLED
+from quicksand.base.checkout import INSTALLED, KIT
 from quicksand.base.project import PROJECT
 from quicksand.base.services import ROOM
 from quicksand.base.simulators import DECLARATION
@@ -45,48 +45,38 @@ def files(plan: Plan) -> dict[str, str]:
         return JINJA.from_string(text).render(values, **more)
 
     rules = (
-        {old: render(new) for old, new in recipe.words.items()}
-        | renaming.of_tokens({old: render(new) for old, new in recipe.names.items()})
+        renaming.of_tokens({old: render(new) for old, new in recipe.names.items()})
         | {PAGE: f"{INSTALLED}/docs/", UNUSED_NOQA: "  # ", MARKER: "", TRIALS: ""}
-        | {r"(?<=^port_offset = )\d+": str(plan.port_offset)}
         | {rf"(?<=\{{offset = ){old}\b": str(new) for old, new in plan.simulator_offsets.items()}
         | renaming.of_service(recipe, plan.name)
-        | (renaming.of_subject(recipe.subject, subject) if recipe.subject else {})
     )
-    rename = renaming.Renaming(rules)
-    of_simulators = {
-        f"../{one.name}": renaming.Renaming(rules | renaming.of_simulator(one))
-        for one in sources.simulators_of(recipe.folder)
-    }
-    places = _places(plan, render)
-    moved = {normpath(f"services/{recipe.name}/{name}"): path for name, path in places.items()}
-    record = origins.record(plan.name, recipe.name, [event.type for event in plan.events])
-    found = {f"services/{plan.name}/{origins.RECORD}": record}
-    for (name, path), origin in zip(places.items(), moved, strict=True):
-        found[path] = recipe.edited(name, of_simulators.get(dirname(name), rename), render)
-        if path.endswith(".md"):
-            found[path] = sources.relinked(found[path], partial(_link, origin, moved))
-        elif path.endswith(".toml"):
-            found[path] = re.sub(" {3,}# ", "  # ", found[path])  # the new names have broken the comments' alignment
+    own = {origins.RECORD: origins.record(plan.name, recipe.name, [event.type for event in plan.events])}
     for name in recipe.templates:
         text = recipe.read(f"{sources.TEMPLATE}/{name}")
         for event in plan.events if "KIND" in name else plan.events[:1]:
             path = name.removesuffix(".jinja").replace("NAME", plan.name).replace("KIND", event.kind)
-            found[f"services/{plan.name}/{path}"] = (
-                render(text, event=event) if name.endswith(".jinja") else rename(text)
-            )
-    return found
+            own[path] = render(text, event=event) if name.endswith(".jinja") else renaming.Renaming(rules)(text)
+    return _copied(plan, rules) | {f"services/{plan.name}/{path}": text for path, text in own.items()}
 
 
-def _places(plan: Plan, render: Callable[[str], str]) -> dict[str, str]:
-    """The path in the project of each source, by its path from the source's folder."""
-    recipe = plan.recipe
-    places = {name: f"services/{plan.name}/{name.replace(recipe.name, plan.name, 1)}" for name in recipe.copied}
+def _copied(plan: Plan, rules: dict[str, str]) -> dict[str, str]:
+    """The source's own files, the runbooks of its alerts, and its simulators' manifests, all renamed by these rules."""
+    recipe, rename = plan.recipe, renaming.Renaming(rules)
+    moved = {  # from the path in the pinned version to that in the project
+        f"services/{recipe.name}/{name}": f"services/{plan.name}/{name.replace(recipe.name, plan.name, 1)}"
+        for name in recipe.copied
+    }
     for alert in re.findall(r"^- alert: (\w+)", recipe.read("alerts.yml"), re.MULTILINE):
-        places[f"../../docs/runbooks/{alert}.md"] = f"docs/runbooks/{alert}.md"
-    for one in sources.simulators_of(recipe.folder):
-        places |= {f"../{one.name}/{name}": f"services/{one.name}/{name}" for name in (DECLARATION, "compose.yml")}
-    return places | {name: render(path) for name, path in recipe.also.items()}
+        moved[f"docs/runbooks/{alert}.md"] = f"docs/runbooks/{alert}.md"
+    found = {}
+    for origin, path in moved.items():
+        text = rename((KIT / origin).read_text(encoding="utf-8"))
+        found[path] = sources.relinked(text, partial(_link, origin, moved)) if path.endswith(".md") else text
+    for simulator in sources.simulators_of(recipe.folder):
+        rename = renaming.Renaming(rules | renaming.of_simulator(simulator))
+        for path in (f"services/{simulator.name}/{name}" for name in (DECLARATION, "compose.yml")):
+            found[path] = rename((KIT / path).read_text(encoding="utf-8"))
+    return found
 
 
 def _link(page: str, moved: Mapping[str, str], link: str) -> str:
