@@ -104,7 +104,10 @@ def test_the_overview_fits_on_a_screen_and_leads_to_the_other_dashboards(project
 @pytest.mark.parametrize(
     ("title", "name", "colour"),
     [
+        ("Edge responses", "1xx", "#a57be8"),
         ("Edge responses", "2xx", "blue"),
+        ("Edge responses", "3xx", "#2bb3a3"),
+        ("Edge responses", "4xx", "gray"),
         ("Edge responses", "5xx", "red"),
         ("Service responses", "404", "gray"),
         ("Service responses", "429", "yellow"),

@@ -69,6 +69,7 @@ panels:
     needs: verify
     link: slo
   # Each query is a list of conditions, and the first that holds is the state. Causes come before their consequences.
+  # A dependency's failure ratio needs a minimum count: with little traffic, one retried call would turn it red.
   - title: Component health
     normal: >-
       All ok. Red is a fault of that component. Yellow is degraded, often because of another one. Start with the red bar
@@ -122,8 +123,9 @@ panels:
       "{{dependency}}": >-
         12 * group by (dependency) (circuit_breaker_state{state!="closed",dependency!~"redis|$BACKENDS"} > 0)
         or 11 * group by (dependency) (
-        sum by (dependency) (rate(guarded_calls_total{result=~"failed|timeout",dependency!~"redis|$BACKENDS"}[$__rate_interval]))
-        / sum by (dependency) (rate(guarded_calls_total[$__rate_interval])) > 0.3)
+        (sum by (dependency)
+        (increase(guarded_calls_total{result=~"failed|timeout",dependency!~"redis|$BACKENDS"}[$__rate_interval])) > 6)
+        / sum by (dependency) (increase(guarded_calls_total[$__rate_interval])) > 0.3)
         or 35 * group by (dependency) (bulkhead_in_use{dependency!~"redis|$BACKENDS"} >= bulkhead_limit)
         or 0 * group by (dependency) (circuit_breaker_state{dependency!~"redis|$BACKENDS"})
       host: 35 * (max(machine_pressure_ratio >= 0) > bool 0.5)

@@ -19,7 +19,9 @@ MEANINGS = {
     "good": r"ok|2xx|2\d\d|confirmed|done|hit|answered|achieved|closed|commits",
     "warning": r"429|503|refused|retry|retried|late|open|half_open|full|miss|behind|stale|republished|other|rollbacks",
     "bad": r"5xx|50[0-24-9]|failed|timeout|nacked|returned|parked|away|no_budget|dropped|evicted|deadlocks",
-    "neutral": r"[134]xx|3\d\d|4(?!29)\d\d|rejected|duplicate|offered|limit",
+    "neutral": r"4xx|4(?!29)\d\d|rejected|duplicate|offered|limit",
+    IDENTITIES[0]: r"3xx|3\d\d",
+    IDENTITIES[1]: r"1xx|1\d\d",
 }
 # Values of these labels begin with a service's name.
 SERVICE_LABELS = {"service", "consumer", "proxy", "vhost", "datname"}
@@ -69,7 +71,7 @@ def _fixed(legends: list[str]) -> Iterator[Rule]:
 def _meanings(legends: list[str]) -> Iterator[Rule]:
     by_result = any(legend.endswith(f"{{{{{label}}}}}") for legend in legends for label in RESULT_LABELS)
     meant = set(map(_meaning, legends))
-    return (Rule(_ending(words), COLOURS[name]) for name, words in MEANINGS.items() if by_result or name in meant)
+    return (Rule(_ending(words), colour(name)) for name, words in MEANINGS.items() if by_result or name in meant)
 
 
 def _meaning(legend: str) -> str | None:
