@@ -11,7 +11,7 @@ from pathlib import Path
 
 import aiohttp
 
-from campaign.recording import FILE, Observations
+from campaign.recording import CUSTOMERS, FILE, Observations
 from front.chromium import chromium
 from front.room import SENTENCE, Room
 from outside.waiting import eventually
@@ -23,6 +23,7 @@ from quicksand.observe.boards import find
 from quicksand.observe.preview import draw_all
 from quicksand.runtimes.native import Stack
 
+DRILL = Path(__file__).with_name("drill.py")
 RATE = 3  # orders/s, which two slow cores carry beside the browser
 SAMPLE_SECONDS = 60
 VIOLATED = "InvariantViolated"
@@ -41,7 +42,7 @@ async def record(stack: Stack, drills: Sequence[str], scratch: Path) -> Path:
     async with chromium(scratch) as page, Room.opened(page, stack.url("edge")) as room:
         await room.without_animation()
         await page.run(RECORD_HEADLINES)
-        async with _drilling(stack, drills, directory.name) as process:
+        async with _drilling(stack, drills, directory) as process:
             while process.returncode is None:
                 sizes.append(await room.sizes(stack))
                 with suppress(TimeoutError):
@@ -72,9 +73,9 @@ async def record(stack: Stack, drills: Sequence[str], scratch: Path) -> Path:
 
 
 @asynccontextmanager
-async def _drilling(stack: Stack, drills: Sequence[str], run: str) -> AsyncIterator[asyncio.subprocess.Process]:
-    options = ("--stack", stack.name, "--rate", str(RATE), "--id", run)
-    process = await asyncio.create_subprocess_exec(PYTHON, "-m", "quicksand.drill", "run", *options, *drills)
+async def _drilling(stack: Stack, drills: Sequence[str], run: Path) -> AsyncIterator[asyncio.subprocess.Process]:
+    options = ("--stack", stack.name, "--rate", str(RATE), "--id", run.name)
+    process = await asyncio.create_subprocess_exec(PYTHON, DRILL, run / CUSTOMERS, "run", *options, *drills)
     try:
         yield process
     finally:

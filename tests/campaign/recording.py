@@ -10,7 +10,7 @@ from pydantic import BaseModel
 from quicksand.drill import results
 from quicksand.load import record
 
-FILE = "campaign.json"
+FILE, CUSTOMERS = "campaign.json", "customers.txt"
 
 
 class Observations(BaseModel):
@@ -38,8 +38,11 @@ class Recording:
 
     @cached_property
     def responses(self) -> list[tuple[float, int]]:
-        """When each request of the load ended, and its status: 0 without a response."""
-        return sorted((self.started_at + one.due + one.seconds, one.status) for one in record.requests(self.directory))
+        """When each request of the load or of a fault's customer ended, and its status: 0 without a response."""
+        load = [(self.started_at + one.due + one.seconds, one.status) for one in record.requests(self.directory)]
+        file = self.directory / CUSTOMERS
+        customers = map(str.split, file.read_text().splitlines()) if file.exists() else ()
+        return sorted([*load, *((float(at), int(status)) for at, status in customers)])
 
     def statuses(self, start: float, end: float) -> list[int]:
         first, last = (bisect_left(self.responses, (at,)) for at in (start, end))

@@ -7,7 +7,6 @@ from quicksand.clients.prometheus import RATE_SECONDS, SCRAPE_SECONDS
 from quicksand.drill.declared import chosen
 from quicksand.drill.recovery import POLL_SECONDS, USUAL_SECONDS
 from quicksand.observe.preview import needs
-from shop.faults.customer import Customer
 
 LAG_SECONDS = RATE_SECONDS + SCRAPE_SECONDS  # for so long after a request a tile may count it
 MEASURED_SECONDS = RATE_SECONDS - SCRAPE_SECONDS  # between the first and the last sample of a rate
@@ -20,13 +19,6 @@ def tile(recording, title, result):
     """Its values while it can show this drill. They may also show the end of the one before, or the next one."""
     points = recording.observed.tiles[title]
     return [value for at, value in points if result.started_at <= at < result.finished_at + LAG_SECONDS]
-
-
-def has_other_clients(recording, result):
-    """Whether a fault's own customer sent requests while a tile shows this drill. The load's record lacks them."""
-    start, end = result.started_at - LAG_SECONDS, result.finished_at + LAG_SECONDS
-    near = chosen([name for name, one in recording.results.items() if one.started_at < end and one.finished_at > start])
-    return any(isinstance(fault, Customer) for one in near for fault in getattr(one.fault, "together", [one.fault]))
 
 
 def lowest_availability(recording, start, end):
@@ -49,8 +41,7 @@ def test_the_overview_counts_the_failures_that_clients_saw(recording, result):
     possible = recording.failures(*around) + 2 * recording.statuses(*around).count(0)
     counted = SCRAPE_SECONDS * sum(tile(recording, "Server errors", result))
     assert counted >= 0.9 * recording.failures(*own) - 1
-    if not has_other_clients(recording, result):
-        assert counted <= 1.1 * possible + (PROBE_REQUESTS if possible else 1)
+    assert counted <= 1.1 * possible + (PROBE_REQUESTS if possible else 1)
 
 
 def test_the_overview_shows_the_availability_that_clients_saw(recording, result):
@@ -58,8 +49,7 @@ def test_the_overview_shows_the_availability_that_clients_saw(recording, result)
     around = lowest_availability(recording, result.started_at - LAG_SECONDS, result.finished_at + LAG_SECONDS)
     shown = min(tile(recording, "Availability", result))
     assert shown <= own + SHARE_TOLERANCE
-    if not has_other_clients(recording, result):
-        assert shown >= around - SHARE_TOLERANCE
+    assert shown >= around - SHARE_TOLERANCE
     assert shown < 1 or not recording.failures(result.started_at, result.finished_at)
 
 

@@ -21,8 +21,12 @@ def test_it_names_the_fault(drill, result):
 
 
 def test_it_reports_an_outage_that_clients_saw(recording, drill, result):
-    scraped_at = result.fault_ended_at - SCRAPE_SECONDS  # doctor may not know of later failures
+    """Doctor reads Prometheus, whose last scrape may be one interval old. So failures after it prove no outage.
+
+    Load shedding comes in waves, and doctor is right to call an outage over when successes have followed it.
+    """
+    scraped_at = result.fault_ended_at - SCRAPE_SECONDS
     failures = recording.failures(max(result.started_at, result.fault_ended_at - RECENT_SECONDS), scraped_at)
-    lasts = recording.failures(scraped_at, result.fault_ended_at)  # shedding comes in waves
+    lasts = recording.failures(scraped_at, result.fault_ended_at)
     if failures >= OUTAGE_FAILURES and lasts and not drill.stand_in:
         assert "broken requests" in screen(result)
