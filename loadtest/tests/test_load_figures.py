@@ -86,7 +86,7 @@ def test_the_time_of_a_request_begins_when_it_was_due(tmp_path: Path) -> None:
             {"late": {"orders-latency": 0.02}, "faults": ["failover postgres", "kill payment"]},
             (
                 "failed: orders-latency: not within 0.3 s: 2.00%, wanted: at most 1.0%; every invariant holds;"
-                " faults injected meanwhile: failover postgres, kill payment"
+                " faults were injected into postgres (failover), payment (kill)"
             ),
         ),
         (
@@ -97,6 +97,23 @@ def test_the_time_of_a_request_begins_when_it_was_due(tmp_path: Path) -> None:
 )
 def test_the_last_line_has_the_reason_and_the_faults(tmp_path, spoil, last):
     assert [*judge(Gates(), run(tmp_path / "run", STEADY) | spoil, HOLDS).lines][-1] == last
+
+
+@pytest.mark.parametrize(
+    ("ends", "faults", "outcome"),
+    [
+        (("order.confirmed",), [], "passed"),
+        (("order.shipped", "order.confirmed.v1"), [], "passed"),
+        (("order.shipped",), [], "failed"),
+        (("order.shipped",), ["kill payment"], "passed"),
+        ((), [], "passed"),
+    ],
+)
+def test_a_run_without_faults_needs_a_successful_saga(tmp_path, ends, faults, outcome):
+    verdict = judge(Gates(), run(tmp_path / "run", STEADY, successful_ends=ends) | {"faults": faults}, HOLDS)
+    assert verdict.outcome == outcome
+    assert verdict.notes[0] == "outcomes of 100 orders: 100.0% confirmed"
+    assert any("names no SUCCESSFUL_END" in line for line in verdict.lines) == (not ends)
 
 
 def test_a_good_run_passes(tmp_path: Path) -> None:

@@ -132,6 +132,7 @@ async def asynchronous(_):
         ({"visit": print, "set_up": 1}, "set_up must be a function"),
         ({"visit": print, "START": "/bookings"}, "START cannot be '/bookings'"),
         ({"visit": print, "ENDS": [int]}, "ENDS cannot be"),
+        ({"visit": print, "ENDS": "a.b", "SUCCESSFUL_END": "a.c"}, "SUCCESSFUL_END a.c is none of the ENDS"),
     ],
 )
 def test_a_wrong_script_is_one_sentence(parts, sentence):

@@ -1,6 +1,7 @@
 """`quicksand demo`: send sample requests, show the events that each has caused, then verify the invariants.
 
-Starts the stack first if it is not running, as `up` does. The exit status is that of `verify`.
+Starts the stack first if it is not running, as `up` does. It fails if a saga does not end as the demo expects, if
+an event is parked, or if `verify` fails.
 """
 
 import asyncio
@@ -13,6 +14,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from uuid import UUID
 
 import aiohttp
 
@@ -31,13 +33,14 @@ from quicksand.demo.chain import TIMEOUT_SECONDS, Chains
 from quicksand.demo.stage import Demo, breakable_stack
 from quicksand.demo.status import status_line
 from quicksand.load.probe import Probe
-from quicksand.load.script import failure, script
+from quicksand.load.script import NO_SUCCESSFUL_END, failure, is_outcome, script
 from quicksand.load.target import Target
 from quicksand.ops import starting
 from quicksand.stack import remembered
 from quicksand.verify import checks
 
 REQUEST_SECONDS = 15
+MAX_SAGAS = 20  # of the load script, until one succeeds
 FOLDER = f"loadtest/{PROJECT.package}"
 MISTAKES = (AttributeError, LookupError, NameError, TypeError, ValueError)  # in the project's code
 
@@ -73,12 +76,21 @@ def _script(name: str | None, told: Path) -> Play:
 
 
 async def _one_saga(name: str | None, told: Path, demo: Demo) -> None:
+    """Play sagas of the load script until one has the successful end: it may also play those that should fail."""
     print(f"One saga of the load script; {FOLDER}/demo.py can play others")
-    if not await Probe(Target.find(name), told).once(TIMEOUT_SECONDS):
-        raise StackError(f"the load script completed no saga within {TIMEOUT_SECONDS} s: see quicksand doctor")
-    created = [line.id for line in history.stream(told) if isinstance(line, history.Command) and line.id]
-    for subject in await demo.chains.subjects(created):
-        await demo.show(subject)
+    probe, wanted, shown = Probe(Target.find(name), told), script().successful_ends, set[UUID]()
+    for _ in range(MAX_SAGAS):
+        if not await probe.once(TIMEOUT_SECONDS):
+            raise StackError(f"the load script completed no saga within {TIMEOUT_SECONDS} s: see quicksand doctor")
+        created = [line.id for line in history.stream(told) if isinstance(line, history.Command) and line.id]
+        chains = [await demo.chains.complete(one) for one in await demo.chains.subjects(created) if one not in shown]
+        shown.update(chain.subject for chain in chains)
+        print(*chains, sep="\n")
+        if not wanted:
+            print(f"WARNING: {NO_SUCCESSFUL_END}, so any outcome passes\n")
+        if not wanted or any(is_outcome(step.type, wanted) for chain in chains for step in chain.steps):
+            return
+    raise StackError(f"none of {MAX_SAGAS} sagas of the load script ended with {' or '.join(wanted)}")
 
 
 async def _demonstrate(name: str | None, play: Play, told: Path) -> int:

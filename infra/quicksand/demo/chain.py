@@ -22,7 +22,11 @@ TYPE_WIDTH = 38
 
 EVENTS = "SELECT id, type, data, created_at FROM outbox WHERE subject = $1 ORDER BY seq"
 HANDLED = "SELECT id, handled_at FROM inbox WHERE subject = $1"
-OPEN = "SELECT kind FROM effects WHERE subject = $1 AND done_at IS NULL"
+# A parked event is in the inbox, and a parked effect is done. One snapshot sees an effect in either place.
+UNFINISHED = """
+    SELECT kind, NULL AS state, NULL AS reason FROM effects WHERE subject = $1 AND done_at IS NULL
+    UNION ALL SELECT type, state, reason FROM parked WHERE subject = $1
+"""
 ASKED = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = $2"
 
 
@@ -40,6 +44,29 @@ class Step:
         name = f"{self.type} ({self.detail})" if self.detail else self.type
         listeners = ", ".join(f"{who} {_after(start, when)}" for who, when in self.handled.items())
         return f"     {_after(start, self.at)}  {name:<{TYPE_WIDTH}} -> {listeners or 'no subscriber'}"
+
+
+@dataclass(frozen=True)
+class Chain:
+    """All events of a subject, the oldest first."""
+
+    subject: UUID
+    steps: list[Step]
+
+    @property
+    def end(self) -> Step:
+        """The last event of the service that started the saga."""
+        return [step for step in self.steps if step.publisher == self.steps[0].publisher][-1]
+
+    @property
+    def outcome(self) -> str:
+        """The end without its prefix, as in `cancelled (expired)`."""
+        return self.end.type.partition(".")[2] + (f" ({self.end.detail})" if self.end.detail else "")
+
+    def __str__(self) -> str:
+        start = self.steps[0].at
+        heading = f"  {PROJECT.subject} {self.subject}  {self.outcome} in {(self.end.at - start).total_seconds():.2f} s"
+        return "".join(f"{line}\n" for line in (heading, *(step.line(start) for step in self.steps)))
 
 
 class Chains:
@@ -66,10 +93,10 @@ class Chains:
                     found.append(subject)
         return found
 
-    async def complete(self, subject: UUID) -> list[str]:
-        """A line for the subject and for each event, once nothing more will happen.
+    async def complete(self, subject: UUID) -> Chain:
+        """Wait until nothing more will happen to the subject.
 
-        Raises `StackError` if something is missing for too long.
+        Raises `StackError` if one of its events or effects is parked, or if something is missing for too long.
         """
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while True:
@@ -77,7 +104,7 @@ class Chains:
             if not steps and not missing:  # a command's events are committed before its response
                 raise StackError(f"no service has emitted an event about {subject}: show the id of a saga's subject")
             if not missing:
-                return _lines(subject, steps)
+                return Chain(subject, steps)
             if time.monotonic() > deadline:
                 raise StackError(
                     f"{PROJECT.subject} {subject} still waits for {', '.join(missing)}: try quicksand doctor"
@@ -87,15 +114,15 @@ class Chains:
     async def _read(self, subject: UUID) -> tuple[list[Step], list[str]]:
         """The events so far, and what is missing.
 
-        Inboxes first, outboxes last: if every event that is found last had been handled at first, and no effect was
-        open in between, nothing is left that could lead to another one.
+        Inboxes first, outboxes last: if every event that is found last had been handled at first, and no work was
+        unfinished in between, nothing is left that could lead to another one.
         """
         inboxes = await from_each(self._node, HANDLED, subject)
-        effects = await from_each(self._node, OPEN, subject)
+        unfinished = await from_each(self._node, UNFINISHED, subject)
         outboxes = await from_each(self._node, EVENTS, subject)
         handled = {(service, row["id"]): row["handled_at"] for service, rows in inboxes.items() for row in rows}
         steps = [self._step(publisher, row, handled) for publisher, rows in outboxes.items() for row in rows]
-        missing = [f"{service}'s {row['kind']}" for service, rows in effects.items() for row in rows]
+        missing = [_awaited(subject, service, *row) for service, rows in unfinished.items() for row in rows]
         missing += [f"{who} to handle {step.type}" for step in steps for who, at in step.handled.items() if at is None]
         return sorted(steps, key=lambda step: step.at), missing
 
@@ -112,13 +139,14 @@ class Chains:
         )
 
 
-def _lines(subject: UUID, steps: list[Step]) -> list[str]:
-    """The outcome is the last event of the service that started the saga."""
-    start = steps[0].at
-    end = [step for step in steps if step.publisher == steps[0].publisher][-1]
-    status = end.type.partition(".")[2] + (f" ({end.detail})" if end.detail else "")
-    heading = f"  {PROJECT.subject} {subject}  {status} in {(end.at - start).total_seconds():.2f} s"
-    return [heading, *(step.line(start) for step in steps)]
+def _awaited(subject: UUID, service: str, kind: str, state: str | None, reason: str | None) -> str:
+    """Describe an open effect, or an event that is retried. Raises `StackError` for one that no retry will handle."""
+    error = (reason or "").partition("\n")[0]
+    if state == "dead":
+        raise StackError(
+            f"{service} has parked {kind} of {PROJECT.subject} {subject} ({error}): see quicksand parked list {service}"
+        )
+    return f"{service} to handle {kind} ({error})" if state else f"{service}'s {kind}"
 
 
 def _after(start: datetime, at: datetime | None) -> str:

@@ -9,12 +9,14 @@ from uuid import UUID
 import aiohttp
 
 from quicksand import runtimes
+from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.client import Client
 from quicksand.clients.history import Fault, Recorder
 from quicksand.clients.tokens import Tokens
 from quicksand.clients.user import User
 from quicksand.demo.chain import Chains
+from quicksand.load.script import is_outcome
 from quicksand.stack import Stack, StackError
 
 
@@ -28,7 +30,7 @@ class Demo:
     ```python
     async def play(demo: Demo) -> None:
         booking = await demo.user("ann").post("/bookings", {"slot": "a"})
-        await demo.show(booking["id"])
+        await demo.show(booking["id"], expect="confirmed")
     ```
     """
 
@@ -51,9 +53,19 @@ class Demo:
         client = Client(self.http, self.addresses.edge, self.tokens, recorder=self.recorder)
         return User(client, name, scope, claims=claims, headers=headers)
 
-    async def show(self, subject: UUID | str) -> None:
-        """Wait until all events and effects of this subject are handled, and print them. Raises `StackError`."""
-        print(*await self.chains.complete(UUID(str(subject))), "", sep="\n")
+    async def show(self, subject: UUID | str, *, expect: str | None = None) -> None:
+        """Wait until all events and effects of this subject are handled, and print them.
+
+        `expect` is its outcome: the last event of the service that started the saga. Write `"booking.cancelled"`,
+        `"cancelled"`, or with the event's `reason`, `"cancelled (expired)"`. Raises `StackError` for another outcome,
+        for a parked event or effect, and after 60 s.
+        """
+        chain = await self.chains.complete(UUID(str(subject)))
+        print(chain)
+        if expect is None:
+            print(f'WARNING: any outcome passes here: if this one is right, give show expect="{chain.outcome}"\n')
+        elif expect != chain.outcome and not is_outcome(expect, [chain.end.type]):
+            raise StackError(f"the demo expects {PROJECT.subject} {subject} to end as {expect}, not as {chain.outcome}")
 
     @contextmanager
     def frozen(self, service: str) -> Iterator[None]:

@@ -30,6 +30,7 @@ class Plan(BaseModel):
     stack: str
     seed: str
     starts: tuple[str, ...] = (PLACE,)
+    successful_ends: tuple[str, ...] = ()
     data: Any = None
     simulators: dict[str, str] = {}
     customers: int = 500

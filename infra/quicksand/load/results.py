@@ -13,6 +13,7 @@ from quicksand.load import objectives, record
 from quicksand.load.arrivals import Phase
 from quicksand.load.plan import Plan
 from quicksand.load.record import Second
+from quicksand.load.script import is_outcome
 from quicksand.load.statistics import percentile, rank
 from quicksand.load.tables import Tables, of_runs
 from quicksand.load.words import SUBJECTS
@@ -60,6 +61,8 @@ def figures(directory: Path) -> dict[str, Any]:
             "place": run.percentiles("seconds", "placing"),
             "complete": run.percentiles("seconds", "ended"),
             "outcomes": run.counts("outcome", "sagas"),
+            "successful_ends": plan.successful_ends,
+            "succeeded": _succeeded(run, plan.successful_ends),
             "script_error": error.read_text() if error.exists() else "",
             "steps": _steps(steps, run, seconds),
         }
@@ -77,6 +80,11 @@ def write(directory: Path, results: dict[str, Any]) -> None:
 def _share(run: Tables, rows: str, *results: Result) -> float:
     counts = run.counts("result", rows)
     return sum(counts.get(result, 0) for result in results) / max(1, sum(counts.values()))
+
+
+def _succeeded(run: Tables, successful_ends: Sequence[str]) -> int:
+    outcomes = run.counts("outcome", "ended").items()  # each a status, perhaps with " (reason)"
+    return sum(count for outcome, count in outcomes if is_outcome(outcome.partition(" (")[0], successful_ends))
 
 
 def _lost_reads(run: Tables, starts: Sequence[str]) -> int:

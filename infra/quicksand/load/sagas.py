@@ -2,11 +2,10 @@
 
 A saga's subject is the command id of the request that started it. It has *settled* when each of its events is published
 and handled by every subscriber, and each of its effects is done. It has *ended* with the first event that the script's
-`ENDS` names, or else when it has settled.
+`ENDS` names, or else when it has settled. A parked event is not handled, although it is in the inbox.
 """
 
 import asyncio
-import re
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Mapping, Sequence
@@ -22,7 +21,7 @@ from quicksand.base.services import HOSTED
 from quicksand.clients.broker import declared
 from quicksand.load.plan import Plan
 from quicksand.load.record import Saga
-from quicksand.load.script import FILE, script
+from quicksand.load.script import FILE, script, unversioned
 from quicksand.stack import Stack, StackError
 
 DATABASES = tuple(service.database for service in HOSTED.values())
@@ -43,7 +42,11 @@ EVENTS = """
     FROM outbox WHERE subject = ANY($1)
 """
 HANDLED = "SELECT id, extract(epoch FROM handled_at)::float8 FROM inbox WHERE subject = ANY($1)"
-EFFECTS = "SELECT subject, extract(epoch FROM done_at)::float8 FROM effects WHERE subject = ANY($1)"
+# One snapshot, because an effect is done as soon as it is parked. The last column is the type of a dead letter.
+WORK = """
+    SELECT subject, extract(epoch FROM done_at)::float8, NULL FROM effects WHERE subject = ANY($1)
+    UNION ALL SELECT subject, NULL, CASE WHEN state = 'dead' THEN type END FROM parked WHERE subject = ANY($1)
+"""
 
 
 class Reading:
@@ -81,7 +84,7 @@ def progress(
     began: float, events: Sequence[tuple[float, str]], steps: Collection[float | None], ends: Collection[str]
 ) -> Progress:
     """`events` are times and types. `steps` are the times of its deliveries and effects; `None` for a pending one."""
-    named = [(at, re.sub(r"\.v\d+$", "", type_), type_) for at, type_ in sorted(events)]
+    named = [(at, unversioned(type_), type_) for at, type_ in sorted(events)]
     done = [at for at in steps if at is not None]
     settled = max([began, *done]) if len(done) == len(steps) else None
     if ends:
@@ -133,20 +136,25 @@ class Sagas(Reading):
                 yield {row[0]: row[1] for row in rows[first : first + AT_A_TIME]}
 
     async def _progress(self, began: Mapping[UUID, float]) -> dict[UUID, Progress]:
-        """Inboxes are read first, then effects, then outboxes. A step commits together with what follows from it, so
-        the successors of a delivery that is seen as done are seen, too. Effects cause effects in one database only.
+        """Inboxes are read first, then effects and parked work, then outboxes.
+
+        A step commits together with what follows from it, so the successors of a delivery that is seen as done are
+        seen, too. Effects cause effects in one database only.
         """
         handled = {(service, id_): at for service, (id_, at) in await self._ask(HANDLED, began)}
         events: defaultdict[UUID, list[tuple[float, str]]] = defaultdict(list)
         steps: defaultdict[UUID, list[float | None]] = defaultdict(list)
-        for _, (subject, at) in await self._ask(EFFECTS, began):
+        parked: dict[UUID, Progress] = {}
+        for service, (subject, at, dead) in await self._ask(WORK, began):
             steps[subject].append(at)
+            if dead:
+                parked[subject] = Progress(began[subject], None, None, f"{unversioned(dead)} parked in {service}")
         subscribers = declared()
         for service, (subject, id_, type_, at, published) in await self._ask(EVENTS, began):
             events[subject].append((at, type_))
             listeners = (name for name in subscribers[service].get(type_, ()) if name in HOSTED)
             steps[subject] += [at if published else None, *(handled.get((name, id_)) for name in listeners)]
-        return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()}
+        return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()} | parked
 
     async def _ask(self, query: str, subjects: Collection[UUID]) -> list[tuple[str, asyncpg.Record]]:
         """The rows of all databases, each with its service."""

@@ -3,7 +3,7 @@
 import json
 import re
 import traceback
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, fields
 from functools import cache
@@ -22,6 +22,7 @@ from quicksand.metrics.load import PLACE
 FILE = f"loadtest/{PROJECT.package}/journeys"
 OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
 REQUEST, EVENT = r"(POST|PUT|PATCH|DELETE) /[^\s?]*", r"[\w-]+(\.[\w-]+)+"
+NO_SUCCESSFUL_END = f"{FILE} names no SUCCESSFUL_END"
 
 
 class NoOptions(BaseModel, extra="forbid"):
@@ -39,6 +40,7 @@ class Script:
     probe: Callable[[Any], object] | None = None
     visits_per_saga: Callable[[Any], float] = lambda _: 1.0
     options: type[Any] = NoOptions
+    successful_ends: tuple[str, ...] = ()
 
 
 @cache
@@ -56,7 +58,7 @@ def options_model() -> type[Any]:
 def of_module(module: ModuleType) -> Script:
     """Raises `StackError` naming what is missing or wrong."""
     names = {field.name: field.name for field in fields(Script)} | {"options": "Options"}
-    del names["starts"], names["ends"]
+    del names["starts"], names["ends"], names["successful_ends"]
     parts = {field: getattr(module, name) for field, name in names.items() if hasattr(module, name)}
     if "visit" not in parts:
         raise StackError(f"{FILE} has no visit: write def visit(user: Session), with what one virtual user does")
@@ -68,7 +70,20 @@ def of_module(module: ModuleType) -> Script:
             raise StackError(f"{FILE}: {field} is async: write a plain def, because a Session's calls block")
     starts = _texts(module, "START", REQUEST, '"POST /bookings"') or (PLACE,)
     ends = _texts(module, "ENDS", EVENT, '("booking.confirmed", "booking.cancelled")')
-    return Script(starts=starts, ends=ends, **parts)
+    successful = _texts(module, "SUCCESSFUL_END", EVENT, '"booking.confirmed"')
+    for event in successful:
+        if unversioned(event) not in map(unversioned, ends):
+            raise StackError(f"{FILE}: the SUCCESSFUL_END {event} is none of the ENDS: correct it, or add it there")
+    return Script(starts=starts, ends=ends, successful_ends=successful, **parts)
+
+
+def unversioned(event: str) -> str:
+    return re.sub(r"\.v\d+$", "", event)
+
+
+def is_outcome(status: str, events: Collection[str]) -> bool:
+    """Whether a saga's status stands for one of these event types: `booking.confirmed`, or only `confirmed`."""
+    return any(unversioned(status) in (name, name.partition(".")[2]) for name in map(unversioned, events))
 
 
 def _texts(module: ModuleType, name: str, pattern: str, example: str) -> tuple[str, ...]:

@@ -80,6 +80,7 @@ class Target:
             stack=self.stack.name,
             seed=seed,
             starts=script().starts,
+            successful_ends=script().successful_ends,
             simulators=simulators.urls(self.stack.addresses),
             metrics_port=self.metrics_port,
         )

@@ -1,5 +1,6 @@
 """Passed, failed or invalid: the gates of the profile, the invariants, and whether the generator can be believed."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal
@@ -8,9 +9,9 @@ from quicksand.load.cpu import ELSEWHERE
 from quicksand.load.profiles import Gates
 from quicksand.load.results import ACCEPTED, OFFERED, saturated
 from quicksand.load.sagas import NO_EVENT, NO_EVENTS, NONE_FOUND
-from quicksand.load.script import FILE
+from quicksand.load.script import FILE, NO_SUCCESSFUL_END
 from quicksand.load.series import Alert
-from quicksand.load.words import ONE, SUBJECTS
+from quicksand.load.words import ONE, SUBJECT, SUBJECTS
 from quicksand.observe.slos import OBJECTIVES
 
 Outcome = Literal["passed", "failed", "interrupted", "invalid"]
@@ -36,8 +37,9 @@ class Check:
 class Verdict:
     """`doubts`: why the run proves nothing, however its checks came out. A broken invariant fails it all the same.
 
-    `faults` were injected during the run. `noise` is the share of the host's CPU time that other processes used.
-    An `interrupted` run never passes: its first doubt says how long it lasted.
+    `faults` were injected during the run: each is a name and a target.
+    `noise` is the share of the host's CPU time that other processes used.
+    An `interrupted` run never passes: its first doubt says how long it lasted. `notes` do not change the outcome.
     """
 
     checks: list[Check]
@@ -46,6 +48,7 @@ class Verdict:
     faults: list[str] = field(default_factory=list)
     noise: float = 0.0
     interrupted: bool = False
+    notes: list[str] = field(default_factory=list)
 
     @property
     def outcome(self) -> Outcome:
@@ -67,7 +70,8 @@ class Verdict:
         if self.broken and self.interrupted:
             parts.append("the run was interrupted")
         if self.faults:
-            parts.append(f"faults injected meanwhile: {_first(self.faults)}")
+            targets = [f"{target} ({fault})" for fault, _, target in (one.partition(" ") for one in self.faults)]
+            parts.append(f"faults were injected into {_first(targets)}")
         if reasons and not self.broken and self.noise > NOISY_SHARE:
             parts.append(f"other processes used {self.noise:.0%} of the host's CPU time")
         return f"{self.outcome}: {'; '.join(parts)}"
@@ -75,6 +79,7 @@ class Verdict:
     @property
     def lines(self) -> Iterator[str]:
         """A line for each check and finding, then the summary."""
+        yield from self.notes
         for check in self.checks:
             yield f"{'ok  ' if check.ok else 'RED '}  {check.name:42}{check.found:>12}   wanted: {check.wanted}"
         yield from (f"RED   {words}" for words in self.broken)
@@ -115,10 +120,24 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     used = results["system"]
     noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
     checks, broken = list(_checks(gates, results)), list(_broken(verified))
-    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted)
+    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, list(_notes(results)))
+
+
+def _notes(results: dict[str, Any]) -> Iterator[str]:
+    outcomes = Counter(results["outcomes"])
+    if total := outcomes.total():
+        shares = (f"{count / total:.1%} {outcome}" for outcome, count in outcomes.most_common())
+        yield f"outcomes of {total} {SUBJECTS}: {', '.join(shares)}"
+    if not results["successful_ends"]:
+        yield f"WARNING: {NO_SUCCESSFUL_END}, so a run passes even if no {SUBJECT} succeeds"
 
 
 def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
+    if ends := results["successful_ends"]:
+        found, excused = results["succeeded"], bool(results["faults"])
+        shown = f"{found} of {sum(results['outcomes'].values())}"
+        name = f"{SUBJECTS} that end with {' or '.join(ends)}"
+        yield Check(name, "any" if excused else "at least 1", shown, excused or found > 0)
     yield _share("requests with 5xx or without a response", gates.errors, results["errors"])
     if gates.refused is not None:
         yield _share("requests shed (429, 503)", gates.refused, results["refused"])

@@ -37,6 +37,7 @@ RECORDED = """
     FROM inbox WHERE id > $1 AND type LIKE 'notification.%'
 """
 WAITING = "SELECT EXISTS (SELECT FROM payments WHERE id > $1 AND status IN ('requires_action', 'refund_pending'))"
+PARKED = "SELECT EXISTS (SELECT FROM parked WHERE subject > $1)"  # such an event is in the inbox, but not handled
 DECIDED = "SELECT EXISTS (SELECT FROM orders WHERE id = $1 AND status <> 'pending')"
 COMPLETION = """
     SELECT extract(epoch FROM done.created_at - orders.created_at)::float8
@@ -74,7 +75,8 @@ class Watch(Reading):
                 if await self._connections[database].fetchval(question):
                     return False
         recorded: int = await self._connections["orders"].fetchval(RECORDED, self._since)
-        return recorded >= orders
+        parked = (await self._connections[database].fetchval(PARKED, self._since) for database in MOVING)
+        return recorded >= orders and not any([found async for found in parked])
 
     async def results(self, seconds: float) -> None:
         """Wait until no payment since the mark waits for a confirmation or a refund, but no longer than this."""

@@ -5,7 +5,7 @@ from contextlib import nullcontext
 from quicksand.demo import Demo
 from shop.demo.expiry import hasty_orders
 from shop.demo.shop import Shop
-from shop.demo.stories import EVERYWHERE, PRODUCTS, Stage, expired
+from shop.demo.stories import EVERYWHERE, OUTCOMES, PRODUCTS, Stage, expired
 from shop.simulators import provider_faults
 
 
@@ -19,6 +19,6 @@ async def play(demo: Demo) -> None:
         stage = Stage(shop, provider, demo.chains, stack, hasty)
         for story in (*EVERYWHERE, *([expired] if stack else [])):
             print(story.__doc__)
-            await demo.show(await story(stage))
+            await demo.show(await story(stage), expect=OUTCOMES[story])
         if stack is None:
             print("left out: an order that expires, because no instance with another setting can be started there\n")

@@ -90,3 +90,11 @@ async def expired(stage: Stage) -> UUID:
 
 
 EVERYWHERE: tuple[Story, ...] = (paid, declined, poor, cancelled_before_capture, cancelled_after_capture)
+OUTCOMES: dict[Story, str] = {
+    paid: "confirmed",
+    declined: "cancelled (payment_declined)",
+    poor: "cancelled (payment_declined)",
+    cancelled_before_capture: "cancelled (customer_request)",
+    cancelled_after_capture: "cancelled (customer_request)",
+    expired: "cancelled (expired)",
+}

@@ -6,10 +6,11 @@ from shop.journeys import bank
 from shop.journeys.options import Options, product
 from shop.journeys.wishes import Wish, wish
 
-__all__ = ["ENDS", "START", "Options", "probe", "set_up", "visit", "visits_per_saga"]
+__all__ = ["ENDS", "START", "SUCCESSFUL_END", "Options", "probe", "set_up", "visit", "visits_per_saga"]
 
 START = "POST /orders"
 ENDS = ("order.confirmed", "order.cancelled")
+SUCCESSFUL_END = "order.confirmed"
 REGRET_SECONDS = 0.3
 
 

@@ -4,6 +4,7 @@ from quicksand.load.session import Session
 
 START = "POST /bookings"  # the request that starts a saga
 ENDS = ("booking.confirmed", "booking.rejected", "booking.cancelled", "booking.expired")  # the first one completes it
+SUCCESSFUL_END = "booking.confirmed"  # `load` and `explore` fail if no booking gets there
 
 
 def visit(user: Session) -> None:
