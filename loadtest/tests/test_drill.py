@@ -118,7 +118,7 @@ def judged(**seen: object) -> tuple[str, list[str]]:
     checks = Result(**seen).checks(drills()["provider-down"])
     calm = {"generator": {"dropped": 0}, "requests": 1, OFFERED: 1, "alerts": [], "faults": [], "lost_reads": 0}
     calm |= {ACCEPTED: 1, "outcomes": {"confirmed": 1}, "system": {"cpu": {}, "seconds": 1, "cores": 2}}
-    rest = {"errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in checks]}
+    rest = {"successful_ends": (), "errors": 0.0, "backlog_seconds": 1.0, "beside": [vars(check) for check in checks]}
     verdict = judge(gates(), calm | rest, {"invariants": []})
     return verdict.outcome, [f"{check.name}: {check.found}" for check in verdict.checks if not check.ok]
 
@@ -294,7 +294,7 @@ def test_a_fault_without_a_drill_ends_by_itself(
     watching.start()
     status, said = drill("fault", NAME, "--stack", stack.name, "--seconds", "2")
     watching.join()
-    assert (status, "fault out" in said, seen) == (0, True, [{"latency_ms": 1}]), said
+    assert (status, "the fault has ended" in said, seen) == (0, True, [{"latency_ms": 1}]), said
     assert faults(stack) == {}
 
 
@@ -315,7 +315,7 @@ def test_an_interrupted_drill_undoes_its_fault(
     interrupting.join()
 
     shutil.rmtree(RUNS / NAME)
-    assert (status, "fault in" in said, "fault out" in said) == (2, True, False), said
+    assert (status, "injected the fault" in said, "has ended" in said) == (2, True, False), said
     assert faults(stack) == {}
 
 

@@ -24,6 +24,7 @@ from quicksand.drill.comparison import compare
 from quicksand.drill.declared import Drill, chosen, drills
 from quicksand.drill.extension import scenario
 from quicksand.drill.faults import Fault
+from quicksand.drill.progress import ENDED
 from quicksand.drill.running import load_options, loaded, stack_option
 from quicksand.drill.safety import confirm_production, run_to_undo
 from quicksand.load.profiles import PROFILES
@@ -130,9 +131,9 @@ def _fault(arguments: argparse.Namespace) -> int:
 
 async def _broken(fault: Fault, stack: Stack, seconds: float) -> None:
     async with fault.at_work(stack):
-        print(f"fault in: {fault}", flush=True)
+        print(f"injected the fault: {fault}", flush=True)
         await asyncio.sleep(seconds if fault.lasts else 0)
-    print("fault out")
+    print(ENDED)
 
 
 def _chaos(arguments: argparse.Namespace) -> int:

@@ -16,7 +16,7 @@ from quicksand.drill.declared import Drill
 from quicksand.drill.extension import extension
 from quicksand.drill.faults import Fault, gateway, whole
 from quicksand.drill.monitor import POLL_SECONDS, Labels, Monitor, alert_name, seconds_until
-from quicksand.drill.progress import Kind, Reporter, Step, terminal_reporter
+from quicksand.drill.progress import ENDED, INJECTING, Kind, Reporter, Step, terminal_reporter
 from quicksand.drill.recovery import Recovery, longest_pause
 from quicksand.drill.results import Result, after, check_completion, check_minimum
 from quicksand.load.plan import Plan
@@ -82,7 +82,7 @@ class Campaign:
         remaining, resolving = list(self.drills), []
         async with recovery.watching():
             await recovery.baseline()
-            self._report("", "load on", load)
+            self._report("", "load on", f"the load is running: {load}")
             try:
                 while remaining:
                     remaining.remove(drill := await self._next(remaining))
@@ -129,7 +129,7 @@ class Campaign:
 
         Returns the result, and the declared alerts that fired.
         """
-        self._report(drill.name, "fault in", f"fault in: {drill.fault}")
+        self._report(drill.name, "fault in", f"{INJECTING}: {drill.fault}")
         await self._show(drill, "broken")
         result = self.results[drill.name] = Result(started_at=time.time())
         fired: set[Labels] = set()
@@ -154,7 +154,7 @@ class Campaign:
         finally:
             watching.cancel()
             await asyncio.gather(watching, return_exceptions=True)  # or asyncio logs an unretrieved exception
-        self._report(drill.name, "fault out", "fault out")
+        self._report(drill.name, "fault out", ENDED)
         await self._show(drill, "recovering")
 
         result.recovery = max(takeover, await recovery.since(result.fault_ended_at, injected_at))

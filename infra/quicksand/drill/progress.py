@@ -9,6 +9,7 @@ from typing import Literal
 Kind = Literal[
     "load on", "waiting", "fault in", "symptom", "alerts", "doctor", "fault out", "recovered", "alerts ended"
 ]
+INJECTING, ENDED = "injecting the fault", "the fault has ended"
 
 
 @dataclass(frozen=True)
@@ -36,6 +37,6 @@ def terminal_reporter() -> Reporter:
     def report(step: Step) -> None:
         nonlocal began
         began = began or step.at
-        print(f"{step.at - began:6.1f} s  {step.drill or step.what}: {step.words}", flush=True)
+        print(f"{step.at - began:6.1f} s  {step.drill and f'{step.drill}: '}{step.words}", flush=True)
 
     return report

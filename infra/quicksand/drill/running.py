@@ -68,7 +68,7 @@ def loaded(
         verdict = run_to_undo(run(target, wish, act, panels))
     report = page.write(directory)  # first: Ctrl-C also ends a `tee` that reads the output
     failed = [check for check in verdict.checks if not check.ok]
-    for line in (*failed, *verdict.broken, *verdict.doubts):
+    for line in (*verdict.notes, *failed, *verdict.broken, *verdict.doubts):
         print(line)
     print(f"report: {report}\n{verdict.summary}")
     if verdict.interrupted:

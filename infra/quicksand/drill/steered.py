@@ -29,7 +29,7 @@ from quicksand.drill.faults import Broken, whole
 from quicksand.drill.journal import Journal
 from quicksand.drill.monitor import POLL_SECONDS
 from quicksand.drill.offers import component_faults, offers
-from quicksand.drill.progress import Step, print_json
+from quicksand.drill.progress import ENDED, INJECTING, Step, print_json
 from quicksand.drill.results import after
 from quicksand.load.runs import alone
 from quicksand.load.target import Target
@@ -84,14 +84,14 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
     async with recovery.watching():
         record_fault(history, name)
         over = time.time()
-        print_json(Step(name, "fault in", f"fault in: {fault}"))
+        print_json(Step(name, "fault in", f"{INJECTING}: {fault}"))
         async with journal.at_work(name, fault):
             injected = time.time()
             if fault.lasts:
                 with suppress(TimeoutError):
                     await asyncio.wait_for(repaired.wait(), fault.seconds)
                 over = time.time()
-        print_json(Step(name, "fault out", "fault out"))
+        print_json(Step(name, "fault out", ENDED))
         seconds = await recovery.since(over, injected)
         print_json(Step(name, "recovered", f"recovered {after(seconds)}", None if seconds == inf else seconds))
 

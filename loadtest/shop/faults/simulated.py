@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, nullcontext, suppress
+from itertools import starmap
 from typing import Any, Literal
 
 from quicksand.base.failures import Failures
@@ -12,6 +13,21 @@ from quicksand.stack import Stack, StackError
 
 FAULTS_AT = {"provider": ("PROVIDER_URL", "/faults"), "mailsink": ("MAILSINK_URL", "/api/v1/chaos")}
 LEASE_SECONDS, RENEW_SECONDS = 30, 5  # the simulator itself ends the fault of a drill that was killed
+PROVIDER_DOES = {
+    "down": "is down",
+    "latency_ms": "responds {} ms late",
+    "jitter_ms": "responds up to {} ms later at random",
+    "error_rate": "fails {:.0%} of the calls",
+    "decline_rate": "declines {:.0%} of the charges",
+    "lost_answer_rate": "loses {:.0%} of its responses",
+    "requests_per_second": "accepts only {} requests/s",
+    "refund_error_rate": "responds to {:.0%} of the refunds with an error",
+    "refund_delay_ms": "keeps each refund pending for {} ms",
+    "refund_failure_rate": "lets {:.0%} of the refunds fail later",
+    "webhook_delay_ms": "sends its webhooks {} ms late",
+    "webhook_duplicate_rate": "sends {:.0%} of its webhooks twice",
+    "webhook_loss_rate": "loses {:.0%} of its webhooks",
+}
 
 
 class Simulated(Fault):
@@ -21,7 +37,7 @@ class Simulated(Fault):
     faults: dict[str, Any]
 
     def __str__(self) -> str:
-        return f"{self.simulator}: {', '.join(f'{name} {value}' for name, value in self.faults.items())}"
+        return f"the {self.simulator} {' and '.join(starmap(_described, self.faults.items()))}"
 
     @property
     def components(self) -> Sequence[str]:
@@ -64,3 +80,12 @@ class Simulated(Fault):
         variable, path = FAULTS_AT[self.simulator]
         async with session() as http:
             await ask(http, "PUT", stack.addresses[variable] + path, faults, **query)
+
+
+def _described(name: str, value: Any) -> str:
+    match value:
+        case int() | float() if value and name in PROVIDER_DOES:
+            return PROVIDER_DOES[name].format(value)
+        case {"ErrorCode": code, "Probability": percent}:
+            return f"rejects the {name.lower()} of {percent}% of the emails with {code}"
+    return f"has {name} set to {value}"
