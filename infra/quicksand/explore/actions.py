@@ -2,12 +2,15 @@
 
 import ast
 import inspect
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.project import FILE, PROJECT
+from quicksand.base.services import SERVICES
+from quicksand.base.simulators import SIMULATORS
 from quicksand.load.script import script
 from quicksand.system import System
 
@@ -86,6 +89,8 @@ class Workload:
     ends: Sequence[str] = ()  # and its ENDS
     waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
     strict: bool = False  # whether the built-in checks and an inconclusive search fail
+    successful_ends: Sequence[str] = ()  # the load script's SUCCESSFUL_END; without one, their checks only warn
+    copies: Collection[str] = ()  # services that began as a template, whose faults are tried last
 
     def is_helper(self, name: str) -> bool:
         """Whether this action stands alone, while other actions have follow-ups."""
@@ -117,7 +122,19 @@ def load() -> Workload:
         ends=journeys.ends if journeys else (),
         waits=waits if is_valid else (),
         strict=strict,
+        successful_ends=journeys.successful_ends if journeys else (),
+        copies=_copies(),
     )
+
+
+def _copies() -> set[str]:
+    """A copy of a template calls a simulator whose code is Quicksand's, and not the project's."""
+    pinned = {
+        each.container
+        for name, each in SIMULATORS.items()
+        if (KIT / "services" / name).is_dir() and not (CHECKOUT / "services" / name / "pyproject.toml").exists()
+    }
+    return {name for name, service in SERVICES.items() if pinned & {*service.depends_on}}
 
 
 def _is_strict() -> bool:

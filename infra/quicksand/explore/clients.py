@@ -10,6 +10,7 @@ from typing import Any
 
 from quicksand.base.errors import StackError
 from quicksand.explore.actions import PLACE, Action, Workload
+from quicksand.explore.endings import UnsuccessfulError
 from quicksand.system import ResponseError, System, ViolationError, requests
 from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
@@ -66,8 +67,8 @@ class Clients:
         self.warnings: dict[str, ViolationError] = {}  # by invariant
 
     def report(self, violation: ViolationError) -> None:
-        """Raise a built-in check's violation if the project is strict, and else keep it as a warning."""
-        if self.workload.strict:
+        """Raise a built-in check's violation if the project has opted in, and else keep it as a warning."""
+        if self.workload.successful_ends if isinstance(violation, UnsuccessfulError) else self.workload.strict:
             raise violation
         self.warnings.setdefault(violation.invariant, violation)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from chassis.data import Verdict
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import History
-from quicksand.load.script import FILE
+from quicksand.load.script import FILE, NO_SUCCESSFUL_END
 from quicksand.system import transitions
 from quicksand.system.host import Host
 from quicksand.system.transitions import Transition
@@ -16,9 +16,10 @@ from quicksand.verify import project
 class Coverage:
     def __init__(self) -> None:
         self.unused: dict[str, str] = {}  # actions that never succeeded, with their last rejection
+        self.emitted: set[str] = set()  # event types
         self._never_ran: set[tuple[str, str, str]] = set()
         self._off_paths: set[tuple[str, str, str]] = set()
-        self._has_ends = True
+        self._has_ends = self._has_successful_end = True
         self._reached: set[Transition] = set()
         self._ended: set[tuple[str, str, str]] = set()
 
@@ -29,10 +30,12 @@ class Coverage:
             self._never_ran |= {(service, kind, name) for kind, names in kinds.items() for name in names}
         self._off_paths = set(self._never_ran)
         self._has_ends = bool(workload.ends or project.invariants().pending)
+        self._has_successful_end = bool(workload.successful_ends)
 
     def add(self, history: History, *, is_path: bool) -> None:
         if is_path:
             self._off_paths -= history.ran
+        self.emitted |= history.emitted
         self._reached |= history.reached
         self._never_ran -= history.ran
         self._ended |= history.ended
@@ -45,6 +48,8 @@ class Coverage:
             yield from _table((f"{service} {table}", status) for service, table, status in sorted(self._ended))
         if not self._has_ends:
             yield from ("", f"Final states were not checked: {FILE} names no ENDS.")
+        if not self._has_successful_end:
+            yield from ("", f"A search passes even if no saga succeeds: {NO_SUCCESSFUL_END}.")
         if self.unused:
             yield from ("", "Actions that never succeeded:")
             yield from (f"  {name}{rejection and f': {rejection}'}" for name, rejection in self.unused.items())

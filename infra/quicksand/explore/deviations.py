@@ -25,6 +25,19 @@ class Deviation:
     plan: Plan
 
     @property
+    def family(self) -> Hashable:
+        """Its kind, whatever the service, the event or the action: a lost response, a timer that comes first."""
+        if self.kind in (REPETITION, SECOND_SAGA):
+            return self.kind
+        return tuple((type(step), getattr(step, "fault", None)) for step in self.plan.deviation)
+
+    @property
+    def service(self) -> str | None:
+        """The service that has the fault, or whose step is delayed by it. Repetitions share a history, so have none."""
+        services = (getattr(step, "service", None) for step in (*self.plan.deviation, self.point.step))
+        return None if self.kind == REPETITION else next(filter(None, services), None)
+
+    @property
     def key(self) -> Hashable:
         """Equal for the same fault on two paths.
 

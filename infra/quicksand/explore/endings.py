@@ -1,18 +1,22 @@
 """How the sagas of a history have ended."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from quicksand.base.project import PROJECT
 from quicksand.explore.actions import PLACE, Workload
-from quicksand.load.script import FILE
+from quicksand.load.script import FILE, unversioned
 from quicksand.system import ViolationError
 from quicksand.system.world import World
 
 
+class UnsuccessfulError(ViolationError):
+    """Sagas cannot succeed, although they may end cleanly. Only a warning until the script has a `SUCCESSFUL_END`."""
+
+
 def is_among(event: str, names: Sequence[str]) -> bool:
     """Whether one of the names is this event type, with or without its version."""
-    return any(name in names for name in (event, f"{event}.v1", re.sub(r"\.v\d+$", "", event)))
+    return any(name in names for name in (event, f"{event}.v1", unversioned(event)))
 
 
 def check(world: World, workload: Workload) -> ViolationError | None:
@@ -28,6 +32,24 @@ def check(world: World, workload: Workload) -> ViolationError | None:
     invariant = f"{PROJECT.a_subject.capitalize()} comes to rest in a state that is not final"
     advice = f"if it waits for a client, give it a timeout, or add that event to WAITS in {PLACE}"
     return ViolationError(invariant, [*details, advice]) if details else None
+
+
+def check_performers(world: World) -> ViolationError | None:
+    """The violation, if a performer has a bug. A saga hides it: it retries, gives up and compensates."""
+    for (service, kind), error in world.performer_bugs.items():
+        advice = "correct it, or raise RetryableError if the call should be retried"
+        invariant = f"The performer of {kind} in {service} raises an unexpected exception"
+        return UnsuccessfulError(invariant, [world.names.within(error), advice])
+    return None
+
+
+def check_reached(wanted: Sequence[str], emitted: Collection[str], *, by: str) -> ViolationError | None:
+    """The violation, if there are `wanted` ends, and none of them was emitted `by` a path or a history."""
+    if not wanted or any(is_among(event, wanted) for event in emitted):
+        return None
+    seen = f"the only events were {', '.join(sorted(map(unversioned, emitted)))}" if emitted else "there was no event"
+    advice = f"correct the services, or let an action in {PLACE} lead there"
+    return UnsuccessfulError(f"No {by} reaches {' or '.join(wanted)}", [seen, advice])
 
 
 def statuses(world: World) -> set[tuple[str, str, str]]:

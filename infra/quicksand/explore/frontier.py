@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterator
 from heapq import heappop, heappush
 from random import Random
+from typing import NamedTuple
 
 from quicksand.explore import deviations
 from quicksand.explore.clients import Act
@@ -19,14 +20,24 @@ UNTRIED_ENTRY = 0.001  # the familiarity of a pair that may reach a new transiti
 GUIDED_RATE = 0.6  # of the random histories
 
 
+class Group(NamedTuple):
+    """One kind of fault along one path."""
+
+    is_in_copy: bool  # of a template, and not in code that the user has written
+    rank: int  # the number of earlier groups of its kind
+    family: Hashable
+    plans: list[Plan]
+
+
 class Frontier:
     def __init__(self, paths: Paths, seed: int) -> None:
         self._paths, self._random = paths, Random(seed)  # noqa: S311  no secret
         self.singles = 0  # that are known
         self._expanded: set[int] = set()  # the identities of paths
         self._planned: set[Hashable] = set()
-        self._groups: list[tuple[int, list[Plan]]] = []  # each with the number of earlier groups of its kind
-        self._kinds: Counter[str] = Counter()
+        self._groups: list[Group] = []
+        self._ranks: Counter[tuple[str, bool]] = Counter()  # groups, by kind and `is_in_copy`
+        self._families: set[Hashable] = set()  # that were taken
         self._tried: Counter[Hashable] = Counter()  # situations
         self._seen: Counter[Hashable] = Counter()  # behaviours
         self._origins: dict[Hashable, tuple[History, int]] = {}  # where each was seen first
@@ -38,24 +49,36 @@ class Frontier:
         """Plan the single faults of the new paths. At a point that paths share, they continue along the furthest."""
         for path in (path for path in self._paths.furthest_first() if id(path) not in self._expanded):
             self._expanded.add(id(path))
-            groups = defaultdict[str, list[Plan]](list)
+            groups = defaultdict[tuple[str, bool], list[Deviation]](list)
             for each in deviations.of(path, self._paths):
                 if (key := each.key) in self._planned:
                     self._add_pair(each)  # of the fault and this path's values or follow-ups
                     continue
                 self._planned.add(key)
                 self._count(each)
-                groups[each.kind].append(each.plan)
+                groups[each.kind, each.service in self._paths.workload.copies].append(each)
                 self.singles += 1
-            self._groups += [(self._kinds[kind], plans) for kind, plans in groups.items()]
-            self._kinds.update(groups.keys() - {REPETITION})  # those take one history for each path
+            for (kind, is_in_copy), found in groups.items():
+                rank = self._ranks[kind, is_in_copy]
+                self._groups.append(Group(is_in_copy, rank, found[0].family, [each.plan for each in found]))
+                self._ranks[kind, is_in_copy] += kind != REPETITION  # those take one history for each path
 
     def take_singles(self, *, new_kinds_only: bool) -> list[list[Plan]]:
-        """Groups of plans, each with one kind of fault along one path."""
-        groups = sorted(self._groups, key=lambda group: (group[0], len(group[1])))
-        taken = [plans for rank, plans in groups if not (new_kinds_only and rank)]
-        self._groups = groups[len(taken) :]
-        return taken
+        """The plans of one group of each family, then of the user's services, then of the copies of templates.
+
+        `new_kinds_only` leaves the copies for later, and each kind that an earlier path has.
+        """
+        firsts, others, later = [], [], []
+        for group in sorted(self._groups, key=lambda group: (group.is_in_copy, group.rank, len(group.plans))):
+            if group.family not in self._families:
+                self._families.add(group.family)
+                firsts.append(group)
+            elif new_kinds_only and (group.is_in_copy or group.rank):
+                later.append(group)
+            else:
+                others.append(group)
+        self._groups = later
+        return [group.plans for group in (*firsts, *others)]
 
     def learn(self, history: History, *, is_single: bool) -> None:
         """Keep a history as a base for further ones if one of its steps has behaved in a new way."""

@@ -33,6 +33,7 @@ class History:
     plans: int = 1  # that it has carried out
     ran: set[tuple[str, str, str]] = field(default_factory=set)  # as in `World`
     ended: set[tuple[str, str, str]] = field(default_factory=set)  # a service, a table, and the last status of a row
+    emitted: set[str] = field(default_factory=set)  # event types
     warnings: dict[str, ViolationError] = field(default_factory=dict)
     reached: set[Transition] = field(default_factory=set)
     succeeded: set[str] = field(default_factory=set)  # actions

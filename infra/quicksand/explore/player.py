@@ -83,6 +83,7 @@ class Playback:
             history.violation = violation
         history.entries = condensed(world.journal[prepared:])
         history.reached, history.ran, history.ended = world.reached, world.ran, endings.statuses(world)
+        history.emitted = {event.type for event in world.broker.published}
         history.rejections, history.warnings = self._clients.rejections, self._clients.warnings
         history.succeeded = {action for action, _ in self._clients.results}
         return history
@@ -146,6 +147,8 @@ class Playback:
                 history.skipped.append(history.steps.pop())
             if self._is_scheduled:
                 history.scheduled_until = world.clock.now
+            if bug := endings.check_performers(world):
+                self._clients.report(bug)
             invariants.check_safety(world)
 
     async def _check_if_quiescent(self) -> None:

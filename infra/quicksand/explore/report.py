@@ -5,17 +5,22 @@ from collections.abc import Iterator
 
 from quicksand.base.project import FILE
 from quicksand.explore.divergence import Divergence
+from quicksand.explore.endings import UnsuccessfulError
 from quicksand.explore.history import History
 from quicksand.explore.search import Search
+from quicksand.load import script
 from quicksand.system import ViolationError, story
 
 SWITCH = f"To make this a failure, write strict = true below [explore] in {FILE}."
+NAME_THE_END = f"To make this a failure, name the SUCCESSFUL_END in {script.FILE}."
 MAX_DETAILS = 5
 
 
 def text(search: Search, command: str = "quicksand explore") -> str:
     if search.divergence:
         lines = [*_nondeterminism(search.divergence, search.found), ""]
+    elif search.unreached:
+        return "\n".join([*_violation(search.unreached), *search.coverage.lines()])
     elif search.shrunk and search.found:
         effort = f"Found in history {search.histories:,}, among the {search.phase}, after {search.seconds:.0f} s."
         size = f"Shrunk from {len(search.found.story)} steps to {len(search.shrunk.story)}"
@@ -29,15 +34,20 @@ def text(search: Search, command: str = "quicksand explore") -> str:
 def failure(history: History) -> Iterator[str]:
     """The violated invariant, the story and its diagram."""
     assert history.violation
-    yield f"FAILED: {history.violation.invariant}"
-    yield from (f"        {detail}" for detail in history.violation.details[:MAX_DETAILS])
+    yield from _violation(history.violation)
     if history.entries:
         yield from ("", *story.steps(history.story), "", *story.diagram(history.story))
 
 
 def warning(violation: ViolationError) -> Iterator[str]:
     yield f"WARNING: {violation.invariant}"
-    yield from (f"         {line}" for line in (*violation.details[:MAX_DETAILS], SWITCH))
+    switch = NAME_THE_END if isinstance(violation, UnsuccessfulError) else SWITCH
+    yield from (f"         {line}" for line in (*violation.details[:MAX_DETAILS], switch))
+
+
+def _violation(violation: ViolationError) -> Iterator[str]:
+    yield f"FAILED: {violation.invariant}"
+    yield from (f"        {detail}" for detail in violation.details[:MAX_DETAILS])
 
 
 def _test(history: History, number: int) -> Iterator[str]:

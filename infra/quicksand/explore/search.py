@@ -15,7 +15,7 @@ from itertools import islice
 from typing import Literal
 
 from quicksand.base.errors import StackError
-from quicksand.explore import divergence
+from quicksand.explore import divergence, endings
 from quicksand.explore.actions import PLACE
 from quicksand.explore.coverage import Coverage
 from quicksand.explore.divergence import Divergence
@@ -59,10 +59,11 @@ class Search:
     found: History | None = None
     shrunk: History | None = None
     divergence: Divergence | None = None
+    unreached: ViolationError | None = None  # if no path has the successful end
 
     @property
     def ok(self) -> bool:
-        return self.found is None and self.divergence is None
+        return self.found is None and self.divergence is None and self.unreached is None
 
     @property
     def is_conclusive(self) -> bool:
@@ -83,8 +84,12 @@ class Search:
         if self.found and not self.divergence:
             self.shrunk = await Shrinker(player, self.found, self._shrinking).shrink()
         unused = self.coverage.unused
-        if self.ok and len(unused) == len(player.workload.actions) and any(unused.values()):
+        if (self.ok or self.unreached) and len(unused) == len(player.workload.actions) and any(unused.values()):
             raise StackError(f"no action has succeeded ({max(unused.values())}): correct {PLACE}")
+        if self.is_conclusive and not player.workload.successful_ends:  # any of the ends may be the successful one
+            for end in player.workload.ends:
+                if missed := endings.check_reached([end], self.coverage.emitted, by="history"):
+                    self.warnings[missed.invariant] = missed
 
     async def _systematic(self) -> None:
         """Each kind of fault is tried on the plain paths early, because most bugs show there."""
@@ -95,6 +100,10 @@ class Search:
             self._frontier.expand()
             self.paths, self.singles = len(self._paths.found), self._frontier.singles
             self.has_all_paths = complete and combined
+            wanted = self._player.workload.successful_ends
+            if complete and self.ok and (missed := endings.check_reached(wanted, self.coverage.emitted, by="path")):
+                self.unreached = missed if combined else None
+                continue  # no fault is tried before a saga has succeeded without one
             singles = self._frontier.take_singles(new_kinds_only=not combined)
             if not (complete and await self._try("single faults", singles)):
                 return

@@ -12,7 +12,7 @@ from uuid import UUID
 from starlette.types import ASGIApp
 
 from chassis.data import Database
-from chassis.effects import Attempt, Effects, Unanswered
+from chassis.effects import Attempt, Effects, RetryableError, Unanswered
 from chassis.effects.calls import result_of
 from chassis.effects.invocation import Invocation, is_blocking
 from chassis.effects.leases import Selection, lease
@@ -29,7 +29,9 @@ from chassis.messaging.publishing.invalid import MayBeInvalid, hold_back
 from chassis.runtime import Loop, Looping, Part, Stage
 from chassis.schema.migrations import check_migrated
 from chassis.service import Clients, Service
+from chassis.telemetry.transient import is_transient
 from quicksand.system.errors import ViolationError
+from quicksand.system.logs import described
 from quicksand.system.network import fresh_context
 from quicksand.system.state import OpenEffect, State
 from quicksand.system.storage import Storage
@@ -118,11 +120,15 @@ class Instance:
             [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this, performers=self.performers)
         return attempt
 
-    async def perform(self, attempt: Attempt) -> Result:
-        """Make the call, unless its deadline has passed. There is no circuit breaker, which could only delay it."""
-        if attempt.expired:
-            return Result(attempt)
-        result = await result_of(attempt, asyncio.create_task(self._outcome(attempt), context=fresh_context()))
+    async def perform(self, attempt: Attempt, on_bug: Callable[[str], object]) -> Result:
+        """Make the call. There is no circuit breaker, which could only delay it.
+
+        `on_bug` gets an exception that says nothing of the dependency, as one line. The effect is retried all the same.
+        """
+        call = asyncio.create_task(self._outcome(attempt), context=fresh_context())
+        result = await result_of(attempt, call)
+        if (error := call.exception()) and not _is_outage(error):
+            on_bug(described(error))
         performer = self.performers.get(attempt.kind)
         return replace(result, retry_for_seconds=performer.retry_for_seconds if performer else None)
 
@@ -143,6 +149,12 @@ async def _drain(step: Callable[[], Awaitable[float | None]]) -> None:
     for _ in range(MAX_BATCHES):
         if (await step() or 0) < 1:
             return
+
+
+def _is_outage(error: BaseException) -> bool:
+    """Whether it is a `RetryableError` or a network's error, or was raised `from` one."""
+    causes = filter(None, (error, error.__cause__))
+    return any(isinstance(each, RetryableError) or is_transient(each) for each in causes)
 
 
 def _of_chassis(part: Part) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import MISSING, dataclass, fields
 from datetime import timedelta
+from functools import partial
 from typing import Literal, cast, get_args
 
 from chassis.effects.results import Result
@@ -133,12 +134,13 @@ class Call(Step):
             if attempt.expired:
                 entry.text = f"gives up {self.effect}"
                 entry.arrows.append((self.service, self.service, entry.text))
-                await instance.write(await instance.perform(attempt))
+                await instance.write(Result(attempt))
                 return True
             entry.arrows.append((self.service, OUTSIDE, self.effect))
             fakes.fault = cast("NetworkFault", self.fault) if self.fault in get_args(NetworkFault) else None
             fakes.nth = self.nth
-            result = await instance.perform(attempt)
+            note_bug = partial(world.performer_bugs.setdefault, (self.service, effect.kind))
+            result = await instance.perform(attempt, note_bug)
             entry.calls = self.nth - fakes.nth
             world.ran.add((self.service, "effect", effect.kind))
             if self.nth > 1 and not fakes.fault:

@@ -45,6 +45,7 @@ class World:
         self.delayed: dict[Key, Callable[[], Awaitable[Any]]] = {}  # requests that have timed out, and may still arrive
         self.ran_at = {(name, job): self.clock.now for name, each in host.instances.items() for job in each.jobs}
         self.failed_jobs: dict[Key, str] = {}  # with the error of the last run
+        self.performer_bugs: dict[Key, str] = {}  # by service and kind: the first exception that was no outage
         self.server_errors: list[tuple[int, Entry]] = []
         self.journal: list[Entry] = []
         self.reached: set[Transition] = set()
