@@ -41,6 +41,7 @@ RATE = """
     SELECT count(*) FILTER (WHERE handled_at < (SELECT max(handled_at) FROM inbox))
            / extract(epoch FROM max(handled_at) - min(handled_at)) FROM inbox
 """
+PUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NOT NULL"
 RESULTS = {
     "balances": "SELECT id, balance_cents FROM bench_wallets ORDER BY id",
     "child rows": "SELECT wallet_id, balance_cents FROM bench_debits ORDER BY wallet_id, balance_cents DESC",
@@ -91,7 +92,7 @@ async def _drain(
         await _publish(events, broker)
         with workspace.consuming(stack, style, database, broker) as process:
             reached_at: dict[int, float] = {}
-            while (handled := await sql.fetchval("SELECT count(*) FROM inbox")) < len(events):
+            while (handled := await sql.fetchval(PUBLISHED)) < len(events):
                 idle_seconds = time.monotonic() - reached_at.setdefault(handled, time.monotonic())
                 if process.poll() is not None or idle_seconds > STALLED_SECONDS:
                     raise StackError(

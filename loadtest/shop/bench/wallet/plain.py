@@ -1,18 +1,20 @@
 """The baseline: aio-pika and a default SQLAlchemy session, with one commit for each event.
 
 It has the chassis' guarantees: an inbox row and an outbox row in the transaction, the acknowledgement after the commit,
-and each partition in order. The partitions run concurrently. It has no relay, metrics or retries, which favours it.
+and each partition in order. The partitions run concurrently. A relay publishes
+the outbox in batches, with confirms. It has no metrics or retries, which favours it.
 """
 
 import asyncio
 
 import aio_pika
-from aio_pika.abc import AbstractConnection, AbstractQueue
+from aio_pika.abc import AbstractConnection, AbstractExchange, AbstractQueue
 from sqlalchemy import URL, text
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
 
 from chassis.data.ids import uuid7
 from chassis.messaging import BrokerSettings
+from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.consuming.subscription import PREFETCH
 from chassis.messaging.events import Envelope
 from chassis.schema.tables import PARTITIONS
@@ -27,6 +29,13 @@ OUTBOX = text("""
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, causation_id)
     VALUES (:new_id, :partition, :new_type, :subject, :version, :new_data, :correlationid, :id)
 """)
+TAKE = text("""
+    UPDATE outbox SET published_at = now()
+    WHERE id = ANY(ARRAY(SELECT id FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 400))
+    RETURNING id, type, subject, sequence, seq, data, shard AS partition, created_at AS time,
+              correlation_id AS correlationid, causation_id AS causationid
+""")
+POLL_SECONDS = 0.05
 
 
 async def debit(event: Envelope, session: AsyncSession) -> None:
@@ -48,6 +57,16 @@ async def consume(queue: AbstractQueue, sessions: async_sessionmaker[AsyncSessio
             await message.ack()
 
 
+async def relay(exchange: AbstractExchange, sessions: async_sessionmaker[AsyncSession]) -> None:
+    while True:
+        async with sessions.begin() as session, asyncio.TaskGroup() as confirms:
+            for row in sorted(await session.execute(TAKE), key=lambda row: row.seq):
+                event = Envelope.model_validate({**row._asdict(), "source": CONTRACT.service})
+                message = aio_pika.Message(event.model_dump_json().encode(), delivery_mode=2)
+                confirms.create_task(exchange.publish(message, event.routing_key, mandatory=False))
+        await asyncio.sleep(POLL_SECONDS)
+
+
 async def connect(broker: BrokerSettings) -> AbstractConnection:
     password = broker.password.get_secret_value()
     return await aio_pika.connect(
@@ -63,4 +82,5 @@ async def run(settings: ServiceSettings) -> None:
         channel = await connection.channel()
         await channel.set_qos(PREFETCH)
         queues = [await channel.get_queue(CONTRACT.queue(partition)) for partition in range(PARTITIONS)]
-        await asyncio.gather(*(consume(queue, sessions) for queue in queues))
+        exchange = await (await connection.channel()).get_exchange(EXCHANGE, ensure=False)
+        await asyncio.gather(relay(exchange, sessions), *(consume(queue, sessions) for queue in queues))
