@@ -140,3 +140,8 @@ def test_the_variables_choose_the_exports_and_a_wrong_one_is_a_warning(receiver,
     *warnings, started = log_of("-c", START, OTEL_EXPORTER_OTLP_ENDPOINT=endpoint, **variables)
     assert (started["traces"], started["logs"]) == (traces, logs)
     assert [warning in line["event"] for line in warnings] == ([True] if warning else [])
+
+
+async def test_no_span_is_sent_twice_if_the_service_exports_to_the_stacks_collector_itself(run, receiver):
+    endpoint = f"start = tracing.start\ntracing.start = lambda name, _: start(name, 'http://127.0.0.1:{receiver.port}')"
+    await assert_monitored(receiver, await run(QUICKSTARTS + endpoint), "mine")

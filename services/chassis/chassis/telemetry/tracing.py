@@ -58,12 +58,25 @@ def start(service: str, endpoint: str) -> None:
         return
     found = trace.get_tracer_provider()
     if endpoint:
-        _export(service, [exporter(endpoint)])
+        _export(service, [] if _exports_to(found, endpoint) else [exporter(endpoint)])
     elif found is _own_tracer_provider or isinstance(found, trace.ProxyTracerProvider):
         if not (exporters := otel.exporters("TRACES", otlp_by_default=bool(otel.otlp_variable("TRACES", "ENDPOINT")))):
             return
         _export(service, exporters)
     _tracer = trace.get_tracer("chassis")
+
+
+def _exports_to(provider: Any, endpoint: str) -> bool:
+    """Whether the service's own tracer provider sends spans to this collector. The SDK has no public way to tell."""
+    processors = getattr(getattr(provider, "_active_span_processor", None), "_span_processors", ())
+    own = (each for each in processors if provider is not _own_tracer_provider)
+    urls = (str(getattr(getattr(each, "span_exporter", None), "_endpoint", "")) for each in own)
+    return _collector(endpoint) in map(_collector, urls)
+
+
+def _collector(url: str) -> str:
+    """Its host and port. OTLP has the port 4317 for gRPC, and 4318 for HTTP."""
+    return url.rpartition("//")[2].partition("/")[0].replace(":4317", ":4318")
 
 
 def _export(service: str, exporters: list[Any]) -> None:
