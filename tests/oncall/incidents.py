@@ -96,7 +96,7 @@ INCIDENTS = (
         "connection-limit",
         sql("ALTER ROLE order_app CONNECTION LIMIT 20"),
         alert="ConnectionLimitLow",
-        named="order: order_app may open 20 connections, and its pools need 31",
+        named="order: order_app may open 20 connections, and its pools need 34",
         repair="ALTER ROLE",
     ),
     Incident(

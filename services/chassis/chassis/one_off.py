@@ -16,6 +16,7 @@ import threading
 import traceback
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
+from contextvars import copy_context
 from datetime import datetime
 from importlib.util import decode_source
 from pathlib import Path
@@ -23,8 +24,10 @@ from types import ModuleType
 
 from chassis.cron import Cron
 from chassis.data import ConnectError, Database
+from chassis.data.row_security import current_job
 from chassis.effects.requests import HandOver
 from chassis.runtime import NotYetError
+from chassis.runtime.contexts import copy_of, in_own_context
 from chassis.service import Clients, Service
 from chassis.service.service import Storage
 from chassis.telemetry import configure
@@ -119,9 +122,11 @@ async def _with_database(service: Service, work: Work) -> None:
         database.shared[HandOver] = HandOver(give_up_seconds=runner.give_up_seconds)
     for engine in database.engines.values():  # closing them would bury the script's output
         logging.getLogger(type(engine.pool).__module__).setLevel(logging.WARNING)
+    context = copy_of(copy_context())
+    context.run(current_job.set, "run-script")
     async with AsyncExitStack() as stack:
         for part in service.parts:
             if isinstance(part, Storage | Clients):
                 stack.push_async_callback(part.close)
                 await part.open()
-        await work(database)
+        await in_own_context(work(database), context)

@@ -10,6 +10,7 @@ import pytest
 from chassis_kit import Thing, make
 from chassis_site import site
 from fastapi import APIRouter, Body, Cookie, Depends, Form, Header, HTTPException, Request, Response, Security
+from prometheus_client import REGISTRY
 from pydantic import AfterValidator
 from sqlalchemy import func, select, text
 from structlog.testing import capture_logs
@@ -280,7 +281,11 @@ async def test_a_rejected_command_releases_only_its_own_tenants_key(lone, endpoi
 @pytest.mark.parametrize("attempts", [({}, {"org": "a"}), ({"org": "a"}, {})], ids=["old first", "new first"])
 async def test_a_retry_takes_effect_once_while_tenants_are_rolled_out(lone, lone_sql, endpoint, attempts):
     async with site(lone, Http(routed(endpoint, authenticated_by(of_tenant)))) as client:
-        assert {await post(client, **headers) for headers in attempts * 2} == {next(numbers) - 1}
+        before = REGISTRY.get_sample_value("idempotency_unscoped_replays_total")
+        with capture_logs() as lines:
+            assert {await post(client, **headers) for headers in attempts * 2} == {next(numbers) - 1}
+    assert [line["route"] for line in lines if "between a tenant and none" in line["event"]] == ["POST /"] * 2
+    assert REGISTRY.get_sample_value("idempotency_unscoped_replays_total") - before == 2
     rows = await lone_sql.fetch(r"SELECT caller, route, key, request_hash = sha256('/\000') FROM idempotency")
     assert [*map(tuple, rows)] == [("ann", "POST /", "key", True)]
 

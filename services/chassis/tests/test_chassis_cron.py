@@ -309,3 +309,9 @@ async def test_a_run_on_request_waits_for_a_running_one(site):
             assert await site.at("01 12:01") == []
         await waiting
     assert await site.at("01 12:02") == ["01 12:00"]
+
+
+async def test_a_run_on_request_is_due_at_a_whole_second_like_a_scheduled_one(site):
+    await site.at("01 12:00:00.123456")
+    due = await site.instance().firing.jobs["cron:nightly"].run_now(site.database)
+    assert (due, await site.at("01 12:00:01")) == (datetime(2030, 1, 1, 12, tzinfo=UTC), ["01 12:00"])

@@ -11,6 +11,7 @@ from chassis_kit import Thing, eventually, make
 from prometheus_client import REGISTRY
 
 from chassis.effects import Effects, EffectSettings, RateLimitedError, RetryableError, effect_guard, request
+from chassis.effects.renewals import Renewals
 from chassis.effects.results import Result, Results
 from chassis.effects.throttle import FORGET_SECONDS, MAX_TENANTS, TenantThrottles
 
@@ -159,5 +160,6 @@ async def test_outcomes_that_pile_up_keep_their_leases_and_hold_up_new_calls(lon
         results.add(Result(replace(attempt, leased_at=attempt.leased_at - HOUR), "ok"))
     assert results.blocks("call")
     await results.step()
+    await Renewals(lone, 10, results).step()
     assert not results.blocks("call")
     assert await lone_sql.fetchval("SELECT count(*) FROM effects WHERE leased_until > created_at + interval '9 s'") == 2

@@ -1,27 +1,38 @@
 """SQLAlchemy's usual recipes for tenants: nothing passes from one handler, command, timer or query to the next."""
 
 import asyncio
+from contextlib import nullcontext, suppress
 from contextvars import ContextVar
 from datetime import timedelta
+from random import Random
+from unittest.mock import patch
 
 import pytest
 from chassis_calls import Ask, Call, leased
-from chassis_kit import EMPTY, Noted, Thing, connected, contract_of, envelope, make
+from chassis_kit import EMPTY, Note, Noted, Thing, connected, contract_of, envelope, make
 from chassis_requests import post
 from fastapi import APIRouter, Request
 from pydantic import SecretStr
 from sqlalchemy import Engine, event, select, text
-from sqlalchemy.exc import DBAPIError
+from sqlalchemy.exc import DBAPIError, NoResultFound
 from sqlalchemy.orm import Mapped, Session, mapped_column, with_loader_criteria
+from structlog.processors import add_log_level
+from structlog.testing import capture_logs
 
-from chassis.data import Base, Database
+from chassis.cache import Cache, CachedRows
+from chassis.cron import Cron
+from chassis.data import Base, Database, Every, HotRows
 from chassis.data.ids import uuid7
+from chassis.data.reading import Reads
+from chassis.data.row_security import CONDITION
 from chassis.effects import request
 from chassis.effects.results import Result, Results
 from chassis.http import CurrentChanges, CurrentQuery, ServiceRoute, idempotent
 from chassis.messaging import Consumer
 from chassis.messaging.consuming.processing import Processor
+from chassis.runtime import Shared
 from chassis.runtime.contexts import in_own_context
+from chassis.telemetry.logging import _complete
 from chassis.testing import call, deliver, fire
 from chassis.testing.transactions import without_commits
 from chassis.timers import Timer, Timers, schedule
@@ -275,3 +286,222 @@ async def test_a_cancellation_arrives_inside_the_context():
         async with asyncio.timeout(0):
             await in_own_context(wait())
     assert (seen, TENANT.get()) == (["a"], "")
+
+
+async def found(rows):
+    return [*await rows]
+
+
+async def each(read, ids):
+    return [id_ for id_ in ids if await read(Thing, id_)]
+
+
+async def column(rows):
+    return [id_ for (id_,) in await rows]
+
+
+async def get_one(query, id_):
+    with suppress(NoResultFound):
+        return await query.get_one(Thing, id_)
+
+
+async def hot_rows(transaction, ids):
+    return [*(await HotRows(Thing).lock(transaction, ids))[0]]
+
+
+async def locked_together(transaction, ids):
+    await transaction.lock(Thing, ids)
+    return await each(transaction.locked, ids)
+
+
+async def drafts(transaction, ids):
+    return [id_ for id_ in ids if transaction.has(await transaction.locked_or_draft(Thing, id_))]
+
+
+IDS = select(Thing.id)
+SHARED_READS = {
+    "find": lambda reader, ids: found(reader.find(Thing, ids)),
+    "execute": lambda reader, _: column(reader.execute(IDS)),
+    "scalars": lambda reader, _: found(reader.scalars(IDS)),
+    "scalar": lambda reader, ids: each(lambda _, id_: reader.scalar(IDS.where(Thing.id == id_)), ids),
+}
+READS = {
+    **{("transaction", name): read for name, read in SHARED_READS.items()},
+    ("transaction", "locked"): lambda transaction, ids: each(transaction.locked, ids),
+    ("transaction", "lock"): locked_together,
+    ("transaction", "locked_or_draft"): drafts,
+    ("transaction", "session"): lambda transaction, ids: each(transaction.session.get, ids),
+    ("transaction", "HotRows"): hot_rows,
+    **{("query", name): read for name, read in SHARED_READS.items()},
+    ("query", "get"): lambda query, ids: each(query.get, ids),
+    ("query", "get_one"): lambda query, ids: each(lambda _, id_: get_one(query, id_), ids),
+    ("query", "exec"): lambda query, _: column(query.exec(IDS)),
+    ("database", "fetch"): lambda database, _: column(database.fetch(IDS)),
+    ("database", "poll"): lambda database, _: column(database.poll(IDS)),
+}
+
+
+def own_things(execution):
+    if execution.is_select and Thing.__mapper__ in execution.all_mappers:
+        execution.statement = execution.statement.options(with_loader_criteria(Thing, Thing.label == TENANT.get()))
+
+
+async def hide_things(owner, listen, by="policy"):
+    if by == "criterion":
+        return listen(Session, "do_orm_execute", own_things)
+    listen(Session, "after_begin", enter)
+    return await owner.execute("""
+        ALTER TABLE things ENABLE ROW LEVEL SECURITY;
+        ALTER POLICY own ON things USING (label = current_setting('app.tenant', true))""")
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("hidden_by", ["policy", "criterion"])
+async def test_every_way_to_read_sees_exactly_its_tenants_rows(app, owner, listen, hidden_by, seed):
+    random = Random(seed)  # noqa: S311  no secret
+    tenants = {uuid7(): random.choice("abc") for _ in range(8)}
+    await owner.executemany("INSERT INTO things VALUES ($1, 0, 0, $2)", tenants.items())
+    await hide_things(owner, listen, hidden_by)
+    openers = {"transaction": lambda: app.transaction("test"), "query": lambda: app.query("api")}
+
+    async def read(tenant, kind, names):
+        TENANT.set(tenant)
+        own = [id_ for id_ in tenants if tenants[id_] == tenant]
+        async with openers.get(kind, lambda: nullcontext(app))() as reader:
+            for name in names:  # a read may find what an earlier one has left in the session
+                assert sorted(await READS[kind, name](reader, [*tenants])) == own, (kind, name)
+
+    for kind in ("transaction", "query", "database"):
+        names = [name for of, name in READS if of == kind]
+        for tenant in "abc":
+            await in_own_context(read(tenant, kind, random.sample(names, len(names))))
+
+
+@pytest.fixture
+async def all_rows_policy(owner):
+    yield lambda: owner.execute(f"CREATE POLICY all_rows ON things USING ({CONDITION})")
+    await owner.execute("DROP POLICY IF EXISTS all_rows ON things")
+
+
+@pytest.mark.parametrize("has_policy", [True, False])
+async def test_a_timer_is_dropped_only_if_no_tenant_has_its_row(app, owner, listen, all_rows_policy, has_policy):
+    async def setup(timer, _):
+        TENANT.set(timer.tenant)
+
+    timers = Timers(Thing, timeout_seconds=30, setup=setup)
+    timers.on(Nudge)(lambda *_: asyncio.sleep(0))
+    async with app.transaction("test") as transaction:
+        for label in ("of another tenant", "deleted"):
+            (thing := make(transaction)).label = label
+            schedule(transaction, thing, Nudge(tenant="a"), after=timedelta(0))
+    await owner.execute("DELETE FROM things WHERE label = 'deleted'")
+    await hide_things(owner, listen)
+    if has_policy:
+        await all_rows_policy()
+    await timers.firing.step(app)
+    errors = [error for (error,) in await owner.fetch("SELECT error FROM timers")]
+    assert ["CREATE POLICY all_rows" in error for error in errors] == ([False] if has_policy else [True, True])
+
+
+@pytest.mark.parametrize("part", ["cron", "every", "every with a query"])
+@pytest.mark.parametrize(("choice", "seen", "warnings"), [("none", 0, 1), ("a", 1, 0), ("all", 2, 0)])
+async def test_a_job_covers_all_tenants_or_one_or_is_warned(
+    app, owner, listen, all_rows_policy, part, choice, seen, warnings
+):
+    await owner.execute("INSERT INTO things SELECT gen_random_uuid(), 0, 0, unnest(ARRAY['a', 'b'])")
+    await hide_things(owner, listen)
+    await all_rows_policy()
+    name, counts = str(uuid7()), []
+
+    async def bill(_, reader):
+        TENANT.set("a" if choice == "a" else "")
+        if choice == "all":
+            await reader.cover_all_tenants()
+        counts.append(len([*await reader.scalars(IDS)]))
+
+    async def periodic(database):
+        is_query = "query" in part and choice != "all"
+        async with database.query("primary") if is_query else database.transaction("test") as reader:
+            await bill(None, reader)
+
+    (cron := Cron()).job(name, "@daily")(bill)
+    with capture_logs() as lines:
+        for _ in "12":
+            job = cron.firing.jobs[f"cron:{name}"].run_now if part == "cron" else Every(1, periodic, name)._call
+            await in_own_context(job(app))
+    assert (counts, [line["tables"] for line in lines if "tables" in line]) == ([seen] * 2, ["things"] * warnings)
+
+
+async def test_covering_all_tenants_is_rejected_without_the_policy_of_a_table_that_is_used(app, owner, listen):
+    await hide_things(owner, listen)
+    with pytest.raises(ValueError, match=r"hides rows of things: in a migration, CREATE POLICY all_rows ON things"):
+        async with app.transaction("test") as transaction:
+            await transaction.cover_all_tenants()
+            await transaction.scalars(IDS)
+            transaction.session.add(Note(subject=uuid7(), word="billed nobody"))
+    assert not await owner.fetch("TABLE notes")
+
+
+def by_cursor(connection, _):
+    connection.cursor().execute("SELECT set_config($1, 'a', false)", ("app.tenant",))
+
+
+def by_driver(sql):
+    return lambda connection, _: connection.run_async(lambda driver: driver.execute(sql))
+
+
+@pytest.mark.parametrize(
+    "listener",
+    [
+        by_cursor,
+        by_driver("SET app.tenant = 'a'"),
+        by_driver("SELECT enter('a')"),
+        by_driver("CREATE TEMP TABLE leak_files AS SELECT 'a' AS tenant"),
+    ],
+    ids=["cursor", "SET", "function", "temporary table"],
+)
+async def test_a_reset_returns_to_the_state_after_the_listeners_of_connect(app, listen, listener):
+    listen(app.engines["api"].sync_engine, "connect", listener)
+    listen(Engine, "checkout", lambda connection, *_: by_driver("SET work_mem = '5MB'")(connection, None))
+    for _ in "123":
+        async with app.query("api") as query:
+            assert [*await query.scalars(VISIBLE)] == ["a"]
+            await query.execute(text("SELECT enter('b')"))
+            assert "work_mem" not in ((await query.driver()).restore_sql or "")
+
+
+async def test_a_reset_releases_advisory_locks(app, owner):
+    await app.fetch(text("SELECT pg_advisory_lock(1)"))
+    await app.fetch(text("SELECT 1"))
+    assert await owner.fetchval("SELECT pg_try_advisory_lock(1)")
+
+
+@pytest.mark.parametrize("is_public", [False, True])
+async def test_a_cache_beside_listeners_is_warned_of_until_it_is_declared_public(app, listen, is_public):
+    listen(Session, "after_begin", enter)
+    shared, cache = Shared(), Cache(None, CachedRows("files", load=None, keys=None, is_public=is_public))
+    shared.put(app)
+    shared.put(Reads(app))
+    with patch("chassis.cache.part.CacheReader"), capture_logs() as lines:
+        cache.join(shared)
+        await cache.open()
+    assert [line["caches"] for line in lines if "caches" in line] == ([] if is_public else [["files"]])
+
+
+@pytest.mark.parametrize(
+    "sql",
+    [
+        "INSERT INTO notes (subject, word) VALUES (NULL, :word)",
+        "INSERT INTO notes (subject, word, once) SELECT gen_random_uuid(), '', :word FROM generate_series(1, 2)",
+    ],
+    ids=["NOT NULL", "UNIQUE"],
+)
+async def test_the_values_of_a_rejected_row_reach_neither_the_log_nor_the_timers_error(app, owner, sql):
+    timers = Timers(Thing, timeout_seconds=30)
+    timers.on(Nudge)(lambda _, __, transaction: transaction.execute(text(sql), {"word": "Ann (Smith).\nof Smithfield"}))
+    async with app.transaction("test") as transaction:
+        schedule(transaction, make(transaction), Nudge(tenant="a"), after=timedelta(0))
+    with capture_logs([add_log_level, _complete]) as lines:
+        await timers.firing.step(app)
+    said = str([lines, await owner.fetchval("SELECT error FROM timers")])
+    assert ("(***)." in said, "ViolationError" in said, "Smith" in said) == (True, True, False)

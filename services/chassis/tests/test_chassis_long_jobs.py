@@ -3,16 +3,16 @@
 import asyncio
 import threading
 from contextvars import ContextVar
-from functools import wraps
+from functools import partial, wraps
 from types import SimpleNamespace
 
 import pytest
-from chassis_calls import Call, ask, start
-from chassis_kit import eventually
+from chassis_calls import Ask, Call, ask, start
+from chassis_kit import eventually, make
 from prometheus_client import REGISTRY
 from structlog.testing import capture_logs
 
-from chassis.effects import EffectSettings, RetryableError
+from chassis.effects import EffectSettings, RetryableError, request
 from chassis.effects.leases import renew
 from chassis.effects.part import sample
 
@@ -193,3 +193,68 @@ async def test_each_call_starts_in_a_fresh_context(lone, lone_sql, form):
         await ask(lone, count=2)
         await eventually(lambda: lone_sql.fetchval(DONE, 4))
     assert seen == [(None, form != "plain")] * 4
+
+
+async def test_jobs_that_take_the_whole_pool_keep_their_leases_and_so_do_waiting_results(lone, lone_sql):
+    class Export(Call):
+        perform_timeout_seconds = HOUR
+
+        async def perform(self, effect, attempt):
+            if len(self.performed) == 2:
+                return await super().perform(effect, attempt)
+            async with lone.query("primary") as query:
+                await query.connect()
+                return await super().perform(effect, attempt)
+
+    call, renewed = Export(), "SELECT bool_and(leased_until > created_at + interval '2 s') FROM effects"
+    call.answers = [finish := asyncio.Event(), finish]
+    async with start(lone, call, SimpleNamespace(effect=EffectSettings(lease_seconds=1))) as runner:
+        await ask(lone, count=2)
+        await called(call, 2)
+        async with lone.command() as transaction:
+            request(transaction, make(transaction), Ask())
+        await eventually(lambda: lone_sql.fetchval(renewed))
+        assert len(runner.results.unwritten) == 1
+        finish.set()
+        await eventually(lambda: lone_sql.fetchval(DONE, 3))
+    assert len(call.performed) == 3
+
+
+async def test_a_superseded_job_is_cancelled_and_its_successor_does_not_wait_for_that(lone, lone_sql):
+    async with start(lone, call := job(asyncio.Event()), DEFAULTS) as runner:
+        await runner.renewals.loop.end()
+        thing = await ask(lone)
+        await called(call)
+        await ask(lone, thing, supersedes=Ask)
+        await eventually(lambda: lone_sql.fetchval(DONE, 1))
+        assert call.running == 1
+        runner.renewals.loop.interval_seconds = 0
+        await runner.renewals.step()
+        await eventually(lambda: asyncio.sleep(0, not call.running and not call.guard.bulkhead.in_use))
+    assert (call.guard.breaker._window.failed, await lone_sql.fetchval("SELECT count(*) FROM notes")) == (0, 1)
+
+
+async def test_a_superseded_thread_keeps_its_slot_and_its_end_is_a_warning(lone, lone_sql):
+    call = Blocking(timeout_seconds=HOUR)
+    call.answers = [finish := threading.Event()]
+    with capture_logs() as lines:
+        async with start(lone, call, DEFAULTS) as runner:
+            thing = await ask(lone)
+            await called(call)
+            await ask(lone, thing, supersedes=Ask)
+            await eventually(lambda: asyncio.sleep(0, len(call.performed) == 2 and not runner.renewals._renewed))
+            await eventually(lambda: asyncio.sleep(0, call.guard.bulkhead.in_use == 1))
+            finish.set()
+            await eventually(lambda: asyncio.sleep(0, any("superseded" in line["event"] for line in lines)))
+    assert [line["log_level"] for line in lines if "superseded" in line["event"]] == ["warning"]
+
+
+async def test_a_plain_perform_that_needs_the_loop_moves_there_with_one_warning(lone, lone_sql):
+    call = Call()
+    call.perform = lambda *_: asyncio.get_running_loop().run_in_executor(None, lambda: "ok")
+    with capture_logs() as lines:
+        async with start(lone, call, DEFAULTS):
+            for count in (1, 2):
+                await ask(lone)
+                await eventually(partial(lone_sql.fetchval, DONE, count))
+    assert [line["performer"] for line in lines if line["log_level"] == "warning"] == ["Call"]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import aiohttp
 import pytest
-from chassis_kit import Thing
+from chassis_kit import PATIENCE_SECONDS, Thing
 from chassis_site import site, until
 from fastapi import APIRouter, Request, Response, UploadFile
 from fastapi.exceptions import RequestValidationError
@@ -15,7 +15,17 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.data.ids import uuid7
-from chassis.http import Caller, CurrentChanges, Http, ServiceRoute, authenticated_by, idempotent, spool
+from chassis.http import (
+    Caller,
+    CurrentCaller,
+    CurrentChanges,
+    FreshQuery,
+    Http,
+    ServiceRoute,
+    authenticated_by,
+    idempotent,
+    spool,
+)
 from chassis.http.fingerprints import hash_parts
 
 MB = 1024**2
@@ -38,6 +48,16 @@ async def signed(request: Request):
 @idempotent
 async def raw(request: Request):
     return sum([len(chunk) async for chunk in request.stream()])
+
+
+async def by_key(request: Request, query: FreshQuery):
+    await query.get(Thing, uuid7())
+    return await signed(request) if "key_" in request.headers else None
+
+
+@router.post("/keyed", dependencies=[authenticated_by(by_key)])
+async def keyed(caller: CurrentCaller):
+    return caller.principal
 
 
 async def echo(request, _):
@@ -112,6 +132,23 @@ async def test_a_full_disk_gives_503(client, monkeypatch):
     assert (await send(client, megabytes(2))).status == 503
 
 
-async def test_an_exception_handler_reads_a_small_body_and_does_not_hang_on_a_large_one(client):
+async def test_an_exception_handler_reads_a_small_body_and_a_large_one(client):
     assert await (await send(client, b"no form", path="/file")).read() == b"no form"
-    assert (await send(client, megabytes(2), path="/file")).status == 500
+    assert len(await (await send(client, megabytes(2), path="/file")).read()) == 2 * MB
+
+
+@pytest.mark.parametrize("length", [f"Content-Length: {5 * MB}", "Transfer-Encoding: chunked"])
+async def test_an_upload_is_not_received_before_its_401(client, length):
+    port = (await client.get("/")).url.port
+    reader, writer = await asyncio.open_connection("127.0.0.1", port)
+    writer.write(f"POST /keyed HTTP/1.1\r\nHost: x\r\n{length}\r\n\r\n".encode())
+    assert b"401" in await asyncio.wait_for(reader.readline(), PATIENCE_SECONDS)
+    writer.close()
+
+
+async def test_an_authentication_holds_no_connection_while_it_waits_for_an_upload(client, lone):
+    stalled = asyncio.ensure_future(send(client, megabytes(2, then=(rest := asyncio.Event())), path="/keyed", key_="1"))
+    await until(lambda: spool.Spool._total_bytes)
+    await until(lambda: not lone.engines["api"].pool.checkedout())
+    rest.set()
+    assert await (await stalled).json() == str(2 * MB)

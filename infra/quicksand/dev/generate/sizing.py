@@ -14,8 +14,8 @@ class Size(NamedTuple):
     connections: int  # infra/postgres/renew_settings.py lists these values, too
 
 
-# An instance opens up to 31 connections. The larger sizes fit 15 and 32 services with two instances each, as in a
-# rollout or on Kubernetes.
+# An instance opens up to 24 connections to the primary, and 10 more while there is no standby. The larger sizes are for
+# 15 and 32 services with two instances each, as in a rollout or on Kubernetes.
 SIZES = (Size(7, 260), Size(15, 1040), Size(66, 2080))
 
 

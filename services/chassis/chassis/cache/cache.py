@@ -40,11 +40,15 @@ class CachedRows:
 
     `load(query, key)` returns one `Row`, or `None` if the key does not exist. `keys(query)` lists all existing keys.
     They fill a Bloom filter, so that most requests for unknown keys need no query.
+
+    All callers share the entries and the filter, so neither function may depend on a tenant. A service with SQLAlchemy
+    listeners gets a warning at its start, until `is_public` confirms that.
     """
 
     name: str
     load: Callable[[Query, str], Awaitable[Row | None]]
     keys: Callable[[Query], Awaitable[list[str]]]
+    is_public: bool = False
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from chassis.cache.cache import CachedRows, CacheReader
 from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Changes, Database, Transaction
 from chassis.data.cluster import TIMELINE
+from chassis.data.driver.listeners import has_listeners
 from chassis.data.reading import Reads
 from chassis.http.dependencies import shared_of
 from chassis.runtime import Loop, Looping, Shared
@@ -46,6 +47,10 @@ TOLD = text("""
     WHERE noted.cache = told.cache AND noted.key = told.key AND noted.version = told.version
 """)
 
+SHARED_BY_TENANTS = (
+    "a cache serves one caller's rows to all others, whatever a listener hides:"
+    " cache only rows that every tenant may see, and declare that with `is_public=True`"
+)
 RESULTS = ("hit", "negative", "absent", "miss", "behind", "replaced", "away")
 
 
@@ -134,10 +139,15 @@ class Cache(Looping):
     def join(self, shared: Shared) -> None:
         readers = Readers({rows.name: CacheReader(rows, self._redis, shared.get(Reads)) for rows in self._rows})
         shared.put(readers)
-        self.loops = [Announcer(shared.get(Database), readers).announcing]
+        self._engine = shared.get(Database).engines["api"]
+        self.loops = [Announcer(shared.get(Database).upkeep, readers).announcing]
         preset(metrics.CACHE_REQUESTS_TOTAL, readers, RESULTS)
         preset(metrics.CACHE_LOAD_DURATION, readers)
         preset(metrics.CACHE_INVALIDATION_AGE, readers)
+
+    async def open(self) -> None:
+        if has_listeners(self._engine) and (names := [rows.name for rows in self._rows if not rows.is_public]):
+            get_logger().warning(SHARED_BY_TENANTS, caches=names)
 
     async def close(self) -> None:
         await self._redis.close()

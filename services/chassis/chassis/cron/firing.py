@@ -18,14 +18,14 @@ class Firing:
 
     async def create(self, database: Database) -> None:
         """Store the first run of each new job."""
-        for stored in await database.fetch(STORED, {"kinds": [*self.jobs]}):
+        for stored in await database.upkeep.fetch(STORED, {"kinds": [*self.jobs]}):
             if stored.next_attempt_at is None:
                 await self.jobs[stored.kind].create(database, stored.now)
 
     async def step(self, database: Database) -> bool:
         """Give each due job one transaction. Returns whether there may be more."""
         more = False
-        for stored in await database.fetch(STORED, {"kinds": [*self.jobs]}):
+        for stored in await database.upkeep.fetch(STORED, {"kinds": [*self.jobs]}):
             job = self.jobs[stored.kind]
             if stored.next_attempt_at is None:  # its row was deleted
                 await job.create(database, stored.now)

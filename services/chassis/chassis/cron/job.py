@@ -15,9 +15,11 @@ from sqlalchemy import text
 
 from chassis.cron.schedule import Schedule
 from chassis.data import Database, Transaction
+from chassis.data.row_security import current_job
 from chassis.messaging.parked.parking import described
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, log_failure
+from chassis.telemetry.masking import mask_rows
 
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
@@ -109,7 +111,7 @@ class Job:
                 due = await self._run(transaction)
         except Exception as error:  # noqa: BLE001  the service's own code may raise anything
             log_failure("a scheduled job failed, and will be retried", error, job=self.name, error=described(error))
-            await database.fetch(POSTPONE, {"kind": self.kind, "error": described(error)})
+            await database.fetch(POSTPONE, {"kind": self.kind, "error": mask_rows(described(error))})
             return False
         if due:
             get_logger().info("a scheduled job ran", job=self.name, due=due.isoformat())
@@ -118,12 +120,13 @@ class Job:
     async def run_now(self, database: Database, due: datetime | None = None) -> datetime:
         """Do an additional run with all its batches, and return its due time: by default, the database's time.
 
-        Each transaction waits for the job's row, and leaves it unchanged. Raises the job's exception, without a retry.
+        Like a scheduled one, it is a whole second. Each transaction waits for the job's row, and leaves it unchanged.
+        Raises the job's exception, without a retry.
         """
         [stored] = await database.fetch(STORED, {"kinds": [self.kind]})
         if stored.next_attempt_at is None:
             await self.create(database, stored.now)
-        time: datetime = due or stored.now
+        time: datetime = (due or stored.now).replace(microsecond=0)
         more = True
         while more:
             async with database.transaction("timers") as transaction:
@@ -150,6 +153,7 @@ class Job:
         return due
 
     async def _call(self, due: datetime, transaction: Transaction) -> bool | None:
+        current_job.set(self.name)
         with bound(job=self.name, correlation_id=transaction.cause.correlation_id), failing_on_foreign_cancellation():
             try:
                 async with asyncio.timeout(self.timeout_seconds) as timeout, transaction.atomic():

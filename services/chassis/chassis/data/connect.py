@@ -18,7 +18,6 @@ from weakref import WeakSet
 import asyncpg
 from asyncpg.connect_utils import SessionAttribute
 from sqlalchemy import event
-from sqlalchemy.exc import DisconnectionError
 from sqlalchemy.ext import asyncio as sqlalchemy_asyncio
 from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.pool import ConnectionPoolEntry
@@ -27,7 +26,7 @@ from chassis.data.cluster import Cluster, ask
 from chassis.data.driver.access import failed_connections
 from chassis.data.driver.compiled import dump_json
 from chassis.data.driver.internals import Connection, socket_of
-from chassis.data.driver.pool import PLANNER, SET_PLANNER, FairPool
+from chassis.data.driver.pool import PLANNER, SET_PLANNER, FairPool, replace
 from chassis.data.driver.reports import execute_report
 from chassis.data.errors import DRIVER_ERRORS, systemic_cause
 from chassis.data.settings import DatabaseSettings
@@ -264,10 +263,17 @@ def role_of(connection: Any) -> Role:
 
 def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
     """An engine whose pool keeps only connections to nodes of the connector's role. `name` is the pool's in metrics."""
+
+    async def connect() -> Any:
+        driver: Any = await connector.connect()
+        if len(engine.pool.dispatch.connect) > own_listeners:
+            driver.start_recording()
+        return driver
+
     # OpenTelemetry's instrumentor replaces this function in its module, which an imported name would not notice.
     engine = sqlalchemy_asyncio.create_async_engine(
         "postgresql+asyncpg://",
-        async_creator=connector.connect,
+        async_creator=connect,
         pool_size=size,
         max_overflow=0,
         pool_timeout=5,
@@ -277,6 +283,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
         json_serializer=dump_json,
         hide_parameters=True,  # errors are logged, and parameters may be personal data
     )
+    own_listeners = len(engine.pool.dispatch.connect.listeners)  # SQLAlchemy's
     _watch(engine, connector.role)
     event.listen(engine.sync_engine, "do_execute", execute_report)
     return engine
@@ -285,8 +292,6 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
 def _reason_to_replace(record: ConnectionPoolEntry, role: Role) -> str | None:
     """Why a pool of this role must not hand out the connection, or `None` if it may."""
     driver: Any = record.driver_connection
-    if driver.is_closed():
-        return "the connection is closed"
     if role_of(driver) == role:
         return None
     if role == "primary":
@@ -299,10 +304,7 @@ def _watch(engine: AsyncEngine, role: Role) -> None:
     @event.listens_for(engine.sync_engine, "checkout")
     def check(adapter: Any, record: ConnectionPoolEntry, __: object) -> None:
         if reason := _reason_to_replace(record, role):
-            # SQLAlchemy would close it too, but loses the pool's slot if the task is cancelled meanwhile.
-            # After a cancellation inside this listener, it returns the slot.
-            record.invalidate()
-            raise DisconnectionError(reason)
+            replace(record, reason)
         adapter.driver_connection.needs_reset = True
 
     @event.listens_for(engine.sync_engine, "handle_error")

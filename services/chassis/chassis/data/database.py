@@ -2,18 +2,20 @@
 
 import asyncio
 import math
+import re
 import time
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
-from functools import partial
+from copy import copy
+from functools import cached_property, partial
 from typing import Any, Literal, TypeVar
 from weakref import WeakKeyDictionary
 
 import asyncpg
-from sqlalchemy import Row, text
+from sqlalchemy import Row, Select, text
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
-from sqlalchemy.ext.asyncio import AsyncSession
+from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm.exc import StaleDataError
 from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_never, wait_random_exponential
 
@@ -41,8 +43,10 @@ __all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "retrying", 
 HEARTBEAT = text(f"UPDATE heartbeat SET at = clock_timestamp(), timeline = {TIMELINE}")  # noqa: S608  a constant
 
 TransactionT = TypeVar("TransactionT", bound=Transaction)
-Pool = Literal["api", "primary", "replica"]
-POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}
+Pool = Literal["api", "primary", "replica", "reserve"]
+POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
+RESERVE_CONNECTIONS = 3
+USES_ROWS = re.compile(r"\b(select|insert|update|delete|merge)\b", re.IGNORECASE)  # unlike VACUUM, for example
 
 
 class Database:
@@ -50,7 +54,7 @@ class Database:
 
     An `Every` job receives it as its argument, and a `Part` gets it from `Shared`. There are three pools, so that a
     burst of requests cannot block other work: `"primary"` for background work, `"api"` for HTTP requests on the
-    primary, and `"replica"`, which falls back to the primary.
+    primary, and `"replica"`, which falls back to the primary. The chassis has a small reserve for itself.
     """
 
     retry_seconds = 30.0  # how long requests and migrations are repeated: longer than a failover takes
@@ -59,7 +63,8 @@ class Database:
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
-        self._polls = Polls(partial(self.fetch, reset=False))
+        self._polls = Polls(lambda *statement: self.upkeep.fetch(*statement, reset=False))
+        self._is_upkeep = False
         self._serializable = settings.serializable
         self._contended = WeakKeyDictionary[Any, Contended]()  # by task, from a conflict until its retry
         self.listeners: list[Listener] = [self._polls.forget]
@@ -69,14 +74,36 @@ class Database:
         self.nodes = settings.nodes
         self.cluster = Cluster()
         self.shared[Clock] = self.cluster.clock
-        self._connectors = {pool: Connector(settings, role, self.cluster) for pool, role in POOLS.items()}
+        roles: dict[Pool, Role] = {**POOLS, "reserve": "primary"}
+        self._connectors = {pool: Connector(settings, role, self.cluster) for pool, role in roles.items()}
         self.engines: dict[Pool, Any] = {
-            pool: create_engine(connector, settings.pool_size, pool) for pool, connector in self._connectors.items()
+            pool: create_engine(connector, settings.pool_size if pool in POOLS else RESERVE_CONNECTIONS, pool)
+            for pool, connector in self._connectors.items()
         }
+        self.spare_engine: AsyncEngine | None = self.engines["reserve"]
         self.watch = Watch(settings.nodes, list(self._connectors.values()), self.cluster)
         self._queries = {
             pool: engine.execution_options(isolation_level="AUTOCOMMIT") for pool, engine in self.engines.items()
         }
+
+    @cached_property
+    def upkeep(self) -> "Database":
+        """This database for the chassis' leases, heartbeats and relay, which must not wait for a service's connections.
+
+        It uses the reserve while the pool `"primary"` is exhausted. Its `fetch` and `poll` bypass listeners.
+        """
+        view = copy(self)
+        view._is_upkeep = True  # noqa: SLF001  this class
+        return view
+
+    def engine(self, pool: Pool) -> AsyncEngine:
+        """The engine from which to take a connection of this pool at once."""
+        engine: AsyncEngine = self.engines[pool]
+        is_exhausted = self._is_upkeep and pool == "primary" and getattr(engine.pool, "is_exhausted", False)
+        return self.engines["reserve"] if is_exhausted else engine
+
+    def _has_listeners(self) -> bool:
+        return not self._is_upkeep and has_listeners(self.engines["primary"])
 
     @property
     def groups_commands(self) -> bool:
@@ -122,8 +149,8 @@ class Database:
     ) -> AsyncIterator[TransactionT]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
         serializable, task = self._serializable if serializable is None else serializable, asyncio.current_task()
-        transaction = kind(DriverAccess(self.engines[pool], serializable=serializable), boundary, cause, **common)
-        transaction.contended = self._contended.pop(task, {})
+        transaction = kind(DriverAccess(self.engine(pool), serializable=serializable), boundary, cause, **common)
+        transaction.contended, transaction.spare_engine = self._contended.pop(task, {}), self.spare_engine
         try:
             yield transaction
             transaction.is_final = True
@@ -150,15 +177,19 @@ class Database:
         The statement selects columns, not models. If it is a module's constant, this needs less CPU than
         `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a failover.
         `reset=False` promises that it changes no setting, and saves the connection's next user a round trip.
+        If the service has session listeners, as for tenants, they apply, and it costs as much as a query.
 
         ```python
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
+        if self._has_listeners() and (isinstance(statement, Select) or USES_ROWS.search(str(statement))):
+            async with self.query(pool) as query:
+                return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
         if compiled(statement) is None:
             async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
                 return await SessionAccess(session).fetch(statement, parameters or {})
-        access = DriverAccess(self.engines[pool], autocommit=True)
+        access = DriverAccess(self.engine(pool), autocommit=True)
         access.needs_reset |= reset
         try:
             return await access.fetch(statement, parameters or {})
@@ -173,7 +204,9 @@ class Database:
         The rows are as current as those of `fetch` if they depend only on the content of tables. If the clock can
         change a result, such as an age, `ages(rows)` must return true for it. The next call then runs the statement.
         """
-        return await self._polls.rows(statement, parameters or {}, ages)
+        if self._has_listeners():  # the rows may depend on the tenant
+            return await self.fetch(statement, parameters)
+        return await self._polls.rows(statement, parameters or {}, ages, partial(self.fetch, reset=False))
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:
@@ -223,7 +256,7 @@ class Database:
     async def writable(self) -> bool:
         """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""
         try:
-            async with self.transaction("maintenance", serializable=False) as transaction:
+            async with self.upkeep.transaction("maintenance", serializable=False) as transaction:
                 await transaction.execute(HEARTBEAT)
         except Exception as error:
             if unavailable(error):

@@ -4,6 +4,7 @@ from collections.abc import Awaitable, Callable
 
 from chassis.data.changes import Listener
 from chassis.data.database import Database
+from chassis.data.row_security import current_job
 from chassis.runtime import Loop, Looping, Part, Shared, Stage
 from chassis.runtime.contexts import in_own_context
 
@@ -35,7 +36,11 @@ class Every(Looping):
 
     def join(self, shared: Shared) -> None:
         database = shared.get(Database)
-        self.loops = [Loop(self._name, lambda: in_own_context(self._work(database)), self._seconds)]
+        self.loops = [Loop(self._name, lambda: in_own_context(self._call(database)), self._seconds)]
+
+    async def _call(self, database: Database) -> bool | None:
+        current_job.set(self._name)
+        return await self._work(database)
 
 
 class OnCommit(Part):

@@ -25,12 +25,13 @@ SNAPSHOT = text("""
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
 Ages = Callable[[Rows], bool]
+Fetch = Callable[[Statement, Mapping[str, Any]], Awaitable[Rows]]
 
 
 class Polls:
-    """The results of one database's polls. `fetch` runs a statement on the primary."""
+    """The results of one database's polls. `fetch` runs the check on the primary."""
 
-    def __init__(self, fetch: Callable[[Statement, Mapping[str, Any]], Awaitable[Rows]]) -> None:
+    def __init__(self, fetch: Fetch) -> None:
         self._fetch = fetch
         self._snapshot: str | None = None
         self._results: dict[tuple[Statement, str], Rows] = {}  # each was read after `_snapshot`
@@ -40,15 +41,17 @@ class Polls:
         """Drop all results. After a commit of this process, this saves the check."""
         self._results = {}  # not cleared in place: a read in flight still adds its rows to the old one
 
-    async def rows(self, statement: Statement, parameters: Mapping[str, Any], ages: Ages | None) -> Rows:
-        """As `Database.poll`."""
+    async def rows(
+        self, statement: Statement, parameters: Mapping[str, Any], ages: Ages | None, fetch: Fetch | None = None
+    ) -> Rows:
+        """As `Database.poll`. `fetch` runs the statement, if that needs another pool than the check."""
         key = statement, repr(parameters)
         if key in self._results:
             await self._check()
         results = self._results
         if key in results:
             return results[key]
-        rows = await self._fetch(statement, parameters)
+        rows = await (fetch or self._fetch)(statement, parameters)
         if not (ages and ages(rows)) and len(results) < MAX_RESULTS:
             results[key] = rows
         return rows

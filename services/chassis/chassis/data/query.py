@@ -20,6 +20,7 @@ from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
 from chassis.data.orm.rows import find
 from chassis.data.orm.session import as_in_sqlmodel
+from chassis.data.row_security import current_job, warn_without_tenant
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
 NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
@@ -129,6 +130,8 @@ class Query(FormerQuery):
         try:
             await self._session.run_sync(announce_begin)
             result = await read(self)
+            if current_job.get():
+                await warn_without_tenant(SessionAccess(self._session))
         except Exception:  # after a cancellation, the pool closes the connection
             with suppress(*DRIVER_ERRORS):
                 await transaction.rollback()

@@ -3,14 +3,17 @@
 import asyncio
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
+from functools import partial
 from typing import Any
 from uuid import UUID
 from weakref import ref
 
 from sqlalchemy import Row
+from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.util import greenlet_spawn
 
 from chassis.compat.sessions import FormerSession
+from chassis.data import row_security
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
 from chassis.data.driver.access import Access, DriverAccess
@@ -36,6 +39,8 @@ class Transaction(Changes, FormerSession):
     be committed on the primary only, and its retry would be acknowledged without having been replicated.
     """
 
+    covers_all_tenants: bool
+
     def __init__(
         self,
         session: DriverAccess,
@@ -57,6 +62,7 @@ class Transaction(Changes, FormerSession):
         self._commit_asked = False  # since then
         self.has_committed = self.is_final = False  # the final commit is that of the boundary
         self.contended: Contended = {}
+        self.spare_engine: AsyncEngine | None = None
         self._is_batch = self._follows_hooks = False
         super().__init__(cause, shared)
 
@@ -112,6 +118,16 @@ class Transaction(Changes, FormerSession):
         """Whether the row is locked or new."""
         return self.rows.holds(row)
 
+    async def cover_all_tenants(self) -> None:
+        """Let row-level security show and accept the rows of all tenants, until this transaction commits.
+
+        It is for jobs and scripts. Each table that the transaction uses needs the policy `all_rows`, or the commit
+        raises a `ValueError` that names it. Loader criteria still apply. See docs/how-to/tenants.md.
+        """
+        await self.session.execute(row_security.SET, {"value": "on"})
+        self._undo.append(partial(setattr, self, "covers_all_tenants", self.covers_all_tenants))
+        self.covers_all_tenants = True
+
     # The rest is for the boundaries, which run handlers and commit.
 
     @asynccontextmanager
@@ -156,7 +172,7 @@ class Transaction(Changes, FormerSession):
 
     def _begin(self) -> None:
         super()._begin()
-        self._half_undone = False
+        self._half_undone = self.covers_all_tenants = False
 
     @property
     def is_ending(self) -> bool:
@@ -214,6 +230,7 @@ class Transaction(Changes, FormerSession):
             await self.write()
         finally:
             self._ending = False
+        await self._check_tenants()
         if not self.is_final:
             await greenlet_spawn(self.rows.session().sync_session.remember_locked)
         crash_points.reach(f"{self._boundary}.before_commit")
@@ -222,6 +239,15 @@ class Transaction(Changes, FormerSession):
         for changes in self.committed:
             for listener in self._listeners:
                 listener(changes)
+
+    async def _check_tenants(self) -> None:
+        if self.covers_all_tenants:
+            await row_security.require_all_seen(self.access)
+            self.covers_all_tenants = False
+        elif row_security.current_job.get() and self.access.driver:
+            await self.access.connect()  # it reads the catalog
+            if self.access.catalog.secured:
+                await row_security.warn_without_tenant(self.access)
 
     @property
     def committed(self) -> Sequence[Changes]:

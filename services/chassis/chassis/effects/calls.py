@@ -26,6 +26,7 @@ from chassis.effects.timeouts import Timeout
 from chassis.resilience import RefusedError
 from chassis.runtime import crash_points
 from chassis.telemetry import bound, get_logger, log_failure, tracing
+from chassis.telemetry.masking import mask_rows
 from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
 from chassis.telemetry.transient import is_transient
 from chassis.values import printable
@@ -44,6 +45,8 @@ class Calls:
         timeouts: Mapping[str, Timeout],
         results: Results,
         renewals: Renewals,
+        *,
+        new_context: Callable[[], Context],
     ) -> None:
         self.performers = performers
         self.timeouts = timeouts
@@ -51,6 +54,7 @@ class Calls:
         self._dependencies = dependencies
         self._results = results
         self._renewals = renewals
+        self._new_context = new_context
         self._lease_seconds = renewals.lease_seconds
         self._durations = {kind: metrics.EFFECT_DURATION.labels(kind) for kind in performers}
         self._blocking = {kind for kind, performer in performers.items() if is_blocking(performer)}
@@ -75,7 +79,8 @@ class Calls:
 
     def start(self, attempt: Attempt, lane: Lane = Lane.NEW) -> None:
         """Start a task that performs the effect, or gives it up if its deadline has passed."""
-        task = asyncio.create_task(self._perform(attempt, lane), name=f"effect {attempt.kind}", context=Context())
+        name, context = f"effect {attempt.kind}", self._new_context()
+        task = asyncio.create_task(self._perform(attempt, lane), name=name, context=context)
         self.running[task] = attempt
         self._in_flight[self._dependencies[attempt.kind], lane] += 1
         task.add_done_callback(partial(self._end, lane))
@@ -108,8 +113,10 @@ class Calls:
                     return
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
-                with self._renewals.keeping(attempt) if attempt.kind in self._renewed else NOTHING:
-                    unanswered = await self._call(attempt, lane, started)
+                invocation = Invocation(self.performers[attempt.kind], attempt, blocking=attempt.kind in self._blocking)
+                cancel = partial(_cancel_outdated, asyncio.current_task(), attempt, invocation)
+                with self._renewals.keeping(attempt, cancel) if attempt.kind in self._renewed else NOTHING:
+                    unanswered = await self._call(attempt, invocation, lane, started)
         except RefusedError:
             self._results.release(attempt)
             return
@@ -128,9 +135,10 @@ class Calls:
             return False
         return lane is not Lane.NEW or not self._dependencies[attempt.kind].failing.includes(attempt)
 
-    async def _call(self, attempt: Attempt, lane: Lane, started: float) -> Unanswered[Any] | None:
+    async def _call(
+        self, attempt: Attempt, invocation: Invocation, lane: Lane, started: float
+    ) -> Unanswered[Any] | None:
         """Make the call, and add its result unless that is still to come. It lasts as long as the call's thread."""
-        invocation = Invocation(self.performers[attempt.kind], attempt, blocking=attempt.kind in self._blocking)
         with _span(attempt, self._dependencies[attempt.kind].guard.name):
             result = await result_of(attempt, self._outcome(attempt, invocation, lane))
         if isinstance(result.outcome, Unanswered):
@@ -140,7 +148,7 @@ class Calls:
             self._renewals.end(attempt)
             late = await result_of(attempt, invocation.join())
             if late.later is None and not (inspect.isawaitable(late.outcome) or isinstance(late.outcome, Unanswered)):
-                self._results.add(late)
+                self._results.add(replace(late, is_long=True))
         return None
 
     async def _outcome(self, attempt: Attempt, invocation: Invocation, lane: Lane) -> Any:
@@ -162,7 +170,7 @@ class Calls:
         self._durations[kind].observe(seconds)
         if result.later is not None and (retry_for := self.performers[kind].retry_for_seconds):
             result = replace(result, retry_for_seconds=retry_for - seconds)
-        self._results.add(result)
+        self._results.add(replace(result, is_long=True) if kind in self._renewed else result)
 
     async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
         """Wait for a late answer, with a lease that lasts longer."""
@@ -180,6 +188,13 @@ class Calls:
             self._unanswered[lane] -= 1
 
 
+def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:
+    """A thread cannot be cancelled. It keeps its slot, and its result is logged as outdated."""
+    if task and not invocation.has_thread:
+        get_logger().info("cancelled the call of an outdated attempt", **attempt.log_fields)
+        task.cancel()
+
+
 async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
     """The call's outcome, or its error as a reason to retry. Raises only `RefusedError`."""
     try:
@@ -190,7 +205,7 @@ async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
     except RefusedError:
         raise
     except Exception as error:  # noqa: BLE001  after any error the outcome is unknown, and the row is retried
-        reason = printable(f"{type(error).__name__}: {error}".rstrip(": "))
+        reason = printable(mask_rows(f"{type(error).__name__}: {error}".rstrip(": ")))
         if isinstance(error, RetryableError) or is_transient(error):
             get_logger().info("an effect must be tried again", attempt=attempt.number, reason=reason)
         else:

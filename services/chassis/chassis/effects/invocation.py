@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import re
 from concurrent.futures import Future
 from contextlib import suppress
 from contextvars import copy_context
@@ -10,6 +11,11 @@ from typing import Any
 
 from chassis.effects.effect import Attempt, Effect
 from chassis.effects.performer import Performer
+from chassis.telemetry import get_logger
+
+# asyncio, AnyIO and sniffio raise a `RuntimeError` for this.
+NO_LOOP = re.compile(r"no (running|current) event loop|on any asynchronous event loop|not in async context")
+NEEDS_LOOP = "_needs_event_loop"  # marks a performer whose plain `perform` has turned out to need it
 
 
 def is_blocking(performer: Performer[Any, Any]) -> bool:
@@ -23,20 +29,34 @@ class Invocation:
     def __init__(self, performer: Performer[Any, Any], attempt: Attempt, *, blocking: bool) -> None:
         self._performer = performer
         self._attempt = attempt
-        self._blocking = blocking
+        self._blocking = blocking and not hasattr(performer, NEEDS_LOOP)
         self.cancelled = self.has_thread = False
 
     async def run(self, effect: Effect) -> Any:
         """Return or raise what `perform` does."""
         try:
-            if not self._blocking:
-                return await self._performer.perform(effect, self._attempt)
-            self._start_thread(effect)
-            outcome = await self.join()
+            outcome = (
+                await self._in_thread(effect) if self._blocking else self._performer.perform(effect, self._attempt)
+            )
             return await outcome if inspect.isawaitable(outcome) else outcome
         except asyncio.CancelledError:
             self.cancelled = True
             raise
+
+    async def _in_thread(self, effect: Effect) -> Any:
+        """Call it in a thread. If it fails there for lack of an event loop, call it again on the loop."""
+        self._start_thread(effect)
+        try:
+            return await self.join()
+        except RuntimeError as error:
+            if not NO_LOOP.search(str(error)):
+                raise
+        name = type(self._performer).__name__
+        get_logger().warning("a plain `perform` needs the event loop, and runs there: make it async", performer=name)
+        outcome = self._performer.perform(effect, self._attempt)
+        if inspect.isawaitable(outcome):  # so it does not block, and later calls need no thread
+            setattr(self._performer, NEEDS_LOOP, True)
+        return outcome
 
     async def join(self) -> Any:
         """Wait for the thread, and return or raise what it did."""

@@ -143,10 +143,10 @@ POSTPONE = text(f"""
     RETURNING effects.id, effects.attempt, now() AS now
 """)  # noqa: S608  a constant of this module
 EXTEND = text("""
-    UPDATE effects SET leased_until = clock_timestamp() + make_interval(secs => :lease)
+    UPDATE effects SET leased_until = greatest(leased_until, clock_timestamp() + make_interval(secs => :lease))
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
     WHERE effects.id = ANY(ARRAY(SELECT id FROM effects WHERE id = ANY(CAST(:id AS uuid[])) FOR UPDATE SKIP LOCKED))
-      AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL
+      AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL AND leased_until IS NOT NULL
 """)
 RENEW = text("""
     UPDATE effects SET leased_until = greatest(leased_until, clock_timestamp() + make_interval(secs => :lease)),
@@ -154,6 +154,11 @@ RENEW = text("""
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt)
     WHERE effects.id = ANY(ARRAY(SELECT id FROM effects WHERE id = ANY(CAST(:id AS uuid[])) FOR UPDATE SKIP LOCKED))
       AND effects.id = row.id AND effects.attempt = row.attempt AND done_at IS NULL AND leased_until IS NOT NULL
+""")
+OUTDATED = text("""
+    SELECT row.id, row.attempt FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[])) AS row (id, attempt), effects
+    WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id
+      AND (effects.attempt <> row.attempt OR done_at IS NOT NULL)
 """)
 RELEASE = text("""
     UPDATE effects SET leased_until = NULL, due_at = now(), untried = untried + :untried
@@ -261,13 +266,18 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
 
 
 async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Let these leases last for so many seconds from now. A locked row is skipped: it cannot be leased either."""
+    """Let these leases last at least so many seconds from now. A locked row is skipped: it cannot be leased either."""
     await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
 
 
 async def renew(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Like `extend`, for running calls. It shortens no lease, and revives none that a result has ended."""
+    """Like `extend`, for running calls, which do not count as due meanwhile."""
     await transaction.execute(RENEW, {**_tokens(attempts), "lease": seconds})
+
+
+async def outdated(transaction: Transaction, attempts: Sequence[Attempt]) -> set[Token]:
+    """Return the tokens of the attempts whose effect has ended or has a later attempt."""
+    return {(row.id, row.attempt) for row in await transaction.execute(OUTDATED, _tokens(attempts))}
 
 
 async def make_due(transaction: Transaction, kinds: Sequence[str], seconds: float) -> None:

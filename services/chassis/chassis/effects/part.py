@@ -31,7 +31,7 @@ WAITING = text(f"""
 
 async def sample(database: Database, kinds: Sequence[str]) -> None:
     """Export the number and age of pending effects. Counters would not do, because all instances share the table."""
-    found = {row.kind: row for row in await database.poll(WAITING, ages=bool)}
+    found = {row.kind: row for row in await database.upkeep.poll(WAITING, ages=bool)}
     for kind in kinds:
         metrics.EFFECTS_PENDING.labels(kind).set(found[kind].pending if kind in found else 0)
         metrics.EFFECTS_AGE.labels(kind).set((found[kind].age or 0) if kind in found else 0)
@@ -58,7 +58,7 @@ class Effects(Looping):
     def join(self, shared: Shared) -> None:
         """Create the runner. It needs the part `Consumers`, whose aggregate the results change."""
         aggregate = shared.get(Consumer).aggregate
-        self._runner = Runner(shared.get(Database), self.performers, aggregate, self._settings)
+        self._runner = Runner(shared.get(Database), self.performers, aggregate, self._settings, shared.new_context)
         kinds = [performer.kind for performer in self.performers]
         self._sampling = Loop("effects sample", partial(sample, shared.get(Database), kinds), SAMPLE_SECONDS)
         self.loops = [*self._runner.loops, self._sampling]

@@ -190,7 +190,7 @@ class Polling:
         return started
 
     async def _start(self, lane: Lane, kinds: Sequence[str], room: int, selection: Selection) -> Sequence[Attempt]:
-        access = DriverAccess(self._database.engines["primary"], autocommit=True)
+        access = DriverAccess(self._database.engine("primary"), autocommit=True)
         try:
             await access.connect()  # it may have to wait for a connection, which is no part of the lease
             found = await lease(access, kinds, room, self._lease_seconds, selection, performers=self._calls.performers)

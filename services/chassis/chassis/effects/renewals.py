@@ -1,14 +1,15 @@
-"""Renews the leases of running calls. So a lease can be short, and a crash delays a long job only by that time."""
+"""Renews the leases of running calls and unwritten results. So a lease can be short, even for a long job."""
 
 import asyncio
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from uuid import UUID
 
 from chassis.data import Database
 from chassis.effects.effect import Attempt
-from chassis.effects.leases import renew
+from chassis.effects.leases import extend, outdated, renew
+from chassis.effects.results import Results
 from chassis.runtime import Loop
 
 RENEWALS_PER_LEASE = 5
@@ -18,20 +19,24 @@ MAX_INTERVAL_SECONDS = 2.0  # a renewal also shows monitoring that the effect is
 class Renewals:
     """The calls of this process that may outlast a lease. `running` has the ids of their effects."""
 
-    def __init__(self, database: Database, lease_seconds: float) -> None:
-        self._database = database
+    def __init__(self, database: Database, lease_seconds: float, results: Results) -> None:
+        self._database = database.upkeep
+        self._results = results
         self.lease_seconds = lease_seconds
         self.running: set[UUID] = set()
-        self._renewed: dict[UUID, Attempt] = {}
+        self._renewed: dict[UUID, tuple[Attempt, Callable[[], None]]] = {}
         self._writing = asyncio.Lock()
         self.loop = Loop("effect leases", self.step, min(lease_seconds / RENEWALS_PER_LEASE, MAX_INTERVAL_SECONDS))
         self.loop.backoff_cap_seconds = self.loop.interval_seconds
 
     @contextmanager
-    def keeping(self, attempt: Attempt) -> Iterator[None]:
-        """Inside, the effect is `running`, and its lease is renewed until `end`."""
+    def keeping(self, attempt: Attempt, cancel: Callable[[], None]) -> Iterator[None]:
+        """Inside, the effect is `running`, and its lease is renewed until `end`.
+
+        `cancel` is called if a renewal finds the effect superseded, or taken over by a later attempt.
+        """
         self.running.add(attempt.id)
-        self._renewed[attempt.id] = attempt
+        self._renewed[attempt.id] = attempt, cancel
         try:
             yield
         finally:
@@ -48,6 +53,16 @@ class Renewals:
 
     async def step(self) -> None:
         recent = time.monotonic() - self.loop.interval_seconds
-        if attempts := [attempt for attempt in self._renewed.values() if attempt.leased_at < recent]:
-            async with self._writing, self._database.transaction("effects", serializable=False) as transaction:
-                await renew(transaction, attempts, self.lease_seconds)
+        calls = [attempt for attempt, _ in self._renewed.values() if attempt.leased_at < recent]
+        # Results wait if calls are faster than their writes, or if the service has taken all its connections.
+        unwritten = [attempt for attempt in self._results.unwritten if attempt.leased_at < recent]
+        if not (calls or unwritten):
+            return
+        async with self._writing, self._database.transaction("effects", serializable=False) as transaction:
+            await extend(transaction, unwritten, self.lease_seconds)
+            await renew(transaction, calls, self.lease_seconds)
+            ended = await outdated(transaction, calls)
+        for attempt, cancel in [*self._renewed.values()]:
+            if attempt.token in ended:
+                self.end(attempt)
+                cancel()

@@ -33,7 +33,6 @@ from chassis.telemetry import bound, get_logger, log_failure, tracing
 
 RETRY_CAP_SECONDS = 10.0
 HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
-RENEW_SECONDS = 2.0  # for the leases of a backlog of results
 HELD_LOCK_SECONDS = 0.01  # short, because new results wait during a retry
 FEWEST_RETRIES = 4
 
@@ -54,6 +53,7 @@ class Result:
     pause_seconds: float | None = None
     traceparent: str | None = None  # of the call
     retry_for_seconds: float | None = None
+    is_long: bool = False  # whether the call could outlast a lease
 
 
 class Results:
@@ -78,7 +78,7 @@ class Results:
         self._held: dict[Token, Result] = {}
         self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
         self._unwritable = False  # the table `effects`
-        self._retry_at = self._renewed_at = 0.0
+        self._retry_at = 0.0
         self._refused: list[Attempt] = []
         window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
         pacing = Linger(self.results_per_transaction)
@@ -118,7 +118,7 @@ class Results:
     async def _extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
         async for trial in retrying():
             with trial:
-                async with self._database.transaction("effects") as transaction:
+                async with self._database.upkeep.transaction("effects") as transaction:
                     await extend(transaction, attempts, seconds)
 
     async def step(self) -> float:
@@ -127,7 +127,6 @@ class Results:
         batch = self._waiting[: self.results_per_transaction]
         try:
             await self._release(refused, untried=True)
-            await self._renew_backlog()
             await self.write_all(batch)
             del self._waiting[: len(batch)]
             await self._retry_held()
@@ -146,13 +145,6 @@ class Results:
             for listener in self.listeners:
                 listener()
         return len(batch) / self.results_per_transaction
-
-    async def _renew_backlog(self) -> None:
-        """Calls can be faster than the writing of their results. Expired leases would repeat these calls."""
-        now = time.monotonic()
-        if self.behind and now - max(self._renewed_at, self._waiting[0].attempt.leased_at) > RENEW_SECONDS:
-            self._renewed_at = now
-            await self.extend(self.unwritten, HOLD_SECONDS)
 
     async def _retry_held(self) -> None:
         """Retry the results that have waited longest: a few while they fail, and twice as many as have succeeded."""
@@ -176,7 +168,7 @@ class Results:
 
     async def _release(self, attempts: Sequence[Attempt], *, untried: bool) -> None:
         if attempts:
-            async with self._database.transaction("effects") as transaction:
+            async with self._database.upkeep.transaction("effects") as transaction:
                 await release(transaction, attempts, untried=untried)
 
     async def write_all(self, batch: Sequence[Result], lock_seconds: float = LOCK_SECONDS) -> None:
@@ -264,7 +256,10 @@ async def _fence(transaction: Transaction, batch: Sequence[Result], retry_base_s
 def _count(result: Result, *, stale: bool) -> None:
     kind = "stale" if stale else "retry" if result.later is not None else "done"
     metrics.EFFECT_CALLS_TOTAL.labels(result.attempt.kind, kind).inc()
-    if stale:
+    if stale and result.is_long:
+        event = "a superseded or outdated call has ended, maybe after its successor: its outcome is ignored"
+        get_logger().warning(event, **result.attempt.log_fields)
+    elif stale:
         get_logger().info("ignored the result of an outdated attempt", subject=result.attempt.subject)
     elif result.attempt.expired:
         metrics.EFFECTS_GIVEN_UP_TOTAL.labels(result.attempt.kind).inc()

@@ -6,6 +6,8 @@ only the oldest were performed first, all effects would be late.
 """
 
 import asyncio
+from collections.abc import Callable
+from contextvars import Context
 
 from chassis.data import Changes, Database
 from chassis.data.aggregate import Aggregate
@@ -29,19 +31,26 @@ class Runner:
     write_seconds = 5.0  # to write the last results, when the service stops
 
     def __init__(
-        self, database: Database, performers: Performers, aggregate: type[Aggregate], settings: EffectSettings
+        self,
+        database: Database,
+        performers: Performers,
+        aggregate: type[Aggregate],
+        settings: EffectSettings,
+        new_context: Callable[[], Context] = Context,
     ) -> None:
         by_kind = {performer.kind: performer for performer in performers}
         lease_seconds = settings.lease_seconds
         self._dependencies = dependencies(performers)
         self._stopping = False
         self.results = Results(database, by_kind, aggregate)
-        self.renewals = Renewals(database, lease_seconds)
+        self.renewals = Renewals(database, lease_seconds, self.results)
         timeouts = {performer.kind: Timeout(performer) for performer in performers}
-        self.handed_over = Calls(by_kind, self._dependencies, timeouts, self.results, self.renewals)
-        self.polled = Calls(by_kind, self._dependencies, timeouts, self.results, self.renewals)
+        self.handed_over, self.polled = (
+            Calls(by_kind, self._dependencies, timeouts, self.results, self.renewals, new_context=new_context)
+            for _ in range(2)
+        )
         each_once = dict.fromkeys(self._dependencies.values())
-        self.polling = Polling(database, each_once, self.polled, self.results, lease_seconds)
+        self.polling = Polling(database.upkeep, each_once, self.polled, self.results, lease_seconds)
         self.loops = (self.polling.loop, self.results.loop, self.renewals.loop)
         deadlines = {performer.kind: performer.give_up_seconds for performer in performers}
         database.shared[HandOver] = HandOver(self._room, lease_seconds, deadlines)

@@ -91,13 +91,16 @@ async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key:
     return response
 
 
-async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool) -> Response:
+async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool, late: bool = False) -> Response:
+    """With `late`, the endpoint's queries hold a connection only during each read."""
     reads = shared_of(request).get(Reads)
     need = consistency.needed(request.headers.get(consistency.HEADER), reads.database.cluster.identifier)
-    return await reads.run(need, partial(_answer, request, endpoint, yields=yields))
+    return await reads.run(need, partial(_answer, request, endpoint, yields=yields, late=late))
 
 
-async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool) -> Response:
+async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool, late: bool) -> Response:
+    if late:
+        reading.end_attempt()
     request = await request.attempt()
     request.scope[REQUEST_STACK].callback(reading.close)
     async with own_dependencies(request) if yields else nullcontext(), AsyncExitStack() as stack:

@@ -60,11 +60,8 @@ class JsonRequest(Request):
     def query_params(self) -> QueryParams:
         return super().query_params if self.parameters is None else self.parameters
 
-    async def stream(self) -> AsyncGenerator[bytes, None]:
-        await self.spool.fill()
-        async for chunk in self.spool:
-            yield chunk
-        yield b""  # as Starlette's: its form parser ends on it
+    def stream(self) -> AsyncGenerator[bytes, None]:
+        return self.spool.stream()
 
     async def body(self) -> bytes:
         return await super().body() if self.spool.content is None else self.spool.content

@@ -27,6 +27,7 @@ from chassis.http.dependencies import (
     shared_of,
     walk,
 )
+from chassis.http.middleware import MAX_BODY_BYTES
 from chassis.http.problems import ProblemError
 
 CHALLENGE = {"WWW-Authenticate": 'Bearer realm="quicksand"'}
@@ -85,9 +86,13 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
     endpoint, yields = get_request_handler(dependant), has_yield(dependant)
 
     async def run(request: JsonRequest) -> Caller:
-        # It may check a signature of the body, and should hold no connection while that arrives.
-        await request.spool.fill()
-        await run_query(endpoint, request.copy(), yields=yields)
+        # It may check a signature of the body, and must hold no connection while that arrives. An upload is only
+        # received if it does, or anybody could fill the disk.
+        length = request.headers.get("Content-Length", 0)
+        is_upload = "Transfer-Encoding" in request.headers or int(length) > MAX_BODY_BYTES
+        if not is_upload:
+            await request.spool.fill()
+        await run_query(endpoint, request.copy(), yields=yields, late=is_upload)
         del request.state.reading
         caller: Caller = request.state.caller
         return caller

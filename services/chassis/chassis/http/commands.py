@@ -30,6 +30,7 @@ from chassis.http.admission import Admission
 from chassis.http.idempotency import Key, claim_free, release
 from chassis.http.problems import LATER, ProblemError
 from chassis.runtime import Shared
+from chassis.runtime.contexts import in_own_context
 from chassis.runtime.pacing import DutyCycle
 
 BATCH = 32  # commands in one transaction; more save little, and their endpoints would occupy the event loop for long
@@ -118,7 +119,8 @@ class Commands:
                 await self.pacing.wait(full=len(self._waiting) >= BATCH)
                 async with self._shared.get(Admission).places:
                     commands = self._take()
-                    busy = await transact(self._shared.get(Database), commands)
+                    work = transact(self._shared.get(Database), commands)
+                    busy = await in_own_context(work, self._shared.new_context())  # it runs the commands' rules
                 self.pacing.end(len(commands))
                 for command in busy:
                     if not command.gives_up():

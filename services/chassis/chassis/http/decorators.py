@@ -31,6 +31,7 @@ def idempotent(
     A retry is authenticated again, and must pass the required scopes and the `dependencies` of the route and its
     routers. Their 401 or 403 replaces the stored response, any other 4xx is ignored, and their writes are rolled back.
     If one of them fails, the retry gets 503. The endpoint and its parameters' other dependencies do not run.
+    **So a replay skips a permission check that is a parameter of the endpoint**: list it in `dependencies=[..]`, too.
 
     Concurrent commands share a commit, unless they take a `CurrentTransaction` or a query, lock a row, or have a
     dependency with `yield`. `alone` is deprecated: take a `CurrentTransaction`.

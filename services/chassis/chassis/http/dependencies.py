@@ -19,6 +19,7 @@ from chassis.runtime import Shared
 
 # Where FastAPI keeps the exit stacks of dependencies with `yield`, by their scope.
 FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack"
+OUTER_STACK = "fastapi_middleware_astack"  # it ends after the exception handlers
 
 T = TypeVar("T")
 

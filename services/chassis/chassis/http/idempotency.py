@@ -23,8 +23,10 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data import Changes, Transaction, Write
+from chassis.http import metrics
 from chassis.http.fingerprints import fingerprints
 from chassis.http.problems import ProblemError
+from chassis.telemetry import get_logger
 
 HEADER = "Idempotency-Key"
 REPLAYED = "Idempotent-Replayed"
@@ -122,6 +124,11 @@ class Key:
             return None
         if claimed.request_hash not in (self.request_hash, *self.other_hashes):
             raise KeyReusedError(422, f"{HEADER}: this key was used before, for another request")
+        if (TENANT in claimed.headers) != bool(self.tenant):
+            metrics.UNSCOPED_REPLAYS.inc()
+            get_logger().warning(
+                "replayed a response between a tenant and none: give every caller one", route=self.route
+            )
         return _answer(claimed, replayed=claimed.command_id != self.command_id)
 
     def store(self, changes: Changes, response: Response, claimed: Row[Any]) -> None:

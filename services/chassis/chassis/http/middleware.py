@@ -5,8 +5,9 @@ It is a plain ASGI middleware, because Starlette's base class starts a task and 
 
 import asyncio
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
+from contextvars import Context
 from typing import Any
 from uuid import UUID
 
@@ -30,6 +31,19 @@ MAX_BODY_BYTES = 64 * 1024
 TOO_LONG = "a request body may have at most {limit} bytes"
 OWN_BODY_LIMIT = "__own_body_limit__"  # marks an endpoint that limits its body itself
 STOPPING = "this instance is stopping; try again"
+
+
+class StartContext:
+    """Gives each request the context variables of the service's start. `Server` begins it with none."""
+
+    def __init__(self, app: ASGIApp, new_context: Callable[[], Context]) -> None:
+        self._app = app
+        self._new_context = new_context
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        for variable, value in self._new_context().items():
+            variable.set(value)
+        await self._app(scope, receive, send)
 
 
 class Telemetry:

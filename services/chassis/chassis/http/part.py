@@ -18,7 +18,7 @@ from chassis.http.checks import UNAUTHENTICATED, check_handlers, check_routes, u
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
-from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, OuterBodyLimit, Telemetry
+from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, OuterBodyLimit, StartContext, Telemetry
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, HeadAsGet, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
@@ -78,6 +78,7 @@ class Http(Part):
         if routes := unauthenticated(_routes(self._routers)):
             get_logger().warning(UNAUTHENTICATED, routes=routes)
         api = await self._lifespan.enter_async_context(self.application())
+        api.add_middleware(StartContext, self._shared.new_context)
         self._server = Server(api, settings.http_host, settings.http_port)
 
     @asynccontextmanager

@@ -37,6 +37,7 @@ from chassis.http.callers import authentication_for
 from chassis.http.commands import Command, Commands
 from chassis.http.decorators import ALONE, ANONYMOUS, KEYED, anonymous, idempotent
 from chassis.http.dependencies import (
+    OUTER_STACK,
     READING,
     REQUEST_STACK,
     WRITING,
@@ -169,7 +170,7 @@ class ServiceRoute(APIRoute):
 
         async def admitted(received: Request) -> Response:
             spool = Spool(received, None if subclassed else included.max_body_size)
-            received.scope[REQUEST_STACK].callback(spool.close)
+            received.scope[OUTER_STACK].callback(spool.close)
             request = JsonRequest(received.scope, received.receive, spool)
             if not anonymous_:
                 request.state.caller = caller = await authenticate(request)

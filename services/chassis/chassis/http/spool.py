@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncGenerator, AsyncIterator, Iterator
 from contextlib import suppress
 from tempfile import TemporaryFile
 from typing import IO, ClassVar
@@ -28,6 +28,7 @@ class Spool:
         self.content: bytes | None = None  # a complete body that is in memory
         self._file: IO[bytes] | None = None
         self._size = 0
+        self._has_begun = self._is_complete = False
 
     @property
     def is_on_disk(self) -> bool:
@@ -35,8 +36,15 @@ class Spool:
 
     async def fill(self) -> None:
         """Receive the body, unless that was done. Raises `ProblemError` (503) if there is no room for it."""
-        if self.content is not None or self.is_on_disk:
+        if self._is_complete:
             return
+        if self._has_begun:
+            raise RuntimeError("an earlier read of the request's body has not completed, so a part would be missing")
+        self._has_begun = True
+        await self._receive()
+        self._is_complete = True
+
+    async def _receive(self) -> None:
         if not self._limit_bytes or int(self._request.headers.get("Content-Length", self._limit_bytes)) <= MEMORY_BYTES:
             self.content = await self._request.body()  # that request keeps it, for the exception handlers
             return
@@ -50,6 +58,14 @@ class Spool:
             await self._write(buffer)
         else:
             self.content = bytes(buffer)
+        vars(self._request)["stream"] = self.stream  # the exception handlers get that request
+
+    async def stream(self) -> AsyncGenerator[bytes, None]:
+        """Yield the body as Starlette's `Request.stream` does. It can be called more than once."""
+        await self.fill()
+        async for chunk in self:
+            yield chunk
+        yield b""  # Starlette's form parser ends on it
 
     async def _write(self, data: bytearray) -> None:
         self._size += len(data)

@@ -36,10 +36,11 @@ class Publishing(Part):
         self._contract = shared.get(Contract)
         self._settings = shared.get(BrokerSettings)
         self._publisher = Publisher(self._settings, self._contract.vhost)
-        recovery = Recovery(self._contract, shared.get(Database), Marker(self._settings, self._contract))
-        self._relay = Relay(self._contract, shared.get(Database), self._publisher, recovery)
-        shared.get(Database).shared[Declared] = Declared(self._contract)
-        shared.get(Database).listeners.append(saga.count_steps)
+        database = shared.get(Database).upkeep
+        recovery = Recovery(self._contract, database, Marker(self._settings, self._contract))
+        self._relay = Relay(self._contract, database, self._publisher, recovery)
+        database.shared[Declared] = Declared(self._contract)
+        database.listeners.append(saga.count_steps)
         health = shared.get(Health)
         health.needs("relay", lambda: self._relay.pass_age_seconds <= HUNG_SECONDS)
         health.prefers("publishing", lambda: self._publisher.connected)
@@ -96,7 +97,7 @@ class Consumers(Part):
             self._worker.add(receiver)
         name = f"{socket.gethostname()}:{shared.get(BaseProcessSettings).http_port}"
         queues = Queues(self._consumer.contract, self._worker, self._receivers)
-        self._sharing = Sharing(self._database, name, queues)
+        self._sharing = Sharing(self._database.upkeep, name, queues)
         shared.get(Health).prefers("consuming", lambda: all(receiver.connected for receiver in self._receivers))
         self._preset()
 

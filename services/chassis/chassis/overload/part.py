@@ -97,7 +97,7 @@ class LoadShedding(Looping):
         admission.checks.append(self._check)
         admission.places = Places(lambda: worker is not None and worker.behind)
         if (queue := self._queue) is not None:
-            database = shared.get(Database)
+            database = shared.get(Database).upkeep
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]
         preset(metrics.REFUSED_TOTAL, ("overload", "backlog", "pending"))
 

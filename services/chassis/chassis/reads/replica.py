@@ -67,7 +67,7 @@ class ReplicaReads(Looping):
         self.loops = [Loop("replica watch", self._watch, BEAT_SECONDS)]
 
     def join(self, shared: Shared) -> None:
-        self._database = shared.get(Database)
+        self._database = shared.get(Database).upkeep
         shared.get(Reads).replica = self
         preset(QUERIES_TOTAL, ["replica"], ["replica"], [""])
         preset(QUERIES_TOTAL, ["primary"], ["replica"], NOT_FROM_REPLICA)

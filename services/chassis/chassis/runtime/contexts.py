@@ -1,17 +1,29 @@
-"""Keeps the context variables that a service's code sets, such as a tenant, from reaching the next handler."""
+"""Keeps the context variables that a service's code sets, such as a tenant, from reaching the next unit of work."""
 
+import decimal
 import types
 from collections.abc import Awaitable, Callable, Generator
-from contextvars import copy_context
+from contextvars import Context, copy_context
 from typing import Any, TypeVar
 
 T = TypeVar("T")
 
 
+def copy_of(context: Context) -> Context:
+    """Copy a context, and its decimal context too, because `decimal.getcontext().prec = 2` changes that in place."""
+    copy = context.copy()
+    copy.run(_copy_decimal_context)
+    return copy
+
+
+def _copy_decimal_context() -> None:
+    decimal.setcontext(decimal.getcontext().copy())
+
+
 @types.coroutine
-def in_own_context(work: Awaitable[T]) -> Generator[Any, Any, T]:
-    """Await `work` in a copy of the current context. A task would do the same, for two turns of the event loop."""
-    context, steps = copy_context(), work.__await__()
+def in_own_context(work: Awaitable[T], context: Context | None = None) -> Generator[Any, Any, T]:
+    """Await `work` in this context, or in a copy of the current one. A task would take two turns of the event loop."""
+    context, steps = copy_of(copy_context()) if context is None else context, work.__await__()
     resume: Callable[[Any], Any] = steps.send
     value = None
     while True:

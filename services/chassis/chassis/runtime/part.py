@@ -6,9 +6,11 @@ stage, `close`. Parts find each other through `Shared`, by type, so that the typ
 
 import asyncio
 from collections.abc import Sequence
+from contextvars import Context, copy_context
 from enum import IntEnum
 from typing import Any, ClassVar, TypeVar, cast
 
+from chassis.runtime.contexts import copy_of
 from chassis.runtime.loop import Loop
 
 T = TypeVar("T")
@@ -47,6 +49,11 @@ class Shared:
 
     def __init__(self) -> None:
         self._objects: dict[type[Any], Any] = {}
+        self.start_context = copy_context()  # `Service.run` renews it
+
+    def new_context(self) -> Context:
+        """Return the context variables for a unit of work: a copy of those from before any part or lifespan ran."""
+        return copy_of(self.start_context)
 
     def put(self, found: object, *kinds: type[Any]) -> None:
         """Register the object `found` under its own type, and under each of `kinds`."""

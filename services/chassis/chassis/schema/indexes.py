@@ -99,6 +99,6 @@ class Indexes(Looping):
         """Ask the primary once."""
         names = [index.name for index in self._indexes]
         asked = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
-        missing = {row.name for row in await self._database.poll(MISSING, asked)}
+        missing = {row.name for row in await self._database.upkeep.poll(MISSING, asked)}
         for index in self._indexes:
             metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)

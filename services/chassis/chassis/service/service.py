@@ -14,6 +14,7 @@ import signal
 import socket
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from contextvars import Context, copy_context
 from itertools import count, groupby
 from typing import Any
 
@@ -30,6 +31,7 @@ from chassis.messaging.partitions.partitioning import PartitionCount, strategy_o
 from chassis.messaging.partitions.pause import AwaitBackfill
 from chassis.runtime import BaseProcessSettings, Looping, NotYetError, Part, SettingsError, Shared, Stage, crash_points
 from chassis.runtime.breakpoints import PausingLoop
+from chassis.runtime.contexts import in_own_context
 from chassis.runtime.health import Health
 from chassis.runtime.loop import jittered
 from chassis.runtime.metrics import measure_lag
@@ -132,6 +134,7 @@ class Service:
         The start waits for missing servers, migrations and queues. Raises `SystemExit` with a one-line message if the
         service can never start.
         """
+        self.shared.start_context = copy_context()
         crash_points.arm(self._settings.fault)
         if self._settings.fault:
             metrics.FAULTS_ACTIVE.labels(self._settings.fault, "this process").set(1)
@@ -155,14 +158,15 @@ class Service:
             stack.push_async_callback(log_export.stop)
             stack.push_async_callback(tracing.stop)
             running: dict[Part, asyncio.Task[None]] = {health: group.create_task(health.run(), name="Health")}
-            if not await self._open_all(stack):
+            contexts = {part: self.shared.new_context() for part in self.parts}
+            if not await self._open_all(stack, contexts):
                 get_logger().info("stopping")
                 await _end(health, running[health])
                 return
             measuring = group.create_task(measure_lag(), name="event loop lag")
             for part in self.parts:
                 if part is not health:
-                    running[part] = group.create_task(part.run(), name=type(part).__name__)
+                    running[part] = group.create_task(part.run(), name=type(part).__name__, context=contexts[part])
             health.startup.end()
             _collect_less()
             get_logger().info("started", http_port=self._settings.http_port)
@@ -175,16 +179,16 @@ class Service:
             self._opening.reschedule(0)
         self._stopping.set()
 
-    async def _open_all(self, stack: AsyncExitStack) -> bool:
-        """Open the parts. Returns `False` if a signal has ended that.
+    async def _open_all(self, stack: AsyncExitStack, contexts: dict[Part, Context]) -> bool:
+        """Open the parts, each in its own context. Returns `False` if a signal has ended that.
 
         A signal cancels it through a timeout. It has no task of its own, where a `SystemExit` would end the event loop.
         """
         try:
             async with asyncio.timeout(None) as self._opening:
                 for part in reversed(self.parts):
-                    stack.push_async_callback(part.close)
-                    await self._open(part)
+                    stack.push_async_callback(_close, part, contexts[part])
+                    await in_own_context(self._open(part), contexts[part])
         except TimeoutError:
             if not self._stopping.is_set():
                 raise
@@ -229,6 +233,10 @@ def _numbers(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
             yield from _numbers(value, f"{prefix}{name.upper()}_")
         elif isinstance(value, int | float) and name.rpartition("_")[2] != "port":
             yield f"{prefix}{name.upper()}", value
+
+
+async def _close(part: Part, context: Context) -> None:
+    await in_own_context(part.close(), context)
 
 
 async def _end(part: Part, running: "asyncio.Task[None]") -> None:

@@ -9,7 +9,6 @@ levels are too frequent for that. No configuration of `logging` keeps a line fro
 import inspect
 import json
 import logging
-import re
 import sys
 import traceback
 from collections.abc import Callable
@@ -32,7 +31,6 @@ LIBRARIES_THAT_CLEAN_UP = ("asyncio", "sqlalchemy", POOL)  # likewise, but they 
 RECORD_LEVELS = {"warning": logging.WARNING, "error": logging.ERROR, "critical": logging.CRITICAL}
 # `extra` must not overwrite these, or need not repeat them.
 RECORD_ATTRIBUTES = {*vars(logging.makeLogRecord({})), "message", "asctime", "event", "level", "time", "exception"}
-FAILING_ROW = re.compile(r"(?<=Failing row contains )\(.*?\)\.$", re.DOTALL | re.MULTILINE)  # in an error of Postgres
 WRAPPERS = ("structlog", "chassis.telemetry.logging", "chassis.telemetry.failures")  # never the origin of a record
 
 # Each is called with the fields of every line, and the name of the library that wrote it, if one did.
@@ -66,8 +64,6 @@ def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> struc
 def _complete(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
     """Render the exception, mask all fields, and call the listeners."""
     fields = structlog.processors.format_exc_info(None, "", fields)
-    if isinstance(text := fields.get("exception"), str):
-        fields["exception"] = FAILING_ROW.sub("(***).", text)
     record: logging.LogRecord | None = fields.pop("_record", None)
     fields = {name: masked(value) for name, value in fields.items() if name != "_from_structlog"}
     for listener in listeners:

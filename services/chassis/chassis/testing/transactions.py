@@ -52,6 +52,7 @@ class NestedDatabase(Database):
         super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
         engine = _engine(driver.original if isinstance(driver, Borrowed) else driver)
         self.engines = self._queries = dict.fromkeys(self.engines, engine)
+        self.spare_engine = None  # no other transaction can see or change its rows
 
     @classmethod
     async def inside(cls, transaction: Transaction) -> "NestedDatabase":

@@ -17,7 +17,7 @@ from uuid import UUID
 
 from sqlalchemy import Row, TextClause, text
 
-from chassis.data import Cause, Database, Transaction
+from chassis.data import Cause, Database, Transaction, row_security
 from chassis.data.aggregate import Aggregate
 from chassis.data.isolation import Batcher, Progress, isolating, run_batch
 from chassis.data.orm.rows import find
@@ -25,6 +25,7 @@ from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, log_failure, tracing
+from chassis.telemetry.masking import mask_rows
 from chassis.timers.scheduling import Schedule, Timer
 
 BATCH = 100
@@ -75,7 +76,10 @@ POSTPONE = text(f"""
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
     RETURNING true
 """)  # noqa: S608  a constant of this module
-IS_SECURED = text("SELECT bool_or(row_security_active(oid)) FROM pg_class WHERE relname = ANY(CAST(:tables AS text[]))")
+SECURED = text("""
+    SELECT CAST(CAST(oid AS regclass) AS text) FROM pg_class
+    WHERE relname = ANY(CAST(:tables AS text[])) AND row_security_active(oid)
+""")
 ADVANCE = text("""
     WITH advanced AS (UPDATE timers SET next_attempt_at = next_attempt_at - make_interval(secs => :seconds))
     SELECT now()
@@ -104,7 +108,7 @@ class Firing:
 
     async def step(self, database: Database) -> bool:
         """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used."""
-        if not await database.poll(ANY):
+        if not await database.upkeep.poll(ANY):
             return False
         due = await self._select(database, DUE)
         retries = self._failing and any(timer.failed for timer in due)
@@ -118,7 +122,7 @@ class Firing:
         return more
 
     async def _select(self, database: Database, statement: TextClause) -> Sequence[Row[Any]]:
-        return await database.fetch(statement, {"kinds": [*self._handlers], "batch": BATCH}, reset=False)
+        return await database.upkeep.fetch(statement, {"kinds": [*self._handlers], "batch": BATCH}, reset=False)
 
     async def _batch(self, database: Database, timers: Sequence[Row[Any]]) -> tuple[bool, bool]:
         """Fire these timers. Returns whether there may be more, and whether failures have cut the batch short."""
@@ -137,7 +141,7 @@ class Firing:
 
         async def postpone(key: Key, error: Exception) -> None:
             nonlocal failures
-            reason, self._failing = described(error), True
+            reason, self._failing = mask_rows(described(error)), True
             limits = {"least": self.min_backoff_seconds, "most": self.max_backoff_seconds}
             postponed = await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
             log_failure("a timer failed, and will be retried", error, row=key[0], timer=key[1], error=reason)
@@ -182,18 +186,13 @@ class Firing:
         return [(timer.aggregate_id, timer.kind) for timer in due]
 
     async def _call(self, transaction: Transaction, stored: Row[Any]) -> bool:
-        """Call the handler. Returns `False` if the row was deleted, and raises `LookupError` if it may be hidden."""
+        """Call the handler. Returns `False` if the row was deleted, and raises if it may only be hidden."""
         model = self._aggregate
         row = await transaction.locked(model, stored.aggregate_id)
         if row is None:
-            # Under row-level security, a hidden row cannot be told from a deleted one.
-            tables = [each.name for each in model.__mapper__.tables]
-            [[is_secured]] = await transaction.access.fetch(IS_SECURED, {"tables": tables})
-            may_exist = not self._setup if is_secured else await find(transaction.access, model, [stored.aggregate_id])
-            if may_exist:
+            if await _exists(transaction, model, stored.aggregate_id):
                 raise LookupError(HIDDEN.format(model=model.__name__))
-            log = get_logger().warning if is_secured else get_logger().info
-            log("dropped a timer whose row was not found", row=stored.aggregate_id, timer=stored.kind)
+            get_logger().info("dropped a timer whose row was deleted", row=stored.aggregate_id, timer=stored.kind)
             return False
         kind, handler = self._handlers[stored.kind]
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
@@ -213,6 +212,20 @@ class Firing:
             if timeout.expired():
                 raise TimeoutError(f"the handler did not end within {self.timeout_seconds:g} s") from error
             raise
+
+
+async def _exists(transaction: Transaction, model: type[Aggregate], id_: UUID) -> bool:
+    """Whether any tenant has this row. Raises `LookupError` if the table's policies allow no answer."""
+    access = transaction.access
+    secured = await access.fetch(SECURED, {"tables": [table.name for table in model.__mapper__.tables]})
+    try:
+        await row_security.require_visible(access, [name for (name,) in secured], "SELECT")
+    except row_security.HiddenRowsError as error:
+        raise LookupError(f"{HIDDEN.format(model=model.__name__)}. If the row was deleted: {error}") from None
+    await access.fetch(row_security.SET, {"value": "on"})
+    found = await find(access, model, [id_])
+    await access.fetch(row_security.SET, {"value": ""})
+    return bool(found)
 
 
 def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:

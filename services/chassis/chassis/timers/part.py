@@ -37,7 +37,7 @@ class TimerPart(Looping):
     stage = Stage.SCHEDULE
 
     def _join(self, shared: Shared, own: Collection[str], loop: Loop) -> None:
-        self._database = shared.get(Database)
+        self._database = shared.get(Database).upkeep
         kinds = shared.find(Kinds) or Kinds()
         if twice := sorted(kinds.intersection(own)):
             part = type(self).__name__

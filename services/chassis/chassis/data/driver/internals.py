@@ -23,6 +23,20 @@ STANDBY_WAIT = "SyncRepWaitForLSN"  # the server's function; unlike its messages
 T = TypeVar("T")
 
 
+class Recorder:
+    """Stands in for asyncpg's protocol, and notes the statements and arguments that pass it."""
+
+    def __init__(self, protocol: Any) -> None:
+        self.protocol, self.sent = protocol, ""
+
+    def __getattr__(self, name: str) -> Any:
+        def send(*arguments: Any, **options: Any) -> Any:
+            self.sent += repr((arguments, options))
+            return getattr(self.protocol, name)(*arguments, **options)
+
+        return send if name in ("query", "prepare", "bind_execute") else getattr(self.protocol, name)
+
+
 class Connection(asyncpg.Connection):
     """Shares what is known of types such as `uuid[]` with all other connections.
 
@@ -32,6 +46,21 @@ class Connection(asyncpg.Connection):
 
     _known: ClassVar[dict[frozenset[int], Any]] = {}
     needs_reset = False  # whether its last user may have left a setting
+    restore_sql: str | None = ""  # what follows a reset; `None` if no SQL can restore the initial state
+    _protocol: Any
+
+    def start_recording(self) -> None:
+        self._protocol = Recorder(self._protocol)
+
+    @property
+    def is_recording(self) -> bool:
+        return isinstance(self._protocol, Recorder)
+
+    def stop_recording(self) -> str:
+        """Return what was sent since `start_recording`, as Python literals."""
+        recorder: Recorder = self._protocol
+        self._protocol = recorder.protocol
+        return recorder.sent
 
     async def _introspect_types(self, typeoids: Any, timeout: float) -> Any:  # noqa: ASYNC109  asyncpg's own
         wanted = frozenset(typeoids)
@@ -58,10 +87,9 @@ class Connection(asyncpg.Connection):
 
         asyncpg drops it, and that statement would end with an `AttributeError`, which nobody retries.
         """
-        driver: Any = self
-        protocol = driver._protocol
+        protocol = self._protocol
         super()._abort()  # type: ignore[misc]  # not in the stubs, as it is private
-        driver._protocol = protocol
+        self._protocol = protocol
 
     @property
     def has_transaction(self) -> bool:

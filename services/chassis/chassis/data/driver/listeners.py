@@ -17,13 +17,14 @@ SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
 CONNECTION_LISTENERS = attrgetter(*(name for name in vars(ConnectionEvents) if not name.startswith(("_", "dispatch"))))
-OBSERVERS = ("chassis.data.connect.", "opentelemetry.", "sentry_sdk.")  # their listeners change no row and no setting
+OWN_ON_POOL = 2  # the chassis' listeners of `checkout`
+OBSERVERS = ("chassis.data.", "opentelemetry.", "sentry_sdk.")  # their listeners change no row and no setting
 
 
 def has_listeners(engine: AsyncEngine) -> bool:
     """Whether code of the service listens to sessions or connections. The log names such a listener once."""
     on_pool, on_connections = engine.pool.dispatch.checkout, CONNECTION_LISTENERS(engine.sync_engine.dispatch)
-    if not (len(on_pool) > 1 or any(SESSION_LISTENERS) or any(on_connections)):  # the chassis has one on the pool
+    if not (len(on_pool) > OWN_ON_POOL or any(SESSION_LISTENERS) or any(on_connections)):
         return False
     for listener in chain(on_pool, *filter(None, (*SESSION_LISTENERS, *on_connections))):
         name = _function_name(listener) if isinstance(listener, FunctionType) else _name(listener)

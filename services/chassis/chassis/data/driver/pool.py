@@ -2,13 +2,16 @@
 
 import asyncio
 import time
-from typing import Any
+from typing import Any, NoReturn
 
+from sqlalchemy import event
+from sqlalchemy.exc import DisconnectionError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import await_only
 
 from chassis.data import metrics
+from chassis.data.driver import initial_state
 from chassis.data.driver.internals import Connection, Pool, is_executing
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.telemetry import get_logger
@@ -19,7 +22,8 @@ from chassis.telemetry.metrics import child
 # `reports` exempts the queries that read whole tables.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
 SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
-RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; {SET_PLANNER}"  # DISCARD ALL would drop prepared statements
+# DISCARD ALL would also drop the prepared statements.
+RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all(); {SET_PLANNER}"
 
 
 class FairPool(Pool):
@@ -29,8 +33,9 @@ class FairPool(Pool):
     were served at once. `pool_logging_name` is the pool's name in metrics.
 
     It never hands out a connection that is in a transaction or has a statement in flight, whatever its last user did.
-    Such a connection is closed, and the engine's checkout listener replaces it. The checks need no round trip.
-    Settings are reset, unless the last user has cleared `needs_reset` because it ran only the chassis' own SQL.
+    Such a connection is closed, and replaced at its checkout. The checks need no round trip.
+    A connection is reset to its state after the listeners of `connect`, unless the last user has cleared `needs_reset`
+    because it ran only the chassis' own SQL.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -39,6 +44,11 @@ class FairPool(Pool):
         metrics.POOL_LIMIT.labels(self.logging_name).set(self.size())
         metrics.POOL_IN_USE.labels(self.logging_name).set_function(self.checkedout)
         metrics.POOL_TIMEOUTS_TOTAL.labels(self.logging_name)
+
+    @property
+    def is_exhausted(self) -> bool:
+        """Whether a request for a connection would have to wait."""
+        return self._turns.locked()
 
     def acquire(self) -> ConnectionPoolEntry:
         started = time.perf_counter()
@@ -52,11 +62,15 @@ class FairPool(Pool):
             self._turns.release()
             raise
         driver = _open_driver(record)
-        if driver and (driver.has_transaction or driver.has_statement or is_executing(record)):
+        if driver is None or driver.is_recording:
+            return record
+        if driver.has_transaction or driver.has_statement or is_executing(record):
             self._discard(driver)
-        elif driver and driver.needs_reset:
+        elif driver.needs_reset and driver.restore_sql is None:
+            driver.terminate()
+        elif driver.needs_reset:
             try:
-                await_only(driver.execute(RESET))
+                await_only(driver.execute(f"{RESET}; {driver.restore_sql}"))
             except BaseException as error:
                 driver.terminate()
                 if not isinstance(error, DRIVER_ERRORS):
@@ -86,6 +100,23 @@ class FairPool(Pool):
         """Close the socket. Unlike `close`, this neither waits nor sends a cancel request, which could hit a COMMIT."""
         driver.terminate()
         get_logger().warning("closed a connection that was returned to its pool while in use", pool=self.logging_name)
+
+
+def replace(record: ConnectionPoolEntry, reason: str) -> NoReturn:
+    """In a listener of `checkout`, make the pool open another connection instead of this one."""
+    # SQLAlchemy would close it too, but loses the pool's slot if the task is cancelled meanwhile.
+    # After a cancellation inside a listener, it returns the slot.
+    record.invalidate()
+    raise DisconnectionError(reason)
+
+
+# For the class, so that it precedes a service's listeners for all pools, which may run SQL or set a tenant.
+@event.listens_for(FairPool, "checkout", insert=True, asyncio=False)
+def _prepare(adapter: Any, record: ConnectionPoolEntry, _: object) -> None:
+    if adapter.driver_connection.is_closed():
+        replace(record, "the connection is closed")
+    if adapter.driver_connection.is_recording:
+        initial_state.remember(adapter)
 
 
 def _open_driver(record: ConnectionPoolEntry) -> Connection | None:

@@ -59,12 +59,14 @@ def _finding(model: Model) -> Select[Any]:
     """The query for the rows with these `keys`: the primary key, and then all columns."""
     mapper = inspect(model)
     columns = [each.class_attribute for each in mapper.column_attrs] if mapper.inherits else [*mapper.local_table.c]
-    query = select().select_from(model) if mapper.inherits else select()
-    if len(mapper.primary_key) > 1:
+    # Loader criteria apply to the model's attributes, and not to its table's columns.
+    query, primary_key = select().select_from(model), map(mapper.get_property_by_column, mapper.primary_key)
+    attributes = [each.class_attribute for each in primary_key]
+    if len(attributes) > 1:
         among = tuple_(*mapper.primary_key).in_(bindparam("keys", expanding=True))
-        return query.add_columns(*(key.label(None) for key in mapper.primary_key), *columns).where(among)
+        return query.add_columns(*(each.label(None) for each in attributes), *columns).where(among)
     label = None if any(column.key == "key" for column in columns) else "key"
     (key,) = mapper.primary_key
     # The subquery hides the number of keys from the planner. For a single key it would otherwise plan each time anew.
     keys = cast(select(bindparam("keys", type_=ARRAY(key.type))).scalar_subquery(), ARRAY(key.type))
-    return query.add_columns(key.label(label), *columns).where(key == any_(keys))
+    return query.add_columns(attributes[0].label(label), *columns).where(key == any_(keys))

@@ -1,22 +1,19 @@
 """The session of a transaction: SQLAlchemy's own, with autoflush, and two protections against lost updates.
 
-- An object that was read without a lock is compared with its row before it is written (*optimistic locking*). After a
-  conflict, the retry locks the row before it reads it, so that it cannot lose again.
+- An object that was read without a lock is compared with its row before it is written or deleted (`optimistic`).
+  After a conflict, the retry locks the row before it reads it, so that it cannot lose again.
 - A dict or list of a locked row that is changed in place is written.
 """
 
-import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from functools import cache
 from itertools import islice
 from typing import Any, Protocol
-from weakref import WeakKeyDictionary, WeakSet
+from weakref import WeakKeyDictionary
 
-from sqlalchemy import Connection, Engine, Result, event, literal_column, select, text, tuple_
-from sqlalchemy.exc import ProgrammingError
-from sqlalchemy.ext.asyncio import AsyncSession
+from sqlalchemy import Connection, Engine, Result, event
+from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm import (
-    InstanceState,
     Mapper,
     ORMExecuteState,
     QueryContext,
@@ -27,28 +24,18 @@ from sqlalchemy.orm import (
 from sqlalchemy.orm.attributes import flag_modified, instance_state
 from sqlalchemy.orm.exc import StaleDataError
 from sqlalchemy.schema import sort_tables
-from sqlalchemy.sql import ClauseElement
 from sqlalchemy.types import Indexable, TypeDecorator
 from sqlalchemy.util import await_only, greenlet_spawn
 
 from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate
 from chassis.data.driver.access import DriverAccess
-from chassis.data.driver.compiled import DIALECT
-from chassis.data.driver.internals import GuardedConnection, lock_clause, previous_values, save_in_sequence
+from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
+from chassis.data.orm.optimistic import State, UnlockedRows, read_rows, stored_attributes, stored_values
 
 RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
-KEYS_PER_STATEMENT = 1000  # the protocol limits the number of parameters
-ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
-# A visible row whose writer is still in progress was written by this transaction, maybe within a savepoint.
-IS_OWN_WRITE = text("""
-    SELECT bool_or(pg_xact_status(CAST(CAST(CAST(CAST(own AS text) AS bigint) + age(xid(own)) - age AS text) AS xid8))
-                   = 'in progress')
-    FROM pg_current_xact_id() AS own, unnest(CAST(:ages AS bigint[])) AS age
-""")
 
-State = InstanceState[Any]
 Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # primary keys
 
 
@@ -58,6 +45,7 @@ class Owner(Protocol):
     access: DriverAccess
     is_atomic: bool  # whether only its boundary may commit
     contended: Contended  # the rows whose conflicts have ended its earlier attempts
+    spare_engine: AsyncEngine | None  # for a second connection; `None` if no other transaction can see its rows
 
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
@@ -108,8 +96,7 @@ class TrackingSession(Session):
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
         self._mutable: dict[State, Snapshot] = {}  # those of them that have a dict or a list
-        self._unlocked: WeakKeyDictionary[State, dict[str, str]] = WeakKeyDictionary()
-        self._outdated: WeakSet[State] = WeakSet()  # of those: changed by another transaction, and then by this one
+        self._unlocked = UnlockedRows(owner.spare_engine)
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
         if owner.contended:
             event.listen(self, "do_orm_execute", self._lock_contended)
@@ -207,21 +194,17 @@ class TrackingSession(Session):
         if state.key in self._held and names is None:
             self._unlocked.pop(state, None)
         elif context:
-            self._remember(state, names)
-
-    def _remember(self, state: State, names: Iterable[str] | None = None) -> None:
-        columns = _columns(state.mapper).intersection(state.dict, names or state.dict)
-        values = {**state.dict, **previous_values(state.obj())} if state.modified else state.dict
-        self._unlocked.setdefault(state, {}).update({name: repr(values[name]) for name in columns})
+            self._unlocked.remember(state, names)
 
     def remember_locked(self) -> None:
         """A commit is about to end the locks. The server may have normalized the values that were assigned."""
         held = [state for state in self.identity_map.all_states() if state.key in self._held]
-        self._unlocked.update(self._stored(held, lock=False))
+        if held:
+            self._unlocked.update(stored_values(self.connection(), held, lock=False))
 
     def detached_to_persistent(self, row: object) -> None:
         if (state := instance_state(row)).key not in self._held:
-            self._remember(state)
+            self._unlocked.remember(state)
 
     def before_flush(self, flush: UOWTransaction, _: object) -> None:
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
@@ -235,46 +218,25 @@ class TrackingSession(Session):
                 save_in_sequence(flush, [mappers[table] for table in sort_tables(mappers)])
         self._created.clear()
 
-    def _lock_unchanged(self, states: list[Any]) -> None:
-        """Lock these rows. Raises `StaleDataError` if another transaction has changed one since it was read."""
-        for state, stored in self._stored(states):
-            differs = any(
-                ADDRESS.sub("", read) != ADDRESS.sub("", stored.get(name, read))
-                for name, read in self._unlocked[state].items()
-                if not isinstance(state.dict.get(name), ClauseElement)
-            )
-            if not differs or (state not in self._outdated and self._is_own_write(state.mapper, state.identity)):
+    def before_delete(self, state: State) -> None:
+        """A flush also deletes orphans, which `before_flush` does not know yet."""
+        if state in self._unlocked:
+            self._lock_unchanged([state], deleting=True)
+
+    def _lock_unchanged(self, states: list[Any], *, deleting: bool = False) -> None:
+        """Lock these rows. Raises `StaleDataError` if a write would lose another transaction's change or deletion."""
+        if not states:
+            return
+        connection, unlocked = self.connection(), self._unlocked
+        stored = dict(stored_values(connection, states, lock=True))
+        deleted = {*map(instance_state, self.deleted)}
+        for state in states:
+            if state in stored and not unlocked.differing(state, stored[state]):
                 self.hold(state)
-            elif _has_only_expressions(state.obj()) and state.obj() not in self.deleted:
-                self._outdated.add(state)
-            else:
+            elif unlocked.conflicts(connection, state, stored.get(state), deleting=deleting or state in deleted):
                 for each in states:
                     self.owner.contended.setdefault(each.mapper.base_mapper, set()).add(each.identity)
                 raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
-
-    def _stored(self, states: Iterable[Any], *, lock: bool = True) -> Iterator[tuple[Any, dict[str, str]]]:
-        """Yields each object with the stored values of its loaded columns."""
-        by_mapper: dict[Mapper[Any], dict[tuple[str, ...], Any]] = {}
-        for state in states:  # by text, because a new object may have a string for a UUID
-            by_mapper.setdefault(state.mapper, {})[*map(str, state.identity)] = state
-        for mapper, by_key in by_mapper.items():
-            names = sorted(_columns(mapper) & {name for state in by_key.values() for name in state.dict})
-            keys = [state.identity for state in by_key.values()]
-            columns = [mapper.class_manager[name] for name in names]
-            for key, values in self._read(mapper, keys, *columns, lock=lock):
-                if state := by_key.get(tuple(map(str, key))):
-                    yield state, dict(zip(names, map(repr, values), strict=True))
-
-    def _is_own_write(self, mapper: Mapper[Any], key: tuple[Any, ...]) -> bool:
-        tables = (DIALECT.identifier_preparer.quote(table.name) for table in mapper.tables)
-        connection = self.connection()
-        columns: list[Any] = [literal_column(f"age({table}.xmin)") for table in tables]
-        try:
-            with connection.begin_nested():
-                [(_, ages)] = self._read(mapper, [key], *columns, lock=False)
-        except ProgrammingError:  # a view has no `xmin`
-            return False
-        return bool(connection.scalar(IS_OWN_WRITE, {"ages": ages}))
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
         """Lock as late as possible: the code may have to choose its tenant first."""
@@ -282,16 +244,8 @@ class TrackingSession(Session):
         for mapper in (each.base_mapper for each in (*execution.all_mappers, *related)):
             identity = mapper.identity_key_from_primary_key
             keys = [key for key in self.owner.contended.get(mapper, ()) if identity(key) not in self._held]
-            self._held.update((identity(key), None) for key, _ in self._read(mapper, keys))
-
-    def _read(self, mapper: Mapper[Any], keys: Iterable[Any], *columns: Any, lock: bool = True) -> Iterator[Any]:
-        """Read rows by primary key, without a flush. Yields the key and these columns of each."""
-        key, wanted = mapper.primary_key, iter(keys)
-        query = select(*key, *columns).select_from(mapper).order_by(*key)
-        query = query.with_for_update(key_share=True, of=mapper.tables) if lock else query
-        while some := [*islice(wanted, KEYS_PER_STATEMENT)]:
-            for row in self.connection().execute(query.where(tuple_(*key).in_(some))):
-                yield row[: len(key)], row[len(key) :]
+            locked = read_rows(self.connection(), mapper, keys, lock=True) if keys else ()
+            self._held.update((identity(key), None) for key, _ in locked)
 
     def pending_to_persistent(self, row: object) -> None:
         self.hold(instance_state(row))
@@ -317,7 +271,7 @@ class TrackingSession(Session):
                     self.expire(snapshot.row)
             while len(self._held) > count:  # the server has released these locks
                 if (row := self.identity_map.get(self._held.popitem()[0])) is not None:
-                    self._remember(instance_state(row))
+                    self._unlocked.remember(instance_state(row))
             undo()
 
 
@@ -345,21 +299,12 @@ def has_load_listeners(model: Any) -> bool:
     return len(dispatch.load) + len(dispatch.refresh) > 2
 
 
-def _has_only_expressions(row: object) -> bool:
-    """An SQL expression works on the current value, so it loses no update."""
-    return all(isinstance(vars(row).get(name), ClauseElement) for name in previous_values(row))
-
-
 @cache
 def _containers(mapper: Mapper[Any]) -> list[str]:
     """The columns that may hold a dict or a list."""
-    return [name for name in _columns(mapper) if isinstance(mapper.columns[name].type, Indexable | TypeDecorator)]
-
-
-@cache
-def _columns(mapper: Mapper[Any]) -> set[str]:
-    """The attributes that are stored, unlike those of `column_property`."""
-    return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}
+    return [
+        name for name in stored_attributes(mapper) if isinstance(mapper.columns[name].type, Indexable | TypeDecorator)
+    ]
 
 
 @event.listens_for(Mapper, "load", raw=True)
@@ -367,6 +312,12 @@ def _columns(mapper: Mapper[Any]) -> set[str]:
 def _loaded(state: State, context: object, names: Iterable[str] | None = None) -> None:
     if isinstance(session := state.session, TrackingSession) and state.key is not None:
         session.loaded(state, context if isinstance(context, QueryContext) else None, names)
+
+
+@event.listens_for(Mapper, "before_delete", raw=True)
+def _deleting(_: object, __: object, state: State) -> None:
+    if isinstance(session := state.session, TrackingSession):
+        session.before_delete(state)
 
 
 LISTENERS = "before_flush pending_to_persistent detached_to_persistent after_transaction_create after_soft_rollback"

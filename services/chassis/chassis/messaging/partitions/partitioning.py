@@ -127,7 +127,7 @@ class PartitionCount(Looping):
 
     async def look(self) -> None:
         """Read the number that `quicksand partitions` has set last."""
-        [[self._partitions.count]] = await self._database.poll(ACTIVE)
+        [[self._partitions.count]] = await self._database.upkeep.poll(ACTIVE)
 
 
 class PartitionDepths(Looping):

@@ -256,7 +256,7 @@ class Relay:
         await self._flag()
         recovery = await self._recovering()
         limits = {"batch": self.batch_per_partition, "retries": retries}
-        async with self._database.engines["primary"].begin() as connection:
+        async with self._database.engine("primary").begin() as connection:
             locks = await connection.execute(LOCK, {"partitions": list(partitions) or None})
             mine = {partition for partition, locked, *_ in locks if locked}
             fetched = await connection.execute(FETCH, {"partitions": sorted(mine), **limits})

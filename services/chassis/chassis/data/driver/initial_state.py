@@ -1,0 +1,49 @@
+"""What a service's `connect` listeners have set on a connection, so that the pool's reset can return to it.
+
+Calling the listeners again would repeat their side effects, such as the registration of codecs.
+"""
+
+import re
+from functools import cache
+from typing import Any
+
+from sqlalchemy.util import await_only
+
+from chassis.data.driver.internals import Connection
+from chassis.telemetry import get_logger
+
+# Postgres does not list custom settings, such as `app.region`. So their names are looked for in the SQL that the
+# listeners have sent ($1), and in the functions that it may have called. The role is restored last, because it may lack
+# the privilege for another setting.
+CUSTOM_NAME = r"\w+(?:\.\w+)+"
+STATE = rf"""
+    SELECT string_agg(
+               format('SELECT set_config(%L, %L, false);', name, current_setting(name)), ' ' ORDER BY name = 'role'),
+           pg_my_temp_schema() <> 0
+               OR EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid())
+    FROM (SELECT name FROM pg_settings WHERE source = 'session' AND name !~ '^transaction_'
+          UNION SELECT 'role'
+          UNION SELECT unnest($1::text[])
+          UNION SELECT (regexp_matches(prosrc, '{CUSTOM_NAME}', 'g'))[1] FROM pg_proc
+                WHERE oid >= 16384 AND prosrc ~* 'set_config|\mset\s+(session\s+)?\w+\.') AS settings
+    WHERE current_setting(name, true) IS NOT NULL
+"""  # noqa: S608  a constant
+
+
+def remember(adapter: Any) -> None:
+    """Set `restore_sql` of a new connection, which has been recording while the listeners ran."""
+    driver: Connection = adapter.driver_connection
+    sent = driver.stop_recording()
+    adapter.commit()  # a listener's cursor begins a transaction, whose rollback would undo its settings
+    names = re.findall(CUSTOM_NAME, re.sub(r"\\[nrt]", " ", sent).replace('"', ""))
+    [(settings, has_objects)] = await_only(driver.fetch(STATE, names))
+    driver.restore_sql = None if has_objects else settings
+    if has_objects:
+        _warn_of_reconnects()
+
+
+@cache
+def _warn_of_reconnects() -> None:
+    get_logger().warning(
+        "a `connect` listener leaves a temporary table or an advisory lock, so connections are reopened after each use"
+    )
