@@ -1,6 +1,6 @@
 """Subjects past their deadline for which something is still outstanding, and what that is. The rows alone tell."""
 
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass, field
 from uuid import UUID
 
@@ -10,6 +10,7 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
+from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import PLACE, declarations
 from quicksand.ops.story.steps import TRIES
 
@@ -18,7 +19,7 @@ DEADLINE_SECONDS = 60  # after a subject's last event, unless the project declar
 QUIET = f"""
     SELECT subject AS id, 'unfinished' AS status,
            extract(epoch FROM now() - max(created_at))::float8 - {DEADLINE_SECONDS} AS overdue_seconds
-    FROM outbox WHERE created_at > now() - interval '1 day' OR published_at IS NULL
+    FROM outbox WHERE subject = ANY($1) AND (created_at > now() - interval '1 day' OR published_at IS NULL)
     GROUP BY subject HAVING max(created_at) < now() - interval '{DEADLINE_SECONDS} seconds'
 """  # noqa: S608  a constant of this module
 PAGE = "SELECT * FROM ({}) AS overdue WHERE id > $1 ORDER BY id LIMIT $2"
@@ -56,17 +57,28 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
     """
     own = declarations()
     found: dict[UUID, Overdue] = {}
-    for service, query in ({own.service: own.overdue} if own.overdue else dict.fromkeys(node, QUIET)).items():
-        after = UUID(int=0)
-        while rows := await _page(node[service], query, after):
-            found |= await _waiting(node, rows)
-            after = rows[-1]["id"]
+    async for rows in _declared(node[own.service], own.overdue) if own.overdue else _quiet(node):
+        found |= await _waiting(node, rows)
     return dict(sorted(found.items()))
 
 
+async def _quiet(node: Node) -> AsyncIterator[list[asyncpg.Record]]:
+    """The unfinished subjects that have had no event for a while."""
+    subjects = sorted(await unfinished.subjects(node))
+    for connection in node.values():
+        for start in range(0, len(subjects), SLICE):
+            if rows := await connection.fetch(QUIET, subjects[start : start + SLICE]):
+                yield rows
+
+
+async def _declared(connection: Connection, query: str) -> AsyncIterator[list[asyncpg.Record]]:
+    after = UUID(int=0)
+    while rows := await _page(connection, query, after):
+        yield rows
+        after = rows[-1]["id"]
+
+
 async def _page(connection: Connection, query: str, after: UUID) -> list[asyncpg.Record]:
-    if query is QUIET:
-        return await connection.fetch(PAGE.format(query), after, SLICE)
     try:
         rows = await connection.fetch(PAGE.format(query), after, SLICE)
     except asyncpg.SyntaxOrAccessError as error:

@@ -1,0 +1,45 @@
+"""The subjects that wait for something. Finished sagas are only summed up, by Postgres."""
+
+from datetime import UTC, datetime, timedelta
+from uuid import UUID
+
+from quicksand.clients.broker import Subscribers, declared
+from quicksand.clients.database import INBOX_EVENTS, Node, first_id, from_each, joined, with_timers
+
+WAITING = """
+    SELECT subject FROM outbox WHERE published_at IS NULL
+    UNION SELECT subject FROM effects WHERE open UNION SELECT subject FROM parked WHERE subject IS NOT NULL
+"""
+DUE = "SELECT aggregate_id FROM timers WHERE due_at < now()"
+# An event's id begins with its time. The first four bytes are the same for about a minute.
+MINUTE = "substr(uuid_send(id), 1, 4)"
+SUMS = f"SELECT type, {MINUTE}, sum(uuid_hash(id)), count(*) FROM {{}} WHERE id >= $1 AND id < $2 GROUP BY 1, 2"  # noqa: S608  a constant
+EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
+
+
+async def subjects(node: Node) -> set[UUID]:
+    """Those with an unpublished or parked event, an open effect, a due timer, or a missing delivery of the last day."""
+    answers = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
+    found = {row[0] for answer in answers for rows in answer.values() for row in rows}
+    now, listeners, first = datetime.now(UTC), declared(), await joined(node)
+    for hours in range(-24, 1):  # one at a time, because a statement has a timeout
+        period = (first_id(now + timedelta(hours=each)) for each in (hours, hours + 1))
+        found |= await _undelivered(node, listeners, first, *period)
+    return found
+
+
+async def _undelivered(node: Node, listeners: Subscribers, first: dict[str, UUID], *period: UUID) -> set[UUID]:
+    """Events are listed only for the minutes in which an outbox's checksum differs from an inbox's."""
+    inboxes = await from_each(node, SUMS.format(INBOX_EVENTS), *period)
+    received = {(name, *row) for name, rows in inboxes.items() for row in rows}
+    found = set()
+    for publisher, rows in (await from_each(node, SUMS.format("outbox"), *period)).items():
+        for row in rows:
+            type_, minute = row[:2]
+            low, high = UUID(bytes=minute.ljust(16, b"\x00")), UUID(bytes=minute.ljust(16, b"\xff"))
+            for name in listeners[publisher].get(type_, ()):
+                if (name, *row) not in received and high >= first[name]:
+                    published = await node[publisher].fetch(EVENTS.format("outbox"), low, high, type_)
+                    handled = {id_ for id_, _ in await node[name].fetch(EVENTS.format("inbox"), low, high, type_)}
+                    found |= {subject for id_, subject in published if id_ not in handled}
+    return found
