@@ -27,6 +27,11 @@ TABLES = {  # by database: its tables, each with the column that has the order
     "payments": {"payments": "id", **EVENTS},
     "notifications": {"notifications": "order_id", **EVENTS},
 }
+OUTSIDE = (
+    ("provider", "ledger.sqlite3", "ledger"),
+    ("provider", "ledger.sqlite3", "requests"),
+    ("mailsink", "mailbox.sqlite3", "mails"),
+)
 COLUMNS = """
     SELECT column_name, data_type FROM information_schema.columns
     WHERE table_schema = 'public' AND table_name = '{table}' AND is_identity = 'NO' AND is_generated = 'NEVER'
@@ -55,6 +60,7 @@ class Copies:
     told: Path
     order: UUID
     count: int = 1
+    past: int = 0
 
     @classmethod
     async def of_one_order(cls, stack: Stack, told: Path) -> Self:
@@ -84,6 +90,32 @@ class Copies:
                 file.writelines(self._copied(line, number) for number in numbers for line in lines)
             self.count = numbers.stop
 
+    def grow_past(self, count: int) -> None:
+        """Add so many orders that are hours old. They only take up room: their rows do not agree in every detail."""
+        while self.past < count:
+            numbers = range(self.past, min(count, self.past + 5 * AT_A_TIME))
+            for database, tables in TABLES.items():
+                inserts = "".join(self._insert(database, *table, numbers, past=True) for table in tables.items())
+                self.stack.sql(f"SET synchronous_commit = off; {inserts}", database)
+            self._copy_past_outside(numbers)
+            self.past = numbers.stop
+        for database in TABLES:  # so that autovacuum does not work beside a measurement
+            self.stack.sql("VACUUM (ANALYZE)", database)
+
+    def _copy_past_outside(self, numbers: range) -> None:
+        """Their negative numbers come before those of all other rows."""
+        key = f"printf('{_earlier(self.order)}%04x-7000-8000-%012x', i >> 4, i)"
+        at = "strftime('%Y-%m-%dT%H:%M:%f+00:00', 'now', '-3 hours')"
+        special = {"n": "-1 - i", "key": key, "message_id": f"{key} || '@quicksand.example'", "at": at}
+        for name, file, table in (*OUTSIDE, ("provider", "ledger.sqlite3", "charges")):
+            with simulator(self.stack, name, file) as db:
+                values = ", ".join(special.get(row[1], row[1]) for row in db.execute(f"PRAGMA table_info({table})"))
+                db.execute(f"""
+                    WITH RECURSIVE numbers (i) AS (
+                        SELECT {numbers[0]} UNION ALL SELECT i + 1 FROM numbers WHERE i < {numbers[-1]})
+                    INSERT INTO {table} SELECT {values} FROM (SELECT * FROM {table} LIMIT 1), numbers
+                """)
+
     def cost(self, tool: str, *options: str, prepare: str = "") -> Cost:
         """Run it, after the statements in `prepare`. It must succeed."""
         command = [sys.executable, "-c", MEASURED.format(tool=tool, prepare=prepare), "--stack", self.stack.name]
@@ -97,8 +129,11 @@ class Copies:
     def _copied(self, text: str, number: int) -> str:
         return text.replace(str(self.order), f"{str(self.order)[:-8]}{number:08x}").replace(KEY, f"{KEY}-{number}")
 
-    def _insert(self, database: str, table: str, subject: str, numbers: range) -> str:
+    def _insert(self, database: str, table: str, subject: str, numbers: range, *, past: bool = False) -> str:
         def numbered(id_: str) -> str:
+            if past:
+                middle = f"lpad(to_hex(n >> 4), 4, '0') || substr(CAST({id_} AS text), 14, 15)"
+                return f"CAST('{_earlier(self.order)}' || {middle} || lpad(to_hex(n), 8, '0') AS uuid)"
             return f"CAST(left(CAST({id_} AS text), 28) || lpad(to_hex(n), 8, '0') AS uuid)"
 
         order = numbered(f"'{self.order}'")
@@ -111,6 +146,9 @@ class Copies:
             ("notifications", "notifications", "id"): mail,
             ("notifications", "effects", "aggregate_id"): mail,
         }
+        if past:
+            special = {("orders", "idempotency", "key"): "'past-' || lpad(CAST(n AS text), 8, '0')"}
+            special["orders", "idempotency", "created_at"] = "created_at - interval '3 hours'"
         columns = dict(line.split("|") for line in self.stack.sql(COLUMNS.format(table=table), database).splitlines())
         values = (
             special.get((database, table, name), numbered(name) if type_ == "uuid" else name)
@@ -123,11 +161,7 @@ class Copies:
         """
 
     def _copy_outside(self, numbers: range) -> None:
-        for name, file, table in (
-            ("provider", "ledger.sqlite3", "ledger"),
-            ("provider", "ledger.sqlite3", "requests"),
-            ("mailsink", "mailbox.sqlite3", "mails"),
-        ):
+        for name, file, table in OUTSIDE:
             with simulator(self.stack, name, file) as db:
                 ours = f"subject LIKE '%{self.order}%'" if table == "mails" else "true"  # alerts are mailed, too
                 cursor = db.execute(f"SELECT * FROM {table} WHERE {ours} ORDER BY n LIMIT 1")
@@ -145,6 +179,11 @@ class Copies:
         if mail:
             copy[0] = f"{uuid5(UUID(self._copied(str(self.order), number)), 'order_confirmed')}@quicksand.example"
         return copy
+
+
+def _earlier(id_: UUID) -> str:
+    """The first group of a UUIDv7 that is three hours older."""
+    return f"{((id_.int >> 80) - 3 * 3_600_000) >> 16:08x}-"
 
 
 def _source(subject: str) -> bytes:

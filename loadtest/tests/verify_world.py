@@ -6,6 +6,7 @@ import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from email.message import EmailMessage
 from pathlib import Path
 from uuid import UUID, uuid5
@@ -82,6 +83,20 @@ def mail_copied(stack: Stack, sent_as: str, recipient: str) -> Iterator[None]:
         with simulator(stack, "mailsink", "mailbox.sqlite3") as mailbox:
             mailbox.execute("PRAGMA foreign_keys = ON")
             mailbox.execute("DELETE FROM mails WHERE message_id = ? AND sender = ?", (sent_as, mail["From"]))
+
+
+@contextmanager
+def charged_again(stack: Stack, order: UUID) -> Iterator[str]:
+    """The provider has captured an order's amount once more, under the key that this gives."""
+    key = f"{order}-again"
+    with simulator(stack, "provider", "ledger.sqlite3") as db:
+        copy = "INSERT INTO ledger (key, kind, amount_cents, currency, at) SELECT ?, kind, amount_cents, currency, ?"
+        now = datetime.now(UTC).isoformat(timespec="milliseconds")
+        assert db.execute(f"{copy} FROM ledger WHERE key = ? AND kind = 'capture'", (key, now, str(order))).rowcount
+        try:
+            yield key
+        finally:
+            db.execute("DELETE FROM ledger WHERE key = ?", (key,))
 
 
 @contextmanager

@@ -218,10 +218,11 @@ async def kept_since(node: Node) -> UUID:
 
 def floor(day: date) -> UUID:
     """The least UUIDv7 of a day."""
-    return _first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
+    return first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
 
 
-def _first_id(moment: datetime) -> UUID:
+def first_id(moment: datetime) -> UUID:
+    """The least UUIDv7 of a moment."""
     return UUID(int=int(moment.timestamp() * 1000) << 80)
 
 
@@ -234,8 +235,8 @@ async def joined(node: Node) -> dict[str, UUID]:
     """
     found = {}
     for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
-        has_history = oldest_received and oldest_received < _first_id(migrated - JOINING)
-        found[service] = oldest_received if has_history else _first_id(migrated)
+        has_history = oldest_received and oldest_received < first_id(migrated - JOINING)
+        found[service] = oldest_received if has_history else first_id(migrated)
     return found
 
 

@@ -1,4 +1,4 @@
-"""Finds emails by their Message-ID, at the mail simulator or at Mailpit."""
+"""Finds emails by their Message-ID, at the SMTP simulator or at Mailpit."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -23,5 +23,5 @@ async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]
     except NotThereError:  # Mailpit needs a search for each
         for id_ in wanted:
             page = await ask(client, "GET", f"{url}/api/v1/search", query=f"message-id:{id_}", limit=AT_A_TIME)
-            found += [mail for mail in page["messages"] if mail["MessageID"].startswith(f"{id_}@")]
+            found += [each for each in page["messages"] if each["MessageID"].startswith(f"{id_}@")]
     return found

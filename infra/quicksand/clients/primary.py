@@ -1,7 +1,7 @@
 """The services' databases on the node that leads, read as `verifier`. Unlike `verify`, this needs no second node."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 
 import asyncpg
@@ -17,24 +17,31 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 
 
 @asynccontextmanager
-async def primary(addresses: Addresses) -> AsyncIterator[Node]:
+async def primary(
+    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
+) -> AsyncIterator[Node]:
     """A connection to each service's primary. Raises `StackError` with its nodes' responses if a service has none."""
-    async with reachable(addresses) as (node, errors):
+    async with reachable(addresses, settings, seconds) as (node, errors):
         if errors:
             raise errors[0]
         yield node
 
 
 @asynccontextmanager
-async def reachable(addresses: Addresses) -> AsyncIterator[tuple[Node, list[StackError]]]:
-    """A connection to each primary that can be read, and one error for each cluster where that failed."""
+async def reachable(
+    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
+) -> AsyncIterator[tuple[Node, list[StackError]]]:
+    """A connection to each primary that can be read, and one error for each cluster where that failed.
+
+    `seconds` is the timeout of a statement.
+    """
     opened: list[Connection] = []
 
     async def leading(service: str) -> "Connection | StackError":
         answers = []
         for address in nodes_of(addresses, service):
             try:
-                connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)
+                connection = await log_in(addresses, address, service, settings, seconds)
             except FAILURES as error:
                 answers.append(f"{address}: {str(error) or 'no response'}")
                 continue

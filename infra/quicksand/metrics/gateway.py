@@ -23,11 +23,17 @@ def forget(gateway: str, **group: str) -> bool:
 
 def groups(gateway: str, job: str) -> list[dict[str, str]] | None:
     """Who has left something there for this job; `None` where nobody answers."""
+    said = stored(gateway, job)
+    return None if said is None else [one["labels"] for one in said]
+
+
+def stored(gateway: str, job: str) -> list[dict[str, Any]] | None:
+    """The groups of this job, each with its `labels` and its metrics by name; `None` where nobody answers."""
     answer = _ask(f"{gateway}/api/v1/metrics", "GET")
     if answer is None:
         return None
     said: list[dict[str, Any]] = json.loads(answer)["data"]
-    return [one["labels"] for one in said if one["labels"]["job"] == job]
+    return [one for one in said if one["labels"]["job"] == job]
 
 
 def _path(group: dict[str, str]) -> str:

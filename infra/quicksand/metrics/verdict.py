@@ -2,27 +2,59 @@
 
 import time
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from quicksand.metrics.gateway import push
+from quicksand.metrics.gateway import push, stored
+
+VIOLATIONS = "verify_invariant_violations"
+MARKS = "verify_violation_window_start_timestamp_seconds"
+
+Marks = dict[int, dict[str, float]]
 
 
-def registry(violations: Mapping[int, int], seconds: float) -> CollectorRegistry:
+class Verdict(NamedTuple):
+    """By invariant: the number of violations, and what a live run must check again to clear them."""
+
+    violations: dict[int, int]
+    marks: Marks
+
+
+def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> CollectorRegistry:
     own = CollectorRegistry()
     found = Gauge(
-        "verify_invariant_violations",
+        VIOLATIONS,
         "Violations of an invariant that the last verify found.",
         ("invariant",),
         registry=own,
     )
     for number, names in violations.items():
         found.labels(number).set(names)
+    meaning = "Start of the window in which verify --live found a violation of this subject."
+    starts = Gauge(MARKS, meaning, ("invariant", "subject"), registry=own)
+    for number, subjects in (marks or {}).items():
+        for subject, start in subjects.items():
+            starts.labels(number, subject).set(start)
     Gauge("verify_last_run_timestamp_seconds", "Time of the last verify.", registry=own).set(time.time())
     Gauge("verify_duration_seconds", "Duration of the last verify.", registry=own).set(seconds)
     return own
 
 
-def tell(gateway: str, violations: Mapping[int, int], seconds: float) -> bool:
+def tell(gateway: str, violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> bool:
     """Leave it at the Pushgateway. Returns whether it arrived."""
-    return push(gateway, registry(violations, seconds), job="verify")
+    return push(gateway, registry(violations, seconds, marks), job="verify")
+
+
+def last(gateway: str) -> Verdict | None:
+    """What the last run has left at the Pushgateway; `None` if that does not respond."""
+    if (groups := stored(gateway, "verify")) is None:
+        return None
+    verdict = Verdict({}, {})
+    for group in groups:
+        for sample in group.get(VIOLATIONS, {}).get("metrics", ()):
+            verdict.violations[int(sample["labels"]["invariant"])] = int(float(sample["value"]))
+        for sample in group.get(MARKS, {}).get("metrics", ()):
+            labels = sample["labels"]
+            verdict.marks.setdefault(int(labels["invariant"]), {})[labels["subject"]] = float(sample["value"])
+    return verdict

@@ -3,10 +3,11 @@
 import argparse
 import asyncio
 import json
-import re
 import sys
 from contextlib import nullcontext
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import Any
 
 from chassis import durations
 from quicksand.base import text
@@ -15,16 +16,21 @@ from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import stream
-from quicksand.verify import checks, project
+from quicksand.verify import checks, live, project
 from quicksand.verify.bounds import Bounds
 from quicksand.verify.history import history
-from quicksand.verify.report import Report
+from quicksand.verify.quiescence import PATIENCE_SECONDS
+from quicksand.verify.report import UUIDS, Report
 
-ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
+WINDOW_SECONDS = 3600
+YEAR_SECONDS = 365 * 86_400  # beyond any retention, and within what a date can hold
 
 
 def main() -> None:
-    arguments = _parser().parse_args()
+    parser = _parser()
+    arguments = parser.parse_args()
+    if not arguments.live and (arguments.since or arguments.overdue):
+        parser.error("--since and --overdue need --live")
     with sentences():
         report = asyncio.run(_check(arguments))
     print(json.dumps(report.document, indent=2) if arguments.json else "\n".join(report.lines))
@@ -36,28 +42,44 @@ async def _check(arguments: argparse.Namespace) -> Report:
     explained = {*arguments.explained, *(_ids(arguments.explained_in) if arguments.explained_in else ())}
     with history(stream(arguments.told), project.store) if arguments.told else nullcontext() as record:
         addresses = Addresses.load(arguments.stack)
-        return await checks.run(addresses, record, wait_seconds=arguments.wait, explained=explained, bounds=bounds)
+        if not arguments.live:
+            return await checks.run(addresses, record, wait_seconds=arguments.wait, explained=explained, bounds=bounds)
+        return await live.run(
+            addresses,
+            record,
+            since=datetime.now(UTC) - timedelta(seconds=min(arguments.since or WINDOW_SECONDS, YEAR_SECONDS)),
+            wait_seconds=arguments.wait or 0,
+            overdue_seconds=min(arguments.overdue or PATIENCE_SECONDS, YEAR_SECONDS),
+            explained=explained,
+            bounds=bounds,
+        )
 
 
 def _id(typed: str) -> str:
     """A UUID as it is stored, in lower case. An event's id may have any other form."""
-    return typed.lower() if ID.fullmatch(typed.lower()) else typed
+    return typed.lower() if UUIDS.fullmatch(typed.lower()) else typed
 
 
 def _ids(file: Path) -> list[str]:
     try:
-        return [id_ for _, line in text.lines(file) for id_ in ID.findall(line.lower())]
+        return [id_ for _, line in text.lines(file) for id_ in UUIDS.findall(line.lower())]
     except OSError as error:
         raise StackError(f"cannot read {file}: {error.strerror}") from None
 
 
 def _parser() -> Parser:
     parser = Parser(prog="quicksand verify", description="Check the invariants: docs/reference/invariants.md.")
+    parser.add_argument("--live", action="store_true", help="under load: check the recent sagas that have come to rest")
+    duration: dict[str, Any] = {"type": durations.positive_seconds, "metavar": "DURATION"}
+    parser.add_argument("--since", **duration, help="the window of --live (default: 1h)")
+    parser.add_argument(
+        "--overdue", **duration, help="with --live, work that has waited so long is stuck (default: 60s)"
+    )
     parser.add_argument(
         "--wait",
         type=durations.seconds,
         metavar="SECONDS",
-        help="timeout for quiescence (default: until the backlog has not shrunk for 60 s)",
+        help="timeout for quiescence (default: until the backlog has not shrunk for 60 s; with --live, 0)",
     )
     parser.add_argument("--told", type=Path, metavar="FILE", help="the client history: a load test's JSON lines")
     parser.add_argument(

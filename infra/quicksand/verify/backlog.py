@@ -1,6 +1,6 @@
 """Tells an event in flight from a lost one, in a system that is not quiescent."""
 
-from collections.abc import Mapping, Set
+from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -8,6 +8,11 @@ from quicksand.clients.database import Node
 from quicksand.verify.spool import Slice
 
 LATER = "SELECT id FROM outbox WHERE subject BETWEEN $1 AND $2 AND (published_at < $3) IS NOT TRUE"
+
+
+def subscribers_of(queues: Iterable[str]) -> set[str]:
+    """The services that consume these queues, which are named `vhost/queue`."""
+    return {queue.rpartition("/")[2].partition(".")[0] for queue in queues if not queue.endswith(".dead")}
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,7 @@ import time
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator
 from contextlib import AsyncExitStack
 from functools import partial
+from itertools import count
 
 from quicksand.base.errors import StackError
 from quicksand.base.services import EXTERNAL
@@ -23,6 +24,8 @@ from quicksand.verify.row_security import see_all_rows
 from quicksand.verify.snapshot import Snapshot, taken
 from quicksand.verify.wording import BUILT_IN
 
+READINGS = 3  # without a timeout, a system that changes is read at least so often
+
 
 async def run(
     addresses: Addresses,
@@ -35,7 +38,7 @@ async def run(
     """Check everything, and leave the result for the dashboards. Raises `StackError` if it cannot check.
 
     `record` is the client history; `explained` has the ids of what is as it is on purpose. Without
-    `wait_seconds`, it waits while the backlog shrinks.
+    `wait_seconds`, it waits while the backlog shrinks. After `wait_seconds`, a change ends it.
     """
     started = time.monotonic()
     async with AsyncExitStack() as stack:
@@ -49,12 +52,12 @@ async def run(
         given = partial(taken, databases.primary, queues, addresses, told)
         take_snapshot = partial(given, recorded=record is not None, explained=explained, bounds=bounds)
         unseen, left = [*_unseen(addresses, databases)], wait_seconds
-        while True:
+        for reading in count(1):
             sample, rest = await wait(sampling, left)
             waiting = await observe() if sample.undelivered and not rest.ok else None
             if not sample.is_working:
                 async with take_snapshot(backlog=waiting) as snapshot:
-                    results = await _added_up(_check(snapshot))
+                    results = await added_up(_check(snapshot))
                 results += [rest, await check_replica(databases)]
                 first = max(FIRST_NUMBER, *(result.number + 1 for result in results))
                 results += await check_own(databases.primary, first=first, addresses=addresses)
@@ -62,40 +65,45 @@ async def run(
                 is_stuck = not rest.ok and after.progress == sample.progress and not snapshot.deliveries.queued
                 if is_stuck or (rest.ok and after == sample):
                     break
-            if not rest.ok:
-                async with take_snapshot(backlog=waiting or await observe()) as snapshot:
-                    results = [rest, *await _check_in_flight(snapshot, sample)]
-                unseen.append("the other invariants were not checked, because work is still in flight")
-                break
-            say("the system changed during the check: checking again")
-            limit = quiescence.PATIENCE_SECONDS if wait_seconds is None else wait_seconds
-            left = max(0, limit - (time.monotonic() - started))
-    results.sort(key=lambda result: result.number)
+                limit = quiescence.PATIENCE_SECONDS if wait_seconds is None else wait_seconds
+                left = max(0, limit - (time.monotonic() - started))
+                if rest.ok and (left or (wait_seconds is None and reading < READINGS)):
+                    say("the system changed during the check: checking again")
+                    continue
+                if all(result.ok for result in results if result.number in (7, 10)):  # no need to read them again
+                    raise _undecided(sample.waiting_for if not rest.ok else "the system changed during the check")
+            async with take_snapshot(backlog=waiting or await observe()) as snapshot:
+                results = [rest, *await _check_in_flight(snapshot, sample)]
+            unseen.append("the other invariants were not checked, because work is still in flight")
+            break
+    report = await concluded(results, time.monotonic() - started, unseen, addresses)
+    if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
+        say_unpublished(addresses.pushgateway)
+    return report
+
+
+async def concluded(results: list[Result], seconds: float, unseen: Iterable[str], addresses: Addresses) -> Report:
+    """The report of these results, with whether the system serves now."""
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
-    report = Report(results, time.monotonic() - started, unseen=tuple(unseen))
+    report = Report(sorted(results, key=lambda result: result.number), seconds, unseen=tuple(unseen))
     with project.running("conclude"):
-        report = await (project.invariants().conclude or outage.conclude)(report, addresses)
-    if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
-        say(f"no Pushgateway responds at {addresses.pushgateway}: dashboards will not show this result")
-    return report
+        return await (project.invariants().conclude or outage.conclude)(report, addresses)
+
+
+def say_unpublished(gateway: str) -> None:
+    say(f"no Pushgateway responds at {gateway}: dashboards will not show this result")
 
 
 async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
     """The project's results come first: an invariant has the name, wording and remark of its first result."""
     if check := project.invariants().check:
-        with project.running("check"):
-            async for result in check(snapshot):
-                if result.number in (0, 8):
-                    raise ValueError(f"the number {result.number} is taken: choose one of 2 to 5, 9, or from 12 on")
-                yield result
+        async for result in project.results("check", check, snapshot):
+            yield result
     await _read_events(snapshot)
     yield await commands.check_commands(snapshot)
-    yield await messages.check_leftovers(snapshot)
-    yield Result(7, "sequence", {"events handled": snapshot.deliveries.handled})
-    yield await messages.check_sequence(snapshot)
-    yield snapshot.deliveries.result
-    yield await messages.check_duplicates(snapshot)
+    for result in await messages.check_events(snapshot):
+        yield result
     yield commands.check_liveness(snapshot)
 
 
@@ -112,14 +120,18 @@ async def _check_in_flight(snapshot: Snapshot, sample: Sample) -> list[Result]:
     sequence, deliveries = await messages.check_sequence(snapshot), snapshot.deliveries.losses
     deliveries.include(await messages.check_duplicates(snapshot))
     if sequence.ok and deliveries.ok:
-        raise StackError(
-            f"verify cannot decide yet, because work is still in flight ({sample.waiting_for}): repeat it when the"
-            " backlog has drained, or see quicksand doctor if it does not shrink"
-        )
+        raise _undecided("the system changed during the check" if sample.quiet else sample.waiting_for)
     return [sequence, deliveries]
 
 
-async def _added_up(parts: AsyncIterator[Result]) -> list[Result]:
+def _undecided(work: str) -> StackError:
+    return StackError(
+        f"verify cannot decide yet, because work is still in flight ({work}): quicksand verify --live --since 1h checks"
+        " a system under load, and quicksand doctor explains a backlog that does not shrink"
+    )
+
+
+async def added_up(parts: AsyncIterator[Result]) -> list[Result]:
     """Between two slices only counts and findings are kept."""
     results: dict[int, Result] = {}
     async for part in parts:
@@ -136,6 +148,10 @@ def _unseen(addresses: Addresses, databases: database.Databases) -> Iterator[str
         yield f"no replica was compared for {', '.join(alone)}, because QS_DATABASE_HOSTS names none"
     if databases.others:
         yield f"one primary and one replica were read, and not {', '.join(databases.others)}"
+    yield from unseen_of_broker(addresses)
+
+
+def unseen_of_broker(addresses: Addresses) -> Iterator[str]:
     if not addresses.management:
         yield "messages that consumers hold, and undeclared queues, were not counted, because MANAGEMENT_URL is not set"
     for service in EXTERNAL:

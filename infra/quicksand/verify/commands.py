@@ -6,7 +6,7 @@ A service stores a command's idempotency key and response in the command's own t
 import json
 import re
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import chain, islice
 from typing import NamedTuple
 
@@ -24,7 +24,7 @@ OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
 AT_A_TIME = 1_000  # commands
 KEY_REUSED = 422  # the key belongs to another command
 
-ROUTES = "SELECT DISTINCT route FROM idempotency"
+ROUTES = "SELECT DISTINCT route FROM idempotency WHERE $1::timestamptz IS NULL OR created_at >= $1"
 # A lateral join reads the primary key, whatever the statistics say.
 STORED = """
     SELECT caller, route, key, status, body
@@ -47,14 +47,14 @@ class Identity(NamedTuple):
     key: str
 
 
-async def check_commands(snapshot: Snapshot) -> Result:
+async def check_commands(snapshot: Snapshot, since: datetime | None = None) -> Result:
     """1. What was acknowledged is committed with that response, and what was rejected is not committed."""
     if not snapshot.history.commands:
         return _unchecked(1, "commands", snapshot)
     counts = ("acknowledged", "rejected", "without a response", "of those committed", "not comparable")
     result = Result(1, "commands", dict.fromkeys(counts, 0))
     result.counts["not comparable"] = snapshot.history.commands
-    commands = _comparable(snapshot, await _routes(snapshot))
+    commands = _comparable(snapshot, await _routes(snapshot, since))
     while batch := list(islice(commands, AT_A_TIME)):
         stored = await _responses(snapshot, dict(batch))
         for identity, attempts in batch:
@@ -80,9 +80,9 @@ def _unchecked(number: int, name: str, snapshot: Snapshot) -> Result:
     return Result(number, name, asked=False, remark="the history has no command" if snapshot.recorded else NO_HISTORY)
 
 
-async def _routes(snapshot: Snapshot) -> dict[str, re.Pattern[str]]:
+async def _routes(snapshot: Snapshot, since: datetime | None) -> dict[str, re.Pattern[str]]:
     """The routes that store keys. The API's description has those, too, of which every key may have been lost."""
-    routes = {row["route"] for rows in (await from_each(snapshot.databases, ROUTES)).values() for row in rows}
+    routes = {row["route"] for rows in (await from_each(snapshot.databases, ROUTES, since)).values() for row in rows}
     paths = json.loads(text.read(OPENAPI)).get("paths", {}) if OPENAPI.exists() else {}
     for path, operations in paths.items():
         for method, operation in operations.items():

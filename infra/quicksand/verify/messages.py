@@ -1,9 +1,10 @@
 """Nothing is left over, no event was handled out of order, and none was applied twice. Postgres does the searching."""
 
 from quicksand.base.project import PROJECT
-from quicksand.clients.database import INBOX_EVENTS, from_each, with_timers
+from quicksand.clients.database import INBOX_EVENTS, with_timers
 from quicksand.verify import project
 from quicksand.verify.report import Result
+from quicksand.verify.scope import each_scoped
 from quicksand.verify.snapshot import Snapshot
 
 DEAD = ".dead"  # the queues of what the broker gave up delivering
@@ -39,12 +40,23 @@ APPLIED_TWICE = """
 """
 
 
+async def check_events(snapshot: Snapshot) -> list[Result]:
+    """6, 7 and 10. Call it when the snapshot's events have been read."""
+    return [
+        await check_leftovers(snapshot),
+        Result(7, "sequence", {"events handled": snapshot.deliveries.handled}),
+        await check_sequence(snapshot),
+        snapshot.deliveries.result,
+        await check_duplicates(snapshot),
+    ]
+
+
 async def check_leftovers(snapshot: Snapshot) -> Result:
     """6. No unpublished event, open effect, due timer or dead letter; and nothing parked, unless it is explained."""
     result = Result(6, "leftovers")
     found = [
-        *(await from_each(snapshot.databases, LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
-        *(await from_each(await with_timers(snapshot.databases), UNFIRED)).items(),
+        *(await snapshot.fetch(LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
+        *(await each_scoped(await with_timers(snapshot.databases), snapshot.subjects, UNFIRED)).items(),
     ]
     left = [(f"{service}: {words}", name) for service, rows in found for words, name in rows]
     result.blame_each(left)
@@ -72,7 +84,7 @@ async def check_sequence(snapshot: Snapshot) -> Result:
     An event that was lost and republished by hand may come after later ones of its subject.
     """
     result = Result(7, "sequence")
-    backward = await from_each(snapshot.databases, BACKWARD)
+    backward = await snapshot.fetch(BACKWARD)
     unexplained = [
         f"{consumer} handled {row['sequence']} of {row['source']} after {row['before']}:"
         f" event {row['id']} of {PROJECT.subject} {row['subject']}"
@@ -84,16 +96,16 @@ async def check_sequence(snapshot: Snapshot) -> Result:
         "backwards": result.blame(f"an event of {PROJECT.a_subject} was handled before an earlier one", unexplained),
         "explained": sum(map(len, backward.values())) - len(unexplained),
     }
-    if late := sum(row[0] for [row] in (await from_each(snapshot.databases, LATE)).values()):
+    if late := sum(row[0] for [row] in (await snapshot.fetch(LATE)).values()):
         result.counts["accepted late"] = late
     return result
 
 
 async def check_duplicates(snapshot: Snapshot) -> Result:
     """10. An event may be delivered again, but takes effect once."""
-    repeated = await from_each(snapshot.databases, REPEATED, snapshot.since)
+    repeated = await snapshot.fetch(REPEATED, snapshot.since)
     result = Result(10, "deliveries", {"repeated": sum(row[0] for [row] in repeated.values())})
-    for service, rows in (await from_each(snapshot.databases, APPLIED_TWICE, snapshot.since)).items():
+    for service, rows in (await snapshot.fetch(APPLIED_TWICE, snapshot.since)).items():
         judged = (row for row in rows if not snapshot.is_explained(row))
         names = [f"event {row['id']} of {PROJECT.subject} {row['subject']}" for row in judged]
         result.blame(f"{service} applied an event twice", names)

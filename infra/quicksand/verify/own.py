@@ -42,6 +42,11 @@ class Check:
     function: Callable[..., Awaitable[Iterable[object]]]
     needs: frozenset[str]
 
+    @property
+    def is_live(self) -> bool:
+        """Whether `verify --live` runs it."""
+        return "fake" not in self.needs and not self.needs.isdisjoint(LIVE)
+
     async def run(self, databases: Node, arguments: Mapping[str, object], result: Result) -> None:
         """Add its violations to the result. Raises `StackError` if it cannot be run."""
         with _naming(f"{self.name} in {self.file}"):

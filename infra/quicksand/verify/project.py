@@ -1,9 +1,11 @@
 """What the project's module `invariants` adds to `verify`. Each of its parts is optional."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, fields
+from datetime import datetime
 from functools import cache
+from uuid import UUID
 
 import asyncpg
 
@@ -27,6 +29,10 @@ class Invariants:
     check: Callable[[Snapshot], AsyncIterator[Result]] | None = None
     # How many sagas have not ended. Quiescence waits for them.
     pending: Callable[[Node], Awaitable[int]] | None = None
+    # Like `check`, for `verify --live`. It takes a `Window`.
+    check_live: Callable[..., AsyncIterator[Result]] | None = None
+    # Of these subjects, or with `None` of all, those whose saga has not ended, and since when each waits.
+    unfinished: Callable[[Node, Sequence[UUID] | None], Awaitable[Mapping[UUID, datetime]]] | None = None
     # Copies a batch of the client history to disk, where `check` reads it slice by slice.
     store: Callable[[Sequence[Line], Spool], None] | None = None
     # Adds to the report whether the system serves now, and what could not be seen.
@@ -56,6 +62,15 @@ def store(lines: Sequence[Line], spool: Spool) -> None:
     if own := invariants().store:
         with running("store"):
             own(lines, spool)
+
+
+async def results(function: str, check: Callable[..., AsyncIterator[Result]], given: object) -> AsyncIterator[Result]:
+    """What the project's function yields. Raises `StackError` for a mistake in it."""
+    with running(function):
+        async for result in check(given):
+            if result.number in (0, 8) and (result.number, result.name) != (0, "rest"):
+                raise ValueError(f"the number {result.number} is taken: choose one of 2 to 5, 9, or from 12 on")
+            yield result
 
 
 @contextmanager

@@ -20,7 +20,7 @@ from quicksand.base.services import SIDECARS
 from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, declared
 from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
-from quicksand.verify.backlog import Backlog
+from quicksand.verify.backlog import Backlog, subscribers_of
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
@@ -151,8 +151,7 @@ async def observe(primary: Node, broker: Broker) -> Backlog:
     busy = {*await broker.ready()}
     await asyncio.sleep(STATISTICS_AGE_SECONDS)
     busy |= {*await broker.held(), *await broker.ready()}
-    subscribers = {queue.rpartition("/")[2].partition(".")[0] for queue in busy if not queue.endswith(".dead")}
-    return Backlog(times, primary.keys() - subscribers)
+    return Backlog(times, primary.keys() - subscribers_of(busy))
 
 
 def _sizes(sample: Sample) -> list[int]:

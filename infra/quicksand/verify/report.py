@@ -1,5 +1,6 @@
 """What was found: per invariant the counts, and what is wrong with whom."""
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -7,6 +8,7 @@ from typing import Any, TypeVar
 
 NAMES_SHOWN = 10
 INDENT = " " * 9
+UUIDS = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 
 T = TypeVar("T")
 

@@ -22,6 +22,7 @@ from quicksand.verify.backlog import Backlog
 from quicksand.verify.bounds import Bounds
 from quicksand.verify.deliveries import Deliveries, Event, Events
 from quicksand.verify.history import History
+from quicksand.verify.scope import each_scoped
 from quicksand.verify.spool import FIRST, LAST, Slice
 
 ROWS = 10_000  # of one table in a slice
@@ -59,6 +60,7 @@ class Snapshot:
     ready: dict[str, int]  # messages by `vhost/queue`
     deliveries: Deliveries  # of the slices that have been read
     backlog: Backlog | None = None  # if the system is not quiescent
+    subjects: list[UUID] | None = None  # in a live run, the only ones to check
     _low: UUID | None = field(default=FIRST, init=False)
 
     @property
@@ -69,6 +71,10 @@ class Snapshot:
     def is_explained(self, row: asyncpg.Record) -> bool:
         """Whether the row's `id` or `subject` was given with `--explained`."""
         return str(row["id"]) in self.explained or str(row["subject"]) in self.explained
+
+    async def fetch(self, query: str, *arguments: object) -> dict[str, list[asyncpg.Record]]:
+        """The rows of a query of the chassis' tables, by service."""
+        return await each_scoped(self.databases, self.subjects, query, *arguments)
 
     @cached_property
     def excused(self) -> frozenset[str]:
@@ -108,6 +114,16 @@ class Snapshot:
 
 
 @asynccontextmanager
+async def snapshots(primary: Node) -> AsyncIterator[datetime]:
+    """Inside, each database stays as it is now. Gives that time."""
+    async with AsyncExitStack() as stack:
+        for connection in primary.values():
+            await stack.enter_async_context(database.snapshot(connection))
+        times = await from_each(primary, "SELECT now()")  # a snapshot begins with its first query
+        yield next((row[0] for [row] in times.values()), datetime.now(UTC))
+
+
+@asynccontextmanager
 async def taken(
     primary: Node,
     broker: Broker,
@@ -121,10 +137,7 @@ async def taken(
 ) -> AsyncIterator[Snapshot]:
     """The system as it is now. Whatever is read of the outside world inside has all that the snapshot has."""
     since = await kept_since(primary)
-    async with AsyncExitStack() as stack:
-        for connection in primary.values():
-            await stack.enter_async_context(database.snapshot(connection))
-        times = await from_each(primary, "SELECT now()")  # a snapshot begins with its first query
+    async with snapshots(primary) as now:
         parked = await from_each(primary, PARKED)
         yield Snapshot(
             databases=primary,
@@ -134,7 +147,7 @@ async def taken(
             explained=frozenset(explained),
             bounds=bounds,
             backlog=backlog,
-            now=next((row[0] for [row] in times.values()), datetime.now(UTC)),
+            now=now,
             since=since,
             parked=parked,
             ready=await broker.ready(),

@@ -98,11 +98,15 @@ class Spool:
         found = self._database.execute(NTH, (low.bytes, rows - 1)).fetchone()
         return UUID(bytes=found[0]) if found else LAST
 
-    def read(self, subjects: Slice) -> defaultdict[str, list[bytes]]:
-        """The contents of a slice by kind, in the order in which they were added."""
+    def subjects(self) -> set[UUID]:
+        return {UUID(bytes=subject) for (subject,) in self._database.execute("SELECT DISTINCT subject FROM rows")}
+
+    def read(self, subjects: Slice | list[UUID]) -> defaultdict[str, list[bytes]]:
+        """The contents of a slice or of some subjects, by kind. A subject's are in the order of `add`."""
         found: defaultdict[str, list[bytes]] = defaultdict(list)
-        for kind, content in self._database.execute(BETWEEN, (subjects.low.bytes, subjects.high.bytes)):
-            found[kind].append(content)
+        for low, high in [subjects] if isinstance(subjects, Slice) else zip(subjects, subjects, strict=True):
+            for kind, content in self._database.execute(BETWEEN, (low.bytes, high.bytes)):
+                found[kind].append(content)
         return found
 
 

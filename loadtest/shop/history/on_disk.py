@@ -1,6 +1,7 @@
 """The shop's client history on disk, by order."""
 
 from collections.abc import Iterator, Sequence
+from uuid import UUID
 
 from pydantic import TypeAdapter
 
@@ -41,7 +42,7 @@ def read_common(spool: Spool) -> Record:
     return Record(map(parse, spool.read(Slice(FIRST, FIRST))["common"]))
 
 
-def read(spool: Spool, subjects: Slice, common: Record) -> tuple[Record, list[Placed]]:
+def read(spool: Spool, subjects: Slice | list[UUID], common: Record) -> tuple[Record, list[Placed]]:
     """The history of these orders, and all requests under their idempotency keys. Call `spool.sort` first.
 
     The requests under one key are in one slice, even if they were answered with different orders or with none.

@@ -2,7 +2,7 @@
 
 from shop.history.on_disk import store
 from shop.invariants.asynchronous import POLLS
-from shop.invariants.checks import check, pending
+from shop.invariants.checks import check, check_live, pending, unfinished
 from shop.invariants.closed import conclude
 
-__all__ = ["POLLS", "check", "conclude", "pending", "store"]
+__all__ = ["POLLS", "check", "check_live", "conclude", "pending", "store", "unfinished"]

@@ -22,11 +22,14 @@ async def read(client: aiohttp.ClientSession, url: str, spool: Spool, advance: C
             page = await ask(client, "GET", f"{url}/v1/ledger/charges", after=after, limit=PAGE)
         except NotThereError:
             return False
-        listed = [(row["key"], [row[name] for name in Charge._fields]) for row in page["charges"]]
-        spool.add(Row(subject_of(key), "charge", to_json((key, charge))) for key, charge in listed)
-        advance(len(listed))
+        spool.add(Row(subject_of(row["key"]), "charge", encoded(row)) for row in page["charges"])
+        advance(len(page["charges"]))
         after = page["next"]
     return True
+
+
+def encoded(listed: dict[str, object]) -> bytes:
+    return to_json((listed["key"], [listed[name] for name in Charge._fields]))
 
 
 def parse(spooled: list[bytes]) -> dict[str, Charge]:

@@ -1,19 +1,27 @@
-"""All of the shop's checks on one snapshot."""
+"""All of the shop's checks on one snapshot, or on the window of a live run."""
 
 from collections import Counter
-from collections.abc import AsyncGenerator, AsyncIterator
+from collections.abc import AsyncGenerator, AsyncIterator, Iterator, Sequence
 from contextlib import aclosing
+from dataclasses import dataclass, field
+from datetime import datetime
+from functools import partial
+from uuid import UUID
 
 from quicksand.base.errors import StackError
+from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node
 from quicksand.verify.progress import progress
 from quicksand.verify.report import Result
+from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
-from shop.invariants import asynchronous, emitted, endings, facts, lost, mails, money, promises, stock
+from quicksand.verify.window import Batch, Window
+from shop.invariants import asynchronous, emitted, endings, facts, live, lost, mails, money, promises, stock
 from shop.invariants.failed_mails import FailedMails
-from shop.invariants.liveness import liveness
+from shop.invariants.liveness import Liveness, liveness
 from shop.invariants.reads import check_reads
 from shop.invariants.responses import check_responses
+from shop.invariants.rows import Facts
 from shop.invariants.statements import check_statements, count_statements
 from shop.invariants.stripe_account import StripeAccount, qualified
 from shop.invariants.wording import WORDING
@@ -33,7 +41,11 @@ OF_EACH_SLICE = (
     count_statements,
     asynchronous.check_actions,
 )
-PENDING = "SELECT count(*) FROM orders WHERE status = 'pending' AND (action IS NULL OR expires_at <= now())"
+UNFINISHED = """
+    SELECT id, CASE WHEN action IS NULL THEN created_at ELSE expires_at END
+    FROM orders WHERE status = 'pending' AND (action IS NULL OR expires_at <= now())
+"""
+PENDING = f"SELECT count(*) FROM ({UNFINISHED}) AS unfinished"  # noqa: S608  a constant
 
 
 async def pending(databases: Node) -> int:
@@ -42,36 +54,90 @@ async def pending(databases: Node) -> int:
     return count
 
 
-async def check(snapshot: Snapshot) -> AsyncIterator[Result]:
+async def unfinished(databases: Node, subjects: Sequence[UUID] | None) -> dict[UUID, datetime]:
+    """The same orders, and since when each waits for the services."""
+    return {row[0]: row[1] for row in await Scoped(databases["order"], subjects, {"orders": "id"}).fetch(UNFINISHED)}
+
+
+def check(snapshot: Snapshot) -> AsyncIterator[Result]:
     """Raises `StackError` if the provider's address is not known."""
-    async with aclosing(_results(snapshot)) as results:
+    return _worded(_check_all(snapshot), snapshot.addresses)
+
+
+def check_live(window: Window) -> AsyncIterator[Result]:
+    """Likewise."""
+    return _worded(_check_window(window), window.addresses)
+
+
+async def _worded(results: AsyncGenerator[Result], addresses: Addresses) -> AsyncIterator[Result]:
+    if not (addresses.simulators["provider"] or StripeAccount.load()):
+        raise StackError("the invariants cannot be checked without the provider's ledger: set PROVIDER_URL")
+    async with aclosing(results):
         async for result in results:
             result.wording = WORDING.get(result.name)
             yield result
 
 
-async def _results(snapshot: Snapshot) -> AsyncGenerator[Result]:
-    simulators = snapshot.addresses.simulators
-    if not (simulators["provider"] or StripeAccount.load()):
-        raise StackError("the invariants cannot be checked without the provider's ledger: set PROVIDER_URL")
-    unmailed = Result(5, "mails", asked=False, remark="no mail server is configured")
-    paid: Counter[str] = Counter()
-    failed = FailedMails()
+@dataclass
+class Totals:
+    """What is checked across the slices."""
+
+    waits: Liveness
+    paid: Counter[str] = field(default_factory=Counter)
+    failed: FailedMails = field(default_factory=FailedMails)
+
+    def add(self, found: Facts) -> None:
+        self.paid.update(stock.paid_for(found))
+        self.failed.add(found)
+        self.waits.add(found)
+
+
+async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
     async with facts.reading(snapshot) as reading:
         whole = reading.whole
         with liveness(snapshot.bounds, recorded=whole.recorded) as waits, progress("orders ", whole.orders) as advance:
+            totals = Totals(waits)
             async for everything in reading.slices():
                 found, losses = lost.set_aside(everything)
-                for each in OF_EACH_SLICE:
-                    yield qualified(each(found)) if whole.at_stripe else each(found)
-                yield mails.check_mails(found) if "mailsink" in snapshot.addresses.simulators_in_use else unmailed
-                yield Result(1, "told", losses, loud=bool(losses))
-                paid.update(stock.paid_for(found))
-                failed.add(found)
-                waits.add(found)
+                for result in _check_slice(found, losses, snapshot.addresses):
+                    yield result
+                totals.add(found)
                 advance(len(found.orders))
             yield waits.result()
-    yield failed.result()
+    yield totals.failed.result()
     yield emitted.check_forgotten(whole)
     yield check_statements(whole)
-    yield stock.check_stock(whole, paid)
+    yield stock.check_stock(whole, totals.paid)
+
+
+async def _check_window(window: Window) -> AsyncGenerator[Result]:
+    window.unseen += live.UNSEEN
+    async with live.reading(window) as reading:
+        with liveness(window.bounds, recorded=window.recorded) as waits:
+            totals = Totals(waits)
+
+            async def check_batch(batch: Batch) -> list[Result]:
+                found, losses = lost.set_aside(await reading.facts(batch))
+                batch.once(partial(totals.add, found))
+                results = _check_slice(found, losses, window.addresses)
+                return [*results, emitted.check_forgotten(found.whole), check_statements(found.whole)]
+
+            for result in await check_batch(nothing := await window.batch({}, window.now)):  # names every invariant
+                yield result
+            async for result in window.judge(check_batch):
+                yield result
+            yield waits.result()
+        yield totals.failed.result()
+        for result in await reading.check_strangers():
+            yield result
+        yield stock.check_stock(await reading.with_stock(nothing), totals.paid)
+
+
+def _check_slice(found: Facts, losses: dict[str, int], addresses: Addresses) -> Iterator[Result]:
+    for each in OF_EACH_SLICE:
+        yield qualified(each(found)) if found.whole.at_stripe else each(found)
+    if "mailsink" in addresses.simulators_in_use:
+        yield mails.check_mails(found)
+    else:
+        yield Result(5, "mails", asked=False, remark="no mail server is configured")
+    yield Result(1, "told", losses, loud=bool(losses))

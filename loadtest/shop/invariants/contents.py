@@ -55,10 +55,15 @@ async def read_sources(client: aiohttp.ClientSession, url: str, ids: Sequence[st
     try:
         together = await ask(client, "GET", f"{url}/api/v1/sources", first=ids[-1], last=ids[0])
     except NotThereError:  # Mailpit gives one at a time
-        connections = asyncio.Semaphore(CONNECTIONS)
-        found = await asyncio.gather(*(_source(client, f"{url}/api/v1/message/{id_}/raw", connections) for id_ in ids))
-        return {id_: source for id_, source in zip(ids, found, strict=True) if source is not None}
+        return await read_each(client, url, ids)
     return {id_: source.encode("latin-1") for id_, source in together.items()}
+
+
+async def read_each(client: aiohttp.ClientSession, url: str, ids: Sequence[str]) -> dict[str, bytes]:
+    """Likewise of any emails, from Mailpit."""
+    connections = asyncio.Semaphore(CONNECTIONS)
+    found = await asyncio.gather(*(_source(client, f"{url}/api/v1/message/{id_}/raw", connections) for id_ in ids))
+    return {id_: source for id_, source in zip(ids, found, strict=True) if source is not None}
 
 
 async def _source(client: aiohttp.ClientSession, url: str, connections: asyncio.Semaphore) -> bytes | None:

@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import AsyncIterator, Collection
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import asyncpg
@@ -13,10 +14,13 @@ from pydantic_core import from_json, to_json
 from quicksand.clients.database import Connection, Node
 from quicksand.clients.http import session
 from quicksand.verify.deliveries import Events
+from quicksand.verify.history import History
 from quicksand.verify.progress import progress
+from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
-from quicksand.verify.spool import LAST, Row, Spool, array, spooling
+from quicksand.verify.spool import FIRST, LAST, Row, Spool, array, spooling
 from shop.history import on_disk
+from shop.history.client_record import Record
 from shop.invariants import charges, outside, rows
 from shop.invariants.mails import ORDER_ID, message_id
 from shop.invariants.rows import Facts, Whole
@@ -76,7 +80,7 @@ STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELEC
 MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
 HAS_ERASURES = "SELECT to_regclass('chassis_erasures') IS NOT NULL"  # not in a stack of version 1.1
-ERASURES = "SELECT user_id, last_subject FROM chassis_erasures WHERE last_subject IS NOT NULL ORDER BY last_subject"
+ERASURES = "SELECT user_id, last_subject FROM chassis_erasures WHERE last_subject >= $1 ORDER BY last_subject"
 STOCK = """
     WITH ordered AS (
         SELECT item ->> 'sku' AS sku, status, sum(CAST(item ->> 'quantity' AS bigint)) AS quantity
@@ -117,6 +121,16 @@ FORGOTTEN_ACTIONS = """
 """
 
 
+class Outside(NamedTuple):
+    """What the provider and the mail server have about some orders."""
+
+    charges: list[bytes]
+    entries: list[outside.Document]
+    requests: list[outside.Document]
+    mails: list[outside.Document]
+    unheard: list[str]
+
+
 @dataclass(frozen=True)
 class Reading:
     """The shop at one moment."""
@@ -128,52 +142,84 @@ class Reading:
     async def slices(self) -> AsyncIterator[Facts]:
         """All slices in turn. There is at least one."""
         async for events in self.snapshot.slices(self._end, SLICE * ROWS_EACH):
-            yield await self._facts(events)
+            spooled = self.spool.read(events.subjects)
+            documents = (from_json(array(spooled[kind])) for kind in ("entry", "request", "mail", "unheard"))
+            told = Outside(spooled["charge"], *documents)
+            yield await read_facts(self.snapshot, self.whole, events, told, spooled["key"])
 
     async def _end(self, low: UUID) -> UUID:
         most = SLICE * ROWS_EACH
         high: UUID = await self.snapshot.databases["order"].fetchval(NTH_ORDER, low, SLICE) or LAST
         return min(high, self.spool.end(low, most), self.snapshot.history.spool.end(low, most))
 
-    async def _facts(self, events: Events) -> Facts:
-        primary, subjects = self.snapshot.databases, events.subjects
-        order, payment, since = primary["order"], primary["payment"], self.whole.since
-        orders, payments, notifications = await asyncio.gather(
-            order.fetch(ORDERS, *subjects),
-            payment.fetch(PAYMENTS, *subjects),
-            primary["notification"].fetch(NOTIFICATIONS, *subjects),
-        )
-        record, attempts = on_disk.read(self.snapshot.history.spool, subjects, self.whole.record)
-        spooled = self.spool.read(subjects)
-        keys, entries, requests, mails, unheard = (
-            from_json(array(spooled[kind])) for kind in ("key", "entry", "request", "mail", "unheard")
-        )
-        asked = [row["id"] for row in orders if row["action_required_at"]]
-        return Facts(
-            whole=self.whole,
-            record=record,
-            attempts=attempts,
-            orders={row[0]: rows.Order._make(row) for row in orders},
-            payments={row[0]: rows.Payment._make(row) for row in payments},
-            notifications={row[0]: rows.Notification._make(row) for row in notifications},
-            keys={(who, key): rows.Key(who, key, UUID(id_), answer) for who, key, id_, answer in keys},
-            published=events.published,
-            ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, since)},
-            challenges={id_: rows.Challenge(*rest) for id_, *rest in await payment.fetch(CHALLENGES, *subjects)},
-            first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, asked)},
-            refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
-            charges=charges.parse(spooled["charge"]),
-            ledger=outside.ledger_of(entries),
-            asked=outside.requests_of(requests),
-            mails=outside.mails_of(mails),
-            unheard=Counter(unheard),
-        )
+
+async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Outside, keys: list[bytes]) -> Facts:
+    """The slice of these events; in a live run, the snapshot's subjects. `keys` are spooled idempotency keys."""
+    subjects = events.subjects
+    order, payment, notification = (_scoped(snapshot, name) for name in ("order", "payment", "notification"))
+    orders, payments, notifications = await asyncio.gather(
+        order.fetch(ORDERS, *subjects), payment.fetch(PAYMENTS, *subjects), notification.fetch(NOTIFICATIONS, *subjects)
+    )
+    wanted = subjects if snapshot.subjects is None else snapshot.subjects
+    record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
+    asked = [row["id"] for row in orders if row["action_required_at"]]
+    return Facts(
+        whole=whole,
+        record=record,
+        attempts=attempts,
+        orders={row[0]: rows.Order._make(row) for row in orders},
+        payments={row[0]: rows.Payment._make(row) for row in payments},
+        notifications={row[0]: rows.Notification._make(row) for row in notifications},
+        keys={(who, key): rows.Key(who, key, UUID(id_), answer) for who, key, id_, answer in from_json(array(keys))},
+        published=events.published,
+        ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, whole.since)},
+        challenges={id_: rows.Challenge(*rest) for id_, *rest in await payment.fetch(CHALLENGES, *subjects)},
+        first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, asked)},
+        refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
+        charges=charges.parse(told.charges),
+        ledger=outside.ledger_of(told.entries),
+        asked=outside.requests_of(told.requests),
+        mails=outside.mails_of(told.mails),
+        unheard=Counter(told.unheard),
+    )
+
+
+async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Whole:
+    """`given` has the fields that a live run reads in another way."""
+    order, payment, since = _scoped(snapshot, "order"), _scoped(snapshot, "payment"), snapshot.since
+    return Whole(
+        record=record,
+        recorded=snapshot.recorded,
+        explained=snapshot.explained,
+        excused=snapshot.excused,
+        absent=await _absent(snapshot.databases, snapshot.explained),
+        now=snapshot.now,
+        since=since,
+        erasures=await _erasures(snapshot.databases["order"], min(snapshot.subjects or [FIRST])),
+        forgotten=[
+            *await payment.fetch(FORGOTTEN_PAYMENTS),
+            *await order.fetch(FORGOTTEN_ORDERS),
+            *await order.fetch(FORGOTTEN_ACTIONS, since),
+        ],
+        statements=[row for name in STATED for row in await read_statements(_scoped(snapshot, name), name, since)],
+        **given,
+    )
+
+
+def spool_keys(page: list[asyncpg.Record], spool: Spool, history: History) -> None:
+    """Idempotency keys have no index by order. The requests under a key belong to its order."""
+    spool.add(map(_key, page))
+    history.spool.own((on_disk.key_name(customer, key), id_) for customer, key, id_, _ in page)
+
+
+def _scoped(snapshot: Snapshot, service: str) -> Scoped:
+    return Scoped(snapshot.databases[service], snapshot.subjects, {STATED[service].table: STATED[service].order})
 
 
 @asynccontextmanager
 async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
     """The outside world is read after the snapshot was taken, so it has all that the snapshot has."""
-    primary, since, history = snapshot.databases, snapshot.since, snapshot.history
+    primary, history = snapshot.databases, snapshot.history
     order, payment, simulators = primary["order"], primary["payment"], snapshot.addresses.simulators
     async with session() as client, AsyncExitStack() as stack:
         spool = stack.enter_context(spooling())
@@ -186,39 +232,26 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
             async for page in _pages(primary["notification"], MAILED):
                 spool.own((message_id(id_), order_id) for id_, order_id in page)
                 advance(len(page))
-            async for page in _pages(order, KEYS):  # they have no index by order
-                spool.add(map(_key, page))
-                history.spool.own((on_disk.key_name(customer, key), id_) for customer, key, id_, _ in page)
+            async for page in _pages(order, KEYS):
+                spool_keys(page, spool, history)
                 advance(len(page))
             spool.sort()
             history.spool.sort()
-            whole = Whole(
-                record=on_disk.read_common(history.spool),
-                recorded=snapshot.recorded,
-                explained=snapshot.explained,
-                excused=snapshot.excused,
-                absent=await _absent(primary, snapshot.explained),
-                now=snapshot.now,
-                since=since,
+            whole = await read_whole(
+                snapshot,
+                on_disk.read_common(history.spool),
                 orders=await order.fetchval("SELECT count(*) FROM orders"),
                 stock=[rows.Stock._make(row) for row in await order.fetch(STOCK)],
-                erasures=await _erasures(order),
                 failures=witnesses.failures,
                 at_stripe=stripe is not None,
                 charges_listed=listed and stripe is None,
                 mail_log=witnesses.mail_log,
-                forgotten=[
-                    *await payment.fetch(FORGOTTEN_PAYMENTS),
-                    *await order.fetch(FORGOTTEN_ORDERS),
-                    *await order.fetch(FORGOTTEN_ACTIONS, since),
-                ],
-                statements=[row for name in STATED for row in await read_statements(primary[name], name, since)],
             )
         yield Reading(whole, snapshot, spool)
 
 
-async def _erasures(order: Connection) -> dict[str, UUID]:
-    return {row[0]: row[1] for row in await order.fetch(ERASURES)} if await order.fetchval(HAS_ERASURES) else {}
+async def _erasures(order: Connection, first: UUID) -> dict[str, UUID]:
+    return {row[0]: row[1] for row in await order.fetch(ERASURES, first)} if await order.fetchval(HAS_ERASURES) else {}
 
 
 async def _absent(primary: Node, explained: Collection[str]) -> set[str]:

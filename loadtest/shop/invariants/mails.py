@@ -94,7 +94,9 @@ def check_mails(facts: Facts) -> Result:
         "missing": len(absent),
         "extra copies": sum(len(copies) - 1 for copies in mails.values()),
     }
-    result.remark = "" if facts.whole.mail_log else "this mail server keeps no log: rejections are taken on trust"
+    if not facts.whole.mail_log:
+        why = "a live run reads no log" if facts.whole.keys_since else "this mail server keeps no log"
+        result.remark = f"{why}: rejections are taken on trust"
     return result
 
 

@@ -12,6 +12,8 @@ from shop.invariants.rows import Facts, Order, Payment
 ENDED = ("captured", "declined", "voided", "refunded")
 TOMBSTONE_CURRENCY = "XXX"  # a payment called off before it was asked for: the provider never heard of it
 NEVER_PAY = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # the provider's own test tokens
+NO_PAYMENT = "in the provider's ledger, but without a payment"
+NO_ORDER = "a request to the provider for an order that does not exist"
 
 
 def check_money(facts: Facts) -> Result:
@@ -34,7 +36,7 @@ def check_money(facts: Facts) -> Result:
     }
     result.blame("an order without a payment", [id_ for id_ in orders.keys() - payments if not facts.excused(id_)])
     result.blame("a payment without an order", set(payments) - set(orders))
-    result.blame("in the provider's ledger, but without a payment", set(ledger) - set(map(str, payments)))
+    result.blame(NO_PAYMENT, set(ledger) - set(map(str, payments)))
     kept = [id_ for id_, order in orders.items() if order.status == "cancelled" and facts.kept(id_)]
     result.blame("cancelled, but the provider keeps the money (after a restore: quicksand reconcile)", kept)
     judged = (payment for id_, payment in payments.items() if not facts.excused(id_))
@@ -96,7 +98,7 @@ def check_charges(facts: Facts) -> Result:
     requests = list(chain.from_iterable(facts.asked.values()))
     result = Result(15, "charges", {"requests": len(requests), "failed there": sum(row.failed for row in requests)})
     unknown = set(facts.asked) - set(map(str, facts.orders))
-    result.blame("a request to the provider for an order that does not exist", unknown)
+    result.blame(NO_ORDER, unknown)
     result.judge(facts.orders.values(), partial(_charge_faults, facts), partial(_requests, facts))
     return result
 

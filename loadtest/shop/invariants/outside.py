@@ -9,8 +9,9 @@ from typing import Any
 
 import aiohttp
 
+from quicksand.clients import mailbox
 from quicksand.clients.http import ask
-from shop.invariants.contents import content_of, read_sources
+from shop.invariants.contents import content_of, read_each, read_sources
 from shop.invariants.mails import DOMAIN
 from shop.invariants.rows import Asked, Entry, Mail
 
@@ -22,12 +23,12 @@ Document = dict[str, Any]
 Pages = AsyncIterator[list[Document]]
 
 
-def ledger_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    return _pages(client, f"{url}/v1/ledger", "entries")
+def ledger_pages(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
+    return _pages(client, f"{url}/v1/ledger", "entries", since)
 
 
-def request_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    return _pages(client, f"{url}/v1/requests", "requests")
+def request_pages(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
+    return _pages(client, f"{url}/v1/requests", "requests", since)
 
 
 def reply_pages(client: aiohttp.ClientSession, url: str) -> Pages:
@@ -60,6 +61,14 @@ async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
             mails = page[start : start + SOURCES_AT_A_TIME]
             sources = await read_sources(client, url, [mail["ID"] for mail in mails])
             yield [_whole(mail, sources.get(mail["ID"])) for mail in mails]
+
+
+async def whole_mails(client: aiohttp.ClientSession, url: str, notification_ids: Iterable[object]) -> list[Document]:
+    """Likewise the emails of these notifications."""
+    listed = await mailbox.look_up(client, url, notification_ids)
+    sources = {mail["ID"]: mail["Source"].encode("latin-1") for mail in listed if mail.get("Source")}
+    sources |= await read_each(client, url, [mail["ID"] for mail in listed if "Source" not in mail])
+    return [_whole(_essentials(mail), sources.get(mail["ID"])) for mail in listed]
 
 
 def _whole(mail: Document, source: bytes | None) -> Document:
@@ -99,6 +108,10 @@ def requests_of(requests: Iterable[Document]) -> dict[str, list[Asked]]:
     return dict(asked)
 
 
+def failures_of(requests: Iterable[Document]) -> list[datetime]:
+    return [row.at for rows in requests_of(requests).values() for row in rows if row.failed]
+
+
 def mails_of(newest_first: Iterable[Document]) -> dict[str, list[Mail]]:
     """By Message-ID, the oldest first: more than one where it arrived more than once."""
     mails: defaultdict[str, list[Mail]] = defaultdict(list)
@@ -118,9 +131,10 @@ async def read_mails(client: aiohttp.ClientSession, url: str) -> dict[str, list[
     return mails_of([mail async for page in whole_mail_pages(client, url) for mail in page])
 
 
-async def _pages(client: aiohttp.ClientSession, url: str, name: str) -> Pages:
+async def _pages(client: aiohttp.ClientSession, url: str, name: str, since: datetime | None = None) -> Pages:
+    window = {"since": since.isoformat()} if since else {}
     after: int | None = 0
     while after is not None:
-        page = await ask(client, "GET", url, after=after, limit=PAGE)
+        page = await ask(client, "GET", url, None, after=after, limit=PAGE, **window)
         after = page["next"]
         yield page[name]

@@ -241,6 +241,7 @@ class Whole:
     statements: list[asyncpg.Record]  # likewise
     erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that one covers
     at_stripe: bool = False  # then no log has the provider's requests, and a void can leave no ledger entry
+    keys_since: datetime | None = None  # in a live run, older idempotency keys are not read
 
 
 @dataclass(frozen=True)

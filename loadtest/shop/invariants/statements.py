@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 import asyncpg
 
-from quicksand.clients.database import Connection
 from quicksand.verify.report import Result
+from quicksand.verify.scope import Scoped
 from shop.invariants.rows import Facts, Whole
 
 
@@ -94,7 +94,7 @@ STATED: Mapping[str, States] = {
 }
 
 
-async def read_statements(connection: Connection, service: str, since: object) -> list[asyncpg.Record]:
+async def read_statements(connection: Scoped, service: str, since: object) -> list[asyncpg.Record]:
     """What a service did not publish, and what it published that is not so; of orders from `since` on."""
     states = STATED[service]
     queries = [_unpublished(states, *of) for of in states.published.items()]

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from datetime import datetime
 
 import aiohttp
 from pydantic_core import to_json
@@ -36,7 +35,7 @@ class Witnesses:
         await self._read_ledger(outside.ledger_pages(self.client, url))
         async for page in outside.request_pages(self.client, url):
             self._add([Row(subject_of(row["key"]), "request", to_json(row)) for row in page])
-            self.failures.add(_failed(page))
+            self.failures.add(outside.failures_of(page))
 
     async def _read_ledger(self, pages: outside.Pages) -> None:
         async for page in pages:
@@ -66,7 +65,3 @@ class Witnesses:
 
 def _named(message_id: str, kind: str, content: object) -> Row:
     return Row(subject_of(message_id), kind, to_json(content), message_id)
-
-
-def _failed(requests: list[outside.Document]) -> list[datetime]:
-    return [row.at for rows in outside.requests_of(requests).values() for row in rows if row.failed]

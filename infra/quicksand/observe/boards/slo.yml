@@ -40,10 +40,11 @@ panels:
     size: [12, 7]
     needs: verify
   - title: Verification age
-    normal: The violations are as old as the last run of `quicksand verify`.
+    normal: Below the period at which `quicksand verify --live` runs. The violations are as old as its last run.
     unit: s
     queries:
       age: time() - max(verify_last_run_timestamp_seconds)
       duration: max(verify_duration_seconds)
+      oldest window with a violation: time() - min(verify_violation_window_start_timestamp_seconds > 0)
     size: [12, 7]
     needs: verify

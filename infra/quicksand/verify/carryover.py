@@ -1,0 +1,87 @@
+"""What a live run leaves at the Pushgateway: its own violations, and the earlier ones that it has not checked again."""
+
+import math
+from collections.abc import Iterator
+from dataclasses import dataclass
+from uuid import UUID
+
+from quicksand.metrics.verdict import Verdict
+from quicksand.verify.report import Result
+from quicksand.verify.window import Window, named
+
+# Beside a subject's id, a mark is one of these. Its value is the start of the window that had the violation.
+OF_NO_SUBJECT = "none"  # found by a check that runs once, and so is run again from that time on
+UNNAMED = "all"  # only a window from that time on checks it again; with 0, only a complete run
+MOST_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
+OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
+
+
+def subjects(earlier: Verdict) -> set[UUID]:
+    """The subjects to check again, however old."""
+    return {UUID(mark) for marks in earlier.marks.values() for mark in marks.keys() - {OF_NO_SUBJECT, UNNAMED}}
+
+
+def since(earlier: Verdict, start: float) -> float:
+    """From when on to check what belongs to no subject, as a Unix time."""
+    return min([start, *(marks.get(OF_NO_SUBJECT, start) for marks in earlier.marks.values())])
+
+
+@dataclass(frozen=True)
+class Carryover:
+    """The `results` of a `window` that began at the Unix time `start`, and the verdict before it."""
+
+    earlier: Verdict
+    results: dict[int, Result]
+    window: Window
+    start: float
+
+    @property
+    def verdict(self) -> Verdict:
+        verdict = Verdict({}, {})
+        for number in sorted({*self.results, *self.earlier.violations}):
+            findings = self.results[number].findings.values() if number in self.results else ()
+            names, kept = [name for names in findings for name in names], self._unchecked(number)
+            verdict.violations[number] = max(len(names), self.earlier.violations[number] if kept else 0)
+            verdict.marks[number] = _capped(self._marks(number, names), kept)
+        return verdict
+
+    @property
+    def sentences(self) -> Iterator[str]:
+        """For each earlier violation that stays, what checks it again."""
+        for number in self.earlier.violations:
+            if kept := self._unchecked(number):
+                remedy = "the next live run"
+                if UNNAMED in kept:
+                    minutes = math.ceil((self.window.now.timestamp() - kept[UNNAMED]) / 60) + 10
+                    remedy = f"--since {minutes}m" if kept[UNNAMED] else "verify without --live"
+                yield f"an earlier violation of invariant {number} was not checked again, and stays: {remedy} checks it"
+
+    def _marks(self, number: int, names: list[str]) -> dict[str, float]:
+        if names and self.window.recorded and number not in OF_UNFINISHED_WORK:
+            return {UNNAMED: 0}  # later runs lack this client history
+        marks, before = {}, self.earlier.marks.get(number, {})
+        for name in names:
+            # A finding from outside the batches may name a subject, and yet not follow from checking that subject.
+            blamed = [*map(str, self.window.blamed.get(name, ()))]
+            for mark in blamed or [*map(str, named(name, self.window.judged)), OF_NO_SUBJECT]:
+                marks[mark] = min(self.start, before.get(mark, self.start))
+        return marks
+
+    def _unchecked(self, number: int) -> dict[str, float]:
+        if not self.earlier.violations.get(number):
+            return {}
+        # A complete run leaves no marks.
+        marks = self.earlier.marks.get(number) or ({} if number in OF_UNFINISHED_WORK else {UNNAMED: 0})
+        return {mark: at for mark, at in marks.items() if number not in self.results or not self._covers(mark, at)}
+
+    def _covers(self, mark: str, at: float) -> bool:
+        if mark == UNNAMED:
+            return self.start <= at
+        return self.window.since.timestamp() <= at if mark == OF_NO_SUBJECT else UUID(mark) in self.window.judged
+
+
+def _capped(found: dict[str, float], kept: dict[str, float]) -> dict[str, float]:
+    marks = {mark: min(found.get(mark, math.inf), kept.get(mark, math.inf)) for mark in found | kept}
+    for mark in sorted(marks.keys() - {OF_NO_SUBJECT, UNNAMED})[MOST_SUBJECTS:]:
+        marks[UNNAMED] = min(marks.get(UNNAMED, math.inf), marks.pop(mark))
+    return marks

@@ -1,0 +1,138 @@
+"""Which sagas belong to a window, and what each one still waits for."""
+
+from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import NamedTuple
+from uuid import UUID
+
+import asyncpg
+
+from quicksand.base.services import SIDECARS
+from quicksand.clients.broker import Subscribers, declared
+from quicksand.clients.database import INBOX_EVENTS, IS_WEBHOOK, PARKED_ROWS, Node, first_id, from_each, with_timers
+from quicksand.verify import project
+from quicksand.verify.deliveries import Event
+from quicksand.verify.scope import each_scoped
+
+PERIOD = timedelta(minutes=5)  # of the window, for one query
+ACTIVE = (
+    "SELECT subject FROM outbox WHERE id >= $1 AND id < $2 UNION SELECT subject FROM inbox WHERE id >= $1 AND id < $2"
+)
+SET_ASIDE = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
+POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
+
+# As for quiescence, what is behind a dead letter waits for a person. $1 has the explained ids.
+WORK = f"""
+    SELECT subject, 'has not published ' || type, created_at FROM outbox WHERE published_at IS NULL
+    UNION ALL SELECT subject, 'has not performed ' || kind, created_at FROM effects
+        WHERE open AND NOT EXISTS (SELECT FROM effects AS first WHERE subject = effects.subject AND outcome = 'parked'
+                                   AND id IN (SELECT id FROM parked))
+    UNION ALL SELECT subject, 'retries an event', min(coalesce(failing_since, now())) FROM {PARKED_ROWS}
+        WHERE subject IS NOT NULL GROUP BY subject
+        HAVING bool_and(state <> 'dead') AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
+"""  # noqa: S608  a constant
+DUE = "SELECT aggregate_id, 'has not fired the timer ' || kind, due_at FROM timers WHERE due_at <= now()"
+INTAKE = """
+    SELECT subject, 'has not taken its application''s ' || type, coalesce(committed_at, now()) FROM chassis_intake
+"""
+PUBLISHED = "SELECT id, type, subject, published_at FROM outbox WHERE id >= $1"
+RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
+OTHER_ROWS = f"""
+    SELECT subject, id FROM effects UNION ALL SELECT subject, id FROM parked
+    UNION ALL SELECT subject, id FROM inbox WHERE {IS_WEBHOOK}
+"""  # noqa: S608  a constant
+
+
+class Wait(NamedTuple):
+    """A step that `service` has yet to take. For a delivery, `publisher` is the service whose event it is."""
+
+    service: str
+    what: str
+    since: datetime
+    publisher: str = ""
+
+
+@dataclass
+class Saga:
+    """One subject in all databases. It is at rest if nothing `waits`, and has not moved if two readings are equal."""
+
+    waits: set[Wait] = field(default_factory=set)
+    published: dict[str, set[Event]] = field(default_factory=dict)
+    received: dict[str, set[Event]] = field(default_factory=dict)
+    others: set[tuple[str, UUID]] = field(default_factory=set)  # its effects, webhooks and parked events
+
+
+def periods(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime]]:
+    """Consecutive periods from `start` on. The last one ends well after `end`, because hosts' clocks differ."""
+    while start < end + PERIOD:
+        yield start, (start := start + PERIOD)
+
+
+async def in_window(primary: Node, start: datetime, now: datetime) -> set[UUID]:
+    """The subjects with an event since `start`, and all unfinished ones."""
+    found = await unfinished(primary)
+    found |= await _subjects(await with_timers(primary), POLLING, project.invariants().polls)
+    for period in periods(start, now):
+        found |= await _subjects(primary, ACTIVE, *map(first_id, period))
+    return found
+
+
+async def unfinished(primary: Node) -> set[UUID]:
+    """The subjects that wait for a service or an operator. An event in a queue is not seen here."""
+    return await _subjects(primary, SET_ASIDE) | {subject for subject, _ in await _work(primary, None, ())}
+
+
+@dataclass(frozen=True)
+class Reader:
+    """Events before the id `since` may have been dropped, and are left out. `joined` is as for `Deliveries`."""
+
+    primary: Node
+    since: UUID
+    joined: Mapping[str, UUID]
+    explained: Collection[str]
+    subscribers: Subscribers = field(default_factory=declared)
+
+    async def read(self, subjects: Sequence[UUID]) -> dict[UUID, Saga]:
+        """Call it inside a snapshot."""
+        sagas = {subject: Saga() for subject in subjects}
+        for subject, wait in await _work(self.primary, subjects, self.explained):
+            sagas[subject].waits.add(wait)
+        async for service, (subject, id_) in self._rows(subjects, OTHER_ROWS):
+            sagas[subject].others.add((service, id_))
+        async for service, row in self._rows(subjects, RECEIVED, self.since):
+            sagas[row["subject"]].received.setdefault(service, set()).add(Event(*row))
+        async for service, (*columns, published_at) in self._rows(subjects, PUBLISHED, self.since):
+            saga = sagas[(event := Event(*columns)).subject]
+            saga.published.setdefault(service, set()).add(event)
+            for name in self.subscribers[service].get(event.type, ()) if published_at else ():
+                has_arrived = event in saga.received.get(name, ()) or (name, event.id) in saga.others
+                if event.id >= self.joined[name] and not has_arrived:
+                    saga.waits.add(Wait(name, f"has not handled {event.type}", published_at, service))
+        return sagas
+
+    async def _rows(
+        self, subjects: Sequence[UUID], query: str, *arguments: object
+    ) -> AsyncIterator[tuple[str, asyncpg.Record]]:
+        for service, rows in (await each_scoped(self.primary, subjects, query, *arguments)).items():
+            for row in rows:
+                yield service, row
+
+
+async def _subjects(node: Node, query: str, *arguments: object) -> set[UUID]:
+    return {row[0] for rows in (await from_each(node, query, *arguments)).values() for row in rows}
+
+
+async def _work(primary: Node, subjects: Sequence[UUID] | None, explained: Collection[str]) -> list[tuple[UUID, Wait]]:
+    answers = (
+        await each_scoped(primary, subjects, WORK, list(explained)),
+        await each_scoped(await with_timers(primary), subjects, DUE),
+        await each_scoped({name: primary[name] for name in SIDECARS}, subjects, INTAKE),
+    )
+    work = [(row[0], Wait(name, row[1], row[2])) for answer in answers for name, rows in answer.items() for row in rows]
+    if own := project.invariants().unfinished:
+        with project.running("unfinished"):
+            pending = await own(primary, subjects)
+            work += [(id_, Wait("its saga", "has not ended", since)) for id_, since in pending.items()]
+    wanted = None if subjects is None else {*subjects}
+    return [(subject, wait) for subject, wait in work if wanted is None or subject in wanted]

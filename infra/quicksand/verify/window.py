@@ -1,0 +1,246 @@
+"""Judges the sagas of a window while the system serves, in batches with one short snapshot each.
+
+The databases' snapshots begin at different moments, and the outside world is read later still. So a violation is only
+suspected at first. Its subject is read again, and the violation counts if the saga has not moved during that reading.
+"""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Iterator, Sequence, Set
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from quicksand.base.project import PROJECT
+from quicksand.clients.addresses import Addresses
+from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker
+from quicksand.clients.database import Node
+from quicksand.verify import messages, quiescence
+from quicksand.verify.backlog import Backlog, subscribers_of
+from quicksand.verify.bounds import Bounds
+from quicksand.verify.deliveries import Deliveries, Events
+from quicksand.verify.history import History
+from quicksand.verify.report import UUIDS, Result
+from quicksand.verify.sagas import Reader, Saga, Wait
+from quicksand.verify.scope import each_scoped
+from quicksand.verify.snapshot import PARKED, Snapshot, snapshots
+from quicksand.verify.spool import FIRST, LAST, Slice
+
+BATCH = 500  # subjects
+
+
+@dataclass(kw_only=True)
+class Batch(Snapshot):
+    """A `Snapshot` for checking `subjects` alone: up to 500 sagas that are at rest, or stuck. `events` has theirs.
+
+    `is_reread` says that they are suspects, for which nothing may come from a cache.
+    """
+
+    subjects: list[UUID] = field(default_factory=list)
+    events: Events
+    is_reread: bool = False
+    _actions: list[Callable[[], object]] = field(default_factory=list)
+
+    def once(self, action: Callable[[], object]) -> None:
+        """Call `action` later, if this reading counts. A subject may be read several times, and counts once."""
+        self._actions.append(action)
+
+    def accept(self) -> None:
+        for action in self._actions:
+            action()
+
+    async def slices(self, *_: object, **__: object) -> AsyncIterator[Events]:
+        """Yield `events`."""
+        yield self.events
+
+
+Check = Callable[[Batch], Awaitable[Iterable[Result]]]
+
+
+@dataclass(kw_only=True)
+class Window:
+    """The argument of the project's `check_live`.
+
+    `databases` has a connection to each service's primary, outside of any transaction. Read from `since` on what
+    belongs to no subject. Append to `unseen` a sentence for what is not checked. The rest is as in `Snapshot`.
+
+    ```python
+    async def check_batch(batch):
+        result = Result(2, "decisions", {"bookings": len(batch.subjects)})
+        result.blame("no hold", [row["id"] for row in await batch.databases["slot"].fetch(MISSING, batch.subjects)])
+        return [result]
+
+
+    def check_live(window):
+        return window.judge(check_batch)
+    ```
+    """
+
+    databases: Node
+    addresses: Addresses
+    history: History
+    recorded: bool
+    explained: frozenset[str]
+    bounds: Bounds
+    since: datetime
+    now: datetime
+    unseen: list[str] = field(default_factory=list)
+
+    broker: Broker
+    overdue: timedelta
+    subjects: set[UUID]
+    services_checks: Check
+    reader: Reader
+    judged: set[UUID] = field(default_factory=set)
+    blamed: dict[str, set[UUID]] = field(default_factory=dict)  # by the name in a finding, the subjects behind it
+    is_judged: bool = False
+    _backlog: Backlog | None = None
+    _queued: Set[str] = frozenset()  # the services with messages in their queues
+
+    async def judge(self, check: Check | None = None) -> AsyncIterator[Result]:
+        """Yield the results of `check(batch)` and of the built-in invariants, for all sagas that are not in flight.
+
+        A finding is yielded only if a second reading confirms it. If its name has no subject's id, its whole batch is
+        read again. Call this once.
+        """
+        self.is_judged = True
+        if check:
+            self.subjects |= self.history.spool.subjects()
+        suspects: set[UUID] = set()
+        slow: set[UUID] = set()
+        for subjects in _batches(self.subjects):
+            for result in await self._screen(subjects, check, suspects, slow):
+                yield result
+        if slow:
+            self._backlog = await quiescence.observe(self.databases, self.broker)
+        elif suspects:
+            await asyncio.sleep(quiescence.INTERVAL_SECONDS)
+        if suspects or slow:
+            self._queued = subscribers_of(await self.broker.ready())
+        for subjects in _batches(suspects | slow):
+            for result in await self._confirm(subjects, check):
+                yield result
+
+    async def drain(self, seconds: float | None) -> None:
+        """Wait until the sagas are at rest: for at most `seconds`, or with `None` while their number shrinks."""
+        busy, deadline = self.subjects, time.monotonic() + (quiescence.PATIENCE_SECONDS if seconds is None else seconds)
+        while time.monotonic() < deadline:
+            left = {id_ for batch in _batches(busy) for id_, saga in (await self._reread(batch)).items() if saga.waits}
+            if not left:
+                return
+            if len(left) < len(busy):
+                quiescence.say(f"waiting for quiescence: {PROJECT.subjects} in flight: {len(left):,}")
+                deadline = time.monotonic() + quiescence.PATIENCE_SECONDS if seconds is None else deadline
+            busy = left
+            await asyncio.sleep(quiescence.INTERVAL_SECONDS)
+
+    async def _screen(
+        self, subjects: list[UUID], check: Check | None, suspects: set[UUID], slow: set[UUID]
+    ) -> list[Result]:
+        """The results of the subjects without a finding. The others join `suspects`; with a late delivery, `slow`."""
+        while True:
+            batch, found, results = await self._check(subjects, check, is_reread=False)
+            late = batch.now - timedelta(seconds=STATISTICS_AGE_SECONDS)
+            flying = found.keys() - batch.subjects
+            slow.update(id_ for id_ in flying if any(wait.publisher and wait.since < late for wait in found[id_].waits))
+            blamed = {id_ for ids in _blamed(results, batch.subjects).values() for id_ in ids}
+            if not blamed:
+                return self._accept(batch, results)
+            suspects |= blamed
+            subjects = [id_ for id_ in batch.subjects if id_ not in blamed]
+
+    async def _confirm(self, subjects: list[UUID], check: Check | None) -> list[Result]:
+        """The results of the subjects that do not move while they are checked."""
+        while True:
+            batch, before, results = await self._check(subjects, check, is_reread=True)
+            after = await self._reread(batch.subjects)
+            subjects = [id_ for id_ in batch.subjects if before[id_] == after[id_]]
+            if subjects == batch.subjects:
+                return self._accept(batch, results)
+
+    def _accept(self, batch: Batch, results: list[Result]) -> list[Result]:
+        batch.accept()
+        self.judged.update(batch.subjects)
+        for name, ids in _blamed(results, batch.subjects).items():
+            self.blamed.setdefault(name, set()).update(ids)
+        return results
+
+    async def _check(
+        self, subjects: list[UUID], check: Check | None, *, is_reread: bool
+    ) -> tuple[Batch, dict[UUID, Saga], list[Result]]:
+        """Read these sagas, and check those that are not in flight."""
+        async with snapshots(self.databases) as now:
+            found = await self.reader.read(subjects)
+            overdue = {id_: [wait for wait in saga.waits if self._is_overdue(wait, now)] for id_, saga in found.items()}
+            judged = {id_: saga for id_, saga in found.items() if overdue[id_] or not saga.waits}
+            batch = await self.batch(judged, now)
+            batch.is_reread = is_reread
+            if not judged:
+                return batch, found, []
+            results = [*await check(batch)] if check else []
+            results += [self._stuck(overdue, judged, now), *await self.services_checks(batch)]
+            return batch, found, results + await messages.check_events(batch)
+
+    async def batch(self, judged: dict[UUID, Saga], now: datetime) -> Batch:
+        published = {
+            name: [e for saga in judged.values() for e in saga.published.get(name, ())] for name in self.databases
+        }
+        received = {
+            name: [e for saga in judged.values() for e in saga.received.get(name, ())] for name in self.databases
+        }
+        parked = await each_scoped(self.databases, [*judged], PARKED)
+        parked_ids = {name: {row["id"] for row in rows} for name, rows in parked.items()}
+        events, deliveries = (
+            Events(Slice(FIRST, LAST), published, received),
+            Deliveries(self.reader.subscribers, parked_ids, self.reader.joined),
+        )
+        deliveries.add(events)
+        given = (self.databases, self.addresses, self.history, self.recorded, self.explained, self.bounds)
+        return Batch(*given, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
+
+    def _is_overdue(self, wait: Wait, now: datetime) -> bool:
+        """A delivery is overdue at once if its subscriber's queues have been empty since the publication."""
+        backlog = self._backlog
+        if (
+            backlog
+            and wait.publisher
+            and wait.service in backlog.drained
+            and wait.since < backlog.times[wait.publisher]
+        ):
+            return True
+        return now - wait.since > self.overdue
+
+    def _stuck(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
+        """0. An overdue delivery that no queue has is lost, and not stuck: invariant 10 reports that."""
+        result = Result(0, "rest", {"judged": sum(saga != Saga() for saga in judged.values())})
+        result.blame_each(
+            (
+                f"overdue: {wait.service} {wait.what}",
+                f"{PROJECT.subject} {id_}, for {(now - wait.since).total_seconds():.0f} s",
+            )
+            for id_, waits in overdue.items()
+            for wait in waits
+            if not wait.publisher or wait.service in self._queued
+        )
+        return result
+
+    async def _reread(self, subjects: list[UUID]) -> dict[UUID, Saga]:
+        async with snapshots(self.databases):
+            return await self.reader.read(subjects)
+
+
+def named(name: str, among: Collection[UUID]) -> set[UUID]:
+    """Those of these subjects whose id is in the name of a finding."""
+    return {id_ for id_ in map(UUID, UUIDS.findall(name)) if id_ in among}
+
+
+def _blamed(results: list[Result], subjects: Sequence[UUID]) -> dict[str, set[UUID]]:
+    among = {*subjects}
+    names = (name for result in results for names in result.findings.values() for name in names)
+    return {name: named(name, among) or among for name in names}
+
+
+def _batches(subjects: Iterable[UUID]) -> Iterator[list[UUID]]:
+    """The newest come last, so that they have the most time to come to rest."""
+    ordered = sorted(subjects)
+    return (ordered[start : start + BATCH] for start in range(0, len(ordered), BATCH))

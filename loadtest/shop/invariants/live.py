@@ -1,0 +1,164 @@
+"""Reads the shop for a live run: the outside world by key or by time, and never from its beginning."""
+
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from uuid import UUID
+
+import aiohttp
+
+from quicksand.base.errors import StackError
+from quicksand.clients.http import ask, session
+from quicksand.verify.report import UUIDS, Result
+from quicksand.verify.sagas import periods
+from quicksand.verify.spool import Spool, spooling
+from quicksand.verify.window import Batch, Window
+from shop.history import on_disk
+from shop.history.client_record import Record
+from shop.invariants import charges, facts, outside
+from shop.invariants.endings import FAILED_BEFORE
+from shop.invariants.money import NO_ORDER, NO_PAYMENT
+from shop.invariants.outside import Document
+from shop.invariants.rows import Facts, Failures, Stock, Whole
+from shop.invariants.stripe_account import StripeAccount, account_of
+
+UNSEEN = (
+    "the units sold were not compared with the confirmed orders",
+    "emails that belong to no notification were not searched for",
+)
+CLOCKS = timedelta(minutes=1)  # by which a key may be older than its order
+KEYS = f"{facts.KEYS} AND created_at >= $1 AND created_at < $2"
+INTENTS = "SELECT id::text, provider_id FROM payments WHERE id = ANY($1) AND starts_with(provider_id, 'pi_')"
+NOTIFICATIONS = "SELECT id FROM notifications WHERE order_id = ANY($1)"
+# One statement, and so one snapshot. The confirmed orders are the whole history, so `sold` stands for them.
+STOCK = """
+    SELECT sku, coalesce(stocked, 0), coalesce(available, 0), coalesce(reserved, 0), coalesce(sold, 0),
+           coalesce(sold, 0), coalesce(pending, 0)
+    FROM stock FULL JOIN (
+        SELECT item ->> 'sku' AS sku, sum(CAST(item ->> 'quantity' AS integer)) AS pending
+        FROM orders, jsonb_array_elements(items) AS item WHERE status = 'pending' GROUP BY 1) AS ordered USING (sku)
+"""
+
+
+@dataclass
+class Reading:
+    """`keys` has the window's idempotency keys, and `intents` its entries at Stripe, by order."""
+
+    window: Window
+    client: aiohttp.ClientSession
+    keys: Spool
+    record: Record
+    stripe: StripeAccount | None
+    intents: dict[str, list[Document]]
+    failures: Failures = field(default_factory=Failures)
+
+    @property
+    def _simulator(self) -> str:
+        return self.window.addresses.simulators["provider"]
+
+    async def facts(self, batch: Batch) -> Facts:
+        """The outside world is read after the snapshot was taken, so it has all that the snapshot has."""
+        told = facts.Outside([], await self._at_stripe(batch), [], [], [])
+        if self._simulator:
+            wanted = {"keys": [*map(str, batch.subjects)]}
+            found = await ask(self.client, "POST", f"{self._simulator}/v1/ledger/search", wanted)
+            told.charges.extend(map(charges.encoded, found["charges"]))
+            told.entries.extend(found["entries"])
+            told.requests.extend(found["requests"])
+        if "mailsink" in batch.addresses.simulators_in_use:
+            ids = [row[0] for row in await batch.databases["notification"].fetch(NOTIFICATIONS, batch.subjects)]
+            told.mails.extend(await outside.whole_mails(self.client, batch.addresses.simulators["mailsink"], ids))
+        keys = self.keys.read(batch.subjects)["key"]
+        read = await facts.read_facts(batch, await self._whole(batch), batch.events, told, keys)
+        await self._read_failures(read)
+        return read
+
+    async def with_stock(self, batch: Batch) -> Whole:
+        return replace(await self._whole(batch), stock=[*map(Stock._make, await batch.databases["order"].fetch(STOCK))])
+
+    async def check_strangers(self) -> tuple[Result, Result]:
+        """3 and 15. The provider's recent keys have a payment and an order: both are committed before a call."""
+        entries = await self._without("payment", [entry for entries in self.intents.values() for entry in entries])
+        requests = []
+        if self._simulator:
+            async for page in outside.ledger_pages(self.client, self._simulator, self.window.since):
+                entries += await self._without("payment", page)
+            async for page in outside.request_pages(self.client, self._simulator, self.window.since):
+                requests += await self._without("order", page)
+        moves = Counter((entry["key"], entry["kind"]) for entry in entries)
+        explained = {key for key in self.window.explained if moves[key, "capture"] <= moves[key, "refund"]}
+        money, calls = Result(3, "money"), Result(15, "charges")
+        money.blame(NO_PAYMENT, {entry["key"] for entry in entries} - explained)
+        calls.blame(NO_ORDER, {request["key"] for request in requests} - explained)
+        return money, calls
+
+    async def _without(self, service: str, page: list[Document]) -> list[Document]:
+        """Those of these rows whose key the service does not know."""
+        ids = [UUID(row["key"]) for row in page if UUIDS.fullmatch(row["key"])]
+        known = {str(row[0]) for row in await self.window.databases[service].fetch(facts.STORED[service], ids)}
+        return [row for row in page if row["key"] not in known]
+
+    async def _whole(self, batch: Batch) -> Whole:
+        return await facts.read_whole(
+            batch,
+            self.record,
+            orders=len(batch.subjects),
+            stock=[],
+            failures=self.failures,
+            at_stripe=self.stripe is not None,
+            charges_listed=self.stripe is None,
+            mail_log=None,
+            keys_since=self.window.since,
+        )
+
+    async def _at_stripe(self, batch: Batch) -> list[Document]:
+        """One request lists a hundred intents. Only a suspect's, and one older than the window, is read by itself."""
+        stored = dict(map(tuple, await batch.databases["payment"].fetch(INTENTS, batch.subjects)))
+        if self.stripe is None:
+            if stored:
+                raise StackError("payments were made at Stripe, so its ledger is needed: set STRIPE_LEDGER_KEY")
+            return []
+        entries = []
+        for key in map(str, batch.subjects):
+            listed = self.intents.get(key, [])
+            ids, own = {entry["id"] for entry in listed}, {stored[key]} if key in stored else set()
+            entries += [] if batch.is_reread else listed
+            for id_ in sorted(ids | own if batch.is_reread else own - ids):
+                entries += await self.stripe.entries(self.client, id_)
+        return entries
+
+    async def _read_failures(self, read: Facts) -> None:
+        """Another order's failure may justify `provider_unavailable`. The log is read only if none is known yet."""
+        unjustified = [
+            order.created_at - FAILED_BEFORE
+            for order in read.orders.values()
+            if order.reason == "provider_unavailable"
+            and order.id in read.record.accepted
+            and not self.failures.between(
+                order.created_at - FAILED_BEFORE, read.ended(order.id).cancelled_at or read.whole.now
+            )
+        ]
+        if unjustified and self._simulator:
+            async for page in outside.request_pages(self.client, self._simulator, min(unjustified)):
+                self.failures.add(outside.failures_of(page))
+
+
+@asynccontextmanager
+async def reading(window: Window) -> AsyncIterator[Reading]:
+    """Reads what has no index by order. The window's subjects are known by now, so none of their keys is missed."""
+    async with session() as client:
+        with spooling() as keys:
+            for period in periods(window.since - CLOCKS, window.now):
+                facts.spool_keys(await window.databases["order"].fetch(KEYS, *period), keys, window.history)
+            keys.sort()
+            window.history.spool.sort()
+            # Without an account, `account_of` would search all payments for one at Stripe.
+            stripe = await account_of(window.databases["payment"], client) if StripeAccount.load() else None
+            intents: dict[str, list[Document]] = {}
+            if stripe:
+                async for page in stripe.ledger_pages(client, window.since):
+                    for entry in page:
+                        intents.setdefault(entry["key"], []).append(entry)
+            yield Reading(window, client, keys, on_disk.read_common(window.history.spool), stripe, intents)

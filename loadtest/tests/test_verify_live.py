@@ -1,0 +1,184 @@
+"""`verify --live` judges the sagas at rest, counts those in flight, and clears only what it has checked again."""
+
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import Path
+from uuid import UUID
+
+import pytest
+from test_verify_command import verify
+from test_verify_damage import DAMAGES
+from verify_world import World, charged_again, red
+
+from quicksand.base.errors import StackError
+from quicksand.clients.primary import primary
+from quicksand.metrics import gateway, verdict
+from quicksand.ops.doctor import overdue, unfinished
+from quicksand.ops.doctor.project import Declared
+from quicksand.verify import carryover, checks, live, own, window
+from quicksand.verify.report import Report
+from shop.demo.stories import Stage
+from shop.history import client_record
+from shop.invariants import live as shop
+
+pytest_plugins = ("verify_fixtures",)
+pytestmark = pytest.mark.usefixtures("quickly", "no_verdict")
+
+IN_CI = ("inbox", "mail lost", "effect", "parked", "payment's status", "key lost")
+UNSEEN = {"refusal lost"}  # the mail server's log is not read
+TICKET = {"qs-test-concert-floor": 1}
+CHECKS = """
+calls = []
+async def check_old(databases): raise AssertionError
+async def check_fake(databases, fake, subjects): raise AssertionError
+async def check_orders(databases, subjects): return [id_ for id_ in subjects if str(id_) == "{}"]
+async def check_recent(databases, since):
+    calls.append(since)
+    return ["lasting", f"passing {{len(calls)}}"]
+"""
+
+
+@pytest.fixture
+def no_verdict(world: World) -> Iterator[None]:
+    gateway.forget(world.addresses.pushgateway, job="verify")
+    yield
+    gateway.forget(world.addresses.pushgateway, job="verify")
+
+
+async def check(world: World, *, since: datetime | None = None, **options: object) -> Report:
+    """By default, from the world's first order on."""
+    began = datetime.fromtimestamp((world.paid.int >> 80) / 1000 - 1, UTC)
+    return await live.run(world.addresses, since=since or began, **options)
+
+
+def violated(world: World) -> set[int]:
+    """By the Pushgateway."""
+    return {number for number, count in verdict.last(world.addresses.pushgateway).violations.items() if count}
+
+
+def test_the_command_is_green_and_names_what_it_has_not_checked(world: World) -> None:
+    done = verify("--stack", world.stack.name, "--live", "--since", "2h", "--wait", "20")
+    assert done.returncode == 0, done.stdout + done.stderr
+    for words in ("0 in flight", "not compared in a live run", "orders that ended before", "units sold were not"):
+        assert words in done.stdout
+    assert "longer than the events' retention" in verify("--stack", world.stack.name, "--live", "--since", "7d").stderr
+    assert "need --live" in verify("--since", "1h").stderr
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(name, marks=() if name in IN_CI else pytest.mark.long) for name in DAMAGES if name not in UNSEEN],
+)
+async def test_a_damaged_row_is_named(world: World, name: str) -> None:
+    damage = DAMAGES[name]
+    with damage.harm(world):
+        report = await check(world, record=client_record.read(world.record), overdue_seconds=0.001, wait_seconds=0)
+    found = "\n".join(report.lines)
+    assert damage.breaks - {4} <= red(report) <= damage.breaks, found  # the units sold are not compared
+    assert report.ok or str(damage.names(world)) in found
+
+
+async def test_a_saga_is_in_flight_until_it_is_overdue(world: World, stage: Stage) -> None:
+    since = datetime.now(UTC)
+    with world.stack.frozen("payment"):
+        order = await stage.shop.place(TICKET, "tok_ok")
+        flying, stuck = (
+            await check(world, since=since),
+            await check(world, since=datetime.now(UTC), overdue_seconds=0.001),
+        )
+    assert flying.ok
+    assert flying.of(0).counts == {"judged": 0, "in flight": 1}
+    assert str(order) in stuck.of(0).findings["overdue: its saga has not ended"][0]
+    assert 0 in violated(world)
+    ended = await check(world, since=since, wait_seconds=None)
+    assert ended.of(0).counts == {"judged": 1, "in flight": 0}
+    assert (red(ended), violated(world)) == (set(), set())
+
+
+async def test_a_loss_is_not_in_flight_while_the_queues_are_empty(world: World, monkeypatch) -> None:
+    monkeypatch.setattr(window, "STATISTICS_AGE_SECONDS", 0)
+    with DAMAGES["inbox"].harm(world):
+        report = await check(world, overdue_seconds=86_400)
+    assert red(report) == {10}
+
+
+async def test_doctor_examines_only_the_unfinished_sagas(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(overdue, "declarations", Declared)  # as in a project without a query of its own
+    monkeypatch.setattr(overdue, "QUIET", overdue.QUIET.replace(f"{overdue.DEADLINE_SECONDS} seconds", "0 seconds"))
+    with DAMAGES["inbox"].harm(world):
+        async with primary(world.addresses) as node:
+            assert await unfinished.subjects(node) == {world.paid}
+            [(order, found)] = (await overdue.examine(node)).items()
+    assert order == world.paid
+    assert "notification to handle order.confirmed.v1" in found.waits[0]
+
+
+@pytest.mark.parametrize("reading", ["first", "second"])
+async def test_a_saga_that_moves_after_the_snapshot_is_no_violation(world, stage, monkeypatch, reading) -> None:
+    since, order = datetime.now(UTC), await stage.shop.place(TICKET, "tok_ok")
+    await stage.chains.complete(order)
+    facts, readings = shop.Reading.facts, []
+
+    async def after_a_refund(self: shop.Reading, batch: window.Batch) -> object:
+        readings.extend(batch.subjects)
+        if batch.subjects and batch.is_reread == (reading == "second"):
+            await stage.shop.cancel(order)
+            await stage.chains.complete(order)
+        read = await facts(self, batch)
+        if not batch.is_reread and reading == "second":
+            read.ledger.clear()
+        return read
+
+    monkeypatch.setattr(shop.Reading, "facts", after_a_refund)
+    report = await check(world, since=since, wait_seconds=20)
+    assert report.ok, "\n".join(report.lines)
+    assert readings == [order, order]
+    assert report.of(0).counts == {"judged": reading == "first", "in flight": reading == "second"}
+
+
+async def test_a_violation_outside_the_window_is_checked_again_until_it_is_repaired(world: World) -> None:
+    with DAMAGES["mail lost"].harm(world), charged_again(world.stack, world.paid):
+        assert red(await check(world)) == {3, 5}
+        later = await check(world, since=datetime.now(UTC))
+        assert red(later) == violated(world) == {3, 5}
+        assert later.of(0).counts["judged"] == 1
+    assert (await check(world, since=datetime.now(UTC))).ok
+    assert violated(world) == set()
+
+
+async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(carryover, "MOST_SUBJECTS", 0)
+    assert verdict.tell(world.addresses.pushgateway, {0: 1, 4: 1, 8: 1}, 1)  # as a complete run does
+    with DAMAGES["mail lost"].harm(world):
+        await check(world)
+    later = await check(world, since=datetime.now(UTC))
+    assert violated(world) == {4, 5, 8}
+    assert "invariant 5 was not checked again, and stays: --since" in "".join(later.unseen)
+    await check(world, since=datetime.now(UTC) - timedelta(hours=3))
+    assert violated(world) == {4, 8}
+
+
+async def test_only_the_checks_run_that_say_that_they_can(world: World, tmp_path: Path, monkeypatch) -> None:
+    (tmp_path / "order" / "checks").mkdir(parents=True)
+    (tmp_path / "order" / "checks" / "mine.py").write_text(CHECKS.format(world.declined))
+    monkeypatch.setattr(own, "load", partial(own.load, services=tmp_path))
+    monkeypatch.setattr(window, "BATCH", 2)
+    report = await check(world)
+    assert report.of(17).findings == {"check_orders": [str(world.declined)], "check_recent": ["lasting"]}
+    assert "not run, because they take neither subjects nor since: check_old of order" in report.unseen
+
+
+async def test_a_complete_run_does_not_read_again_after_its_timeout(world: World, stage: Stage, monkeypatch) -> None:
+    compare, orders = checks.check_replica, list[UUID]()
+
+    async def beside_an_order(databases: object) -> object:
+        assert not orders, "everything is read again"
+        orders.append(await stage.shop.place(TICKET, "tok_declined"))
+        await stage.chains.complete(orders[0])
+        return await compare(databases)
+
+    assert (await world.check()).ok
+    monkeypatch.setattr(checks, "check_replica", beside_an_order)
+    with pytest.raises(StackError, match=r"cannot decide yet.*verify --live"):
+        await world.check(wait_seconds=0)
