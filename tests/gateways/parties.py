@@ -39,6 +39,7 @@ CAPABILITIES = {
     "http": "is reached through the proxy; a test with that argument needs it",
     "stripe": "speaks Stripe's API",
     "idempotency": "honours idempotency keys, and rejects a second refund",
+    "search": "finds a charge by its subject at once, where Stripe's search lags",
     "authentication": "lets a test answer 3-D Secure for the customer",
     "slow_refund": "has a card whose refund is pending",
     "editing": "lets a test set the status of a charge or a refund",
@@ -97,7 +98,7 @@ class Party(ABC):
 
 
 class Simulator(Party):
-    can = frozenset({"http", "idempotency", "authentication", "slow_refund", "any_currency"})
+    can = frozenset({"http", "idempotency", "search", "authentication", "slow_refund", "any_currency"})
     taking = "/charges"
     cards: ClassVar = {
         "pays": "tok_ok",
@@ -134,7 +135,7 @@ class Simulator(Party):
 class Fake(Party):
     """The fake that a copy of the service has for its tests and for `explore`."""
 
-    can = frozenset({"idempotency", "authentication", "any_currency"})
+    can = frozenset({"idempotency", "search", "authentication", "any_currency"})
     cards = Simulator.cards
 
     @classmethod
@@ -227,7 +228,7 @@ class StandIn(Stripe):
 
 
 class Localstripe(StandIn):
-    can = frozenset({"http", "stripe", "authentication", "editing", "webhooks", "any_currency"})
+    can = frozenset({"http", "stripe", "search", "authentication", "editing", "webhooks", "any_currency"})
     cards: ClassVar = {
         "pays": "4242424242424242",
         "declined": "4000000000000341",
@@ -259,7 +260,7 @@ class Localstripe(StandIn):
 class Seahaven(StandIn):
     """seahaven-stripe-world. It needs Python 3.14, and so has an environment and a lock of its own."""
 
-    can = frozenset({"http", "stripe", "idempotency", "slow_refund", "any_currency"})
+    can = frozenset({"http", "stripe", "idempotency", "search", "slow_refund", "any_currency"})
     cards: ClassVar = Stripe.cards | {"slow_refund": "4000000000007726"}
 
     @classmethod

@@ -75,7 +75,7 @@ class StripeScript:
         return intent | {"setup_future_usage": "off_session" if intent["id"] in self._saving else None}
 
     async def _search(self, query: str) -> web.Response:
-        name, value = re.fullmatch(r"metadata\['(\w+)'\]:'(.+)'", query).groups()
+        name, value = re.fullmatch(r'metadata\["(\w+)"\]:"(.+)"', query).groups()
         intents = (await self._api("payment_intents?limit=10000"))["data"]
         return search_result([self._shown(each) for each in intents if each["metadata"].get(name) == value])
 

@@ -176,7 +176,7 @@ async def test_an_order_whose_id_a_restore_has_lost_is_not_charged_again(order_w
     assert await order.moves() == (1, 0)
 
 
-@pytest.mark.needs("idempotency")
+@pytest.mark.needs("idempotency", "search")
 async def test_after_a_restore_another_card_pays_nothing_and_another_amount_is_a_conflict(order_with, party):
     order = await order_with("pays")
     charge = await order.charge()

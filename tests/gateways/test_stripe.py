@@ -139,6 +139,7 @@ def searches(proxy):
     "key", [lambda: subject_of(13), lambda: subject_of(-13), uuid4], ids=["old", "future", "no time"]
 )
 @pytest.mark.parametrize(("card", "status", "captures"), [("pays", "captured", 1), ("declined", "declined", 0)])
+@pytest.mark.needs("search")
 async def test_a_restore_after_the_keys_have_expired_finds_the_earlier_charge(
     order_with, proxy, key, card, status, captures
 ):
@@ -152,6 +153,7 @@ async def test_a_restore_after_the_keys_have_expired_finds_the_earlier_charge(
     assert await order.moves() == (captures, 0)
 
 
+@pytest.mark.needs("search")
 async def test_the_search_prefers_the_intent_that_has_taken_money(order_with, party, proxy):
     order = await order_with("pays")
     for is_paid in (False, True, False):
@@ -166,6 +168,7 @@ async def test_the_search_prefers_the_intent_that_has_taken_money(order_with, pa
     assert await order.moves() == (1, 0)
 
 
+@pytest.mark.needs("search")
 async def test_a_void_after_a_restore_refunds_the_earlier_charge(order_with):
     order = await order_with("pays")
     order.key = subject_of(13)

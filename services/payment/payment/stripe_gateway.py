@@ -176,8 +176,9 @@ class StripeGateway(Gateway):
                 raise ConflictError(f"the refund {refund_id} was made with another amount: cancel the subject")
             if part and part.status != "failed":
                 return charge
-            if not _is_kept(charge):
-                raise RejectedError(f"{id_} is {charge.status} already")
+            started = sum(each.amount for each in refunds if each.status not in FAILED)
+            if not _is_kept(charge) or started + params["amount"] > intent.amount:
+                raise RejectedError(f"less than the refund's amount is left of {id_}")
             attempt = f"{refund_id}/{part.failures if part else 0}/{spent_keys}"
             if (refund := await _post_once(attempt, create)) is not None:
                 return _paid(intent, [*refunds, refund])
@@ -238,7 +239,7 @@ class StripeGateway(Gateway):
         """The subject's intent that has come furthest. Raises `ConflictError` if the account has no search."""
         if not self._settings.search:
             return None
-        query = f"metadata['{SUBJECT}']:'{key}'"
+        query = f'metadata["{SUBJECT}"]:"{key}"'
         try:
             with _translated():
                 found = await self._client.v1.payment_intents.search_async({"query": query, "limit": PAGE})
