@@ -8,7 +8,7 @@ from typing import Any
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator, ErasureParticipant
 from chassis.personal.aliases import fields_of
-from chassis.personal.inventory import Inventory, column_of, published_fields, read_fields
+from chassis.personal.inventory import Inventory, column_of, entity_of, published_fields, read_fields
 from chassis.personal.marks import MARK
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
@@ -76,6 +76,11 @@ def _warnings(
     if coordinators and not fields:
         yield f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
     for service, member in taking_part.items():
+        for entity in sorted(_unlisted_entities(member.inventory, fields)):
+            yield (
+                f"warning: {service}: the events of {entity} have personal data, which is erased only in the sagas"
+                f' that a subscriber knows: give their table a model with `__entity__ = "{entity}"`, as {PAGE} shows'
+            )
         links = Counter(each.table for each in map(column_of, member.inventory.subjects) if each.name != "id")
         for table in sorted(
             {each.table.name for each in member.inventory.replacements(fields) if links[each.table] > 1}
@@ -95,6 +100,17 @@ def _warnings(
                 f"warning: {contract.service} {verb} personal data ({', '.join(sorted(uses[verb]))}), and erasures do"
                 f" not reach it: let it take part, as {PAGE} shows"
             )
+
+
+def _unlisted_entities(inventory: Inventory, fields: Mapping[str, Any]) -> set[str]:
+    """The entities whose events have personal data, and whose subjects a sidecar cannot find by their user."""
+    if not inventory.is_sidecar:
+        return set()
+    personal = inventory.in_events(fields).keys() - inventory.kept_paths
+    published = fields_of(*inventory.consumer.contract.publishes)
+    return {each.type.partition(".")[0] for each in published if each.name in personal} - {
+        *map(entity_of, inventory.users)
+    }
 
 
 def _marked(defined: Collection[object]) -> set[str]:

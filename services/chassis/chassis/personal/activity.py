@@ -6,8 +6,11 @@ other, then nothing was left that could continue a saga.
 """
 
 from collections.abc import Iterator, Mapping
+from datetime import UTC, datetime
+from functools import cache
+from uuid import UUID
 
-from sqlalchemy import text
+from sqlalchemy import TextClause, text
 
 from chassis.data import Transaction
 from chassis.data.ids import first_id
@@ -15,29 +18,46 @@ from chassis.personal.events import ErasureRequested, Report
 
 # A service may have another table that is called `timers`.
 SERVICE = text("""
-    SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, count(*) = 2 AS has_timers FROM pg_attribute
-    WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
+    SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, count(*) = 2 AS has_timers,
+           to_regclass('chassis_intake') IS NOT NULL AS has_intake
+    FROM pg_attribute WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
 """)
+# An event of a sidecar has an old id if it has waited for long.
 ACTIVITY = text("""
-    SELECT 'sent' AS kind, id, type AS name FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) AND id >= :since
-    UNION ALL SELECT 'received', id, source FROM inbox WHERE subject = ANY(CAST(:ids AS uuid[])) AND id >= :since
+    SELECT 'sent' AS kind, id, type AS name FROM outbox
+        WHERE subject = ANY(CAST(:ids AS uuid[])) AND (id >= :since OR created_at >= :since_at)
+    UNION ALL SELECT 'received', id, source FROM inbox
+        WHERE subject = ANY(CAST(:ids AS uuid[])) AND (id >= :since OR handled_at >= :since_at)
     UNION ALL SELECT 'unpublished', subject, type FROM (
         SELECT * FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) OFFSET 0) AS own WHERE published_at IS NULL
     UNION ALL SELECT 'parked', subject, type FROM parked WHERE subject = ANY(CAST(:ids AS uuid[]))
     UNION ALL SELECT 'pending', subject, 'the effect ' || kind FROM effects
         WHERE subject = ANY(CAST(:ids AS uuid[])) AND done_at IS NULL
 """)
-WITH_TIMERS = text(f"""{ACTIVITY.text}
-    UNION ALL SELECT 'pending', aggregate_id, 'the timer ' || kind FROM timers
-        WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
-""")  # noqa: S608  a constant
+TIMERS = text("""
+    SELECT 'pending', aggregate_id, 'the timer ' || kind FROM timers WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
+""")
+# An earlier event of any subject may begin a saga of the user, which no service knows yet.
+INTAKE = text("""
+    (SELECT 'unpublished', subject, type FROM chassis_intake
+     WHERE committed_at <= :before OR subject = ANY(CAST(:ids AS uuid[])) LIMIT 1)
+""")
+
+
+@cache
+def _statement(*, has_timers: bool, has_intake: bool) -> TextClause:
+    """One statement, so that all tables are read in one snapshot."""
+    parts = [ACTIVITY, *([TIMERS] if has_timers else []), *([INTAKE] if has_intake else [])]
+    return text(" UNION ALL ".join(part.text for part in parts))
 
 
 async def read(transaction: Transaction, request: ErasureRequested) -> Report:
     [service] = await transaction.access.fetch(SERVICE, {})
     report = Report(joined=first_id(service.created_at))
-    parameters = {"ids": request.subjects, "since": request.since}
-    for row in await transaction.access.fetch(WITH_TIMERS if service.has_timers else ACTIVITY, parameters):
+    since_at = datetime.fromtimestamp((request.since.int >> 80) / 1000, UTC)
+    parameters = {"ids": request.subjects, "since": request.since, "since_at": since_at, "before": request.before}
+    statement = _statement(has_timers=service.has_timers, has_intake=service.has_intake)
+    for row in await transaction.access.fetch(statement, parameters):
         if row.kind == "sent":
             report.sent[row.id] = row.name
         elif row.kind == "received":
@@ -47,8 +67,8 @@ async def read(transaction: Transaction, request: ErasureRequested) -> Report:
     return report
 
 
-def unfinished(reports: Mapping[str, Report]) -> Iterator[str]:
-    """Why the sagas may not have ended, by the reports of all services."""
+def unfinished(reports: Mapping[str, Report], since: UUID) -> Iterator[str]:
+    """Why the sagas may not have ended, by the reports of all services. An outbox may lack events before `since`."""
     for service, report in sorted(reports.items()):
         yield from (f"{service}: {each}" for each in report.unfinished)
     for service, report in sorted(reports.items()):
@@ -56,5 +76,5 @@ def unfinished(reports: Mapping[str, Report]) -> Iterator[str]:
             if type_ in report.consumes and id_ >= report.joined and id_ not in report.received:
                 yield f"{service}: {type_} {id_} has not arrived"
         for id_, source in report.received.items():
-            if source in reports and id_ not in reports[source].sent:
+            if source in reports and id_ >= since and id_ not in reports[source].sent:
                 yield f"{source}: its report lacks the event {id_}"

@@ -60,7 +60,8 @@ class ErasureCoordinator(Looping):
     """Erases users in this service and in each whose `erasure_report` it consumes. A project has one coordinator.
 
     Assign it to a variable in `handlers.py`, and pass it to `Service`. The aggregates that a column in `users` finds
-    are the user's sagas. The arguments are those of `ErasureParticipant`.
+    are the user's sagas. In a sidecar, so are the rows of a model that names the entity of its events, as in
+    `__entity__ = "loan"`. The arguments are those of `ErasureParticipant`.
 
     Raises `ValueError` if there are participants, and the contract does not publish `ErasureRequested`.
     """
@@ -157,7 +158,7 @@ class ErasureCoordinator(Looping):
         if fields != batch.fields:  # the other services must learn of these, and the earlier batches have missed them
             first = Batch(before=transaction.now, fields=fields, found=batch.found)
             erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, first.model_dump(mode="json")
-        elif reasons := [*islice(activity.unfinished(reports), MAX_REASONS)]:
+        elif reasons := [*islice(activity.unfinished(reports, first_id(transaction.now - WINDOW)), MAX_REASONS)]:
             _wait(erasure, transaction.now, reasons)
         elif following := _next(batch, reports.values(), transaction.now):
             erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, following.model_dump(mode="json")

@@ -1,6 +1,7 @@
 """Which fields and columns of a service are personal, and how their rows are found."""
 
 import json
+import sys
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,13 +9,13 @@ from itertools import chain
 from typing import Any
 
 from pydantic_core import to_jsonable_python
-from sqlalchemy import JSON, Column, ColumnElement, Table
-from sqlalchemy.orm import QueryableAttribute
+from sqlalchemy import JSON, Column, ColumnElement, Table, Text, Uuid, cast, func
+from sqlalchemy.orm import Mapper, QueryableAttribute, registry
 
 from chassis.data import Aggregate
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.orm import other_bases
-from chassis.data.orm.registries import known_mappers
+from chassis.data.orm.registries import known_mappers, registry_of
 from chassis.messaging import Consumer, Contract
 from chassis.personal.aliases import EventField, Fields, fields_of, with_synonyms
 from chassis.personal.marks import ERASED, MARK, replacement_of
@@ -45,12 +46,31 @@ class Inventory:
     @property
     def declared_tables(self) -> list[Table]:
         """Those of another base count only if they are listed or marked: they may be in another database."""
-        model = self.consumer.aggregate
-        others = other_bases.tables(model.__module__.partition(".")[0])
+        others = other_bases.tables(self._package)
         used = (
             one for one in others.values() if quoted(one) in self.tables or any(MARK in each.info for each in one.c)
         )
-        return [*model.__mapper__.registry.metadata.tables.values(), *used]
+        return [*self._registry.metadata.tables.values(), *used]
+
+    @property
+    def is_sidecar(self) -> bool:
+        """Its aggregate is the chassis' `Subject`, which does not lead to the service's models."""
+        return self.consumer.aggregate.__module__.startswith("chassis.sidecar")
+
+    @property
+    def _package(self) -> str:
+        service = self.consumer.contract.service
+        return service if self.is_sidecar else self.consumer.aggregate.__module__.partition(".")[0]
+
+    @property
+    def _registry(self) -> registry:
+        if self.is_sidecar:
+            return registry_of(sys.modules[self._package].__file__ or "")
+        return self.consumer.aggregate.__mapper__.registry
+
+    @property
+    def _mappers(self) -> set[Mapper[Any]]:
+        return known_mappers(self.consumer.aggregate) | self._registry.mappers
 
     @property
     def kept_paths(self) -> set[str]:
@@ -101,8 +121,7 @@ class Inventory:
         nested = read_fields(self.consumer.contract, of_others, nested=True)
         links = {*map(column_of, (*self.subjects, *self.users))}
         listed = {link.table for link in links}
-        mappers = known_mappers(self.consumer.aggregate)
-        aggregates = {each.base_mapper.local_table for each in mappers if issubclass(each.class_, Aggregate)}
+        aggregates = {each.base_mapper.local_table for each in self._mappers if issubclass(each.class_, Aggregate)}
         found = {}
         for column, names in self._columns().items():
             if column in kept:
@@ -123,6 +142,9 @@ class Inventory:
         return found
 
     def _check_owners(self, with_personal_data: set[Any]) -> None:
+        for table in (column_of(each).table for each in self.users if entity_of(each)):
+            if len(table.primary_key) > 1:
+                raise ValueError(f"{table.name} has an `__entity__`: make the key of its events its only primary key")
         for table, count in Counter(column.table for column in {*map(column_of, self.users)}).items():
             if count > 1 and table in with_personal_data:
                 raise ValueError(
@@ -138,9 +160,8 @@ class Inventory:
 
         A library's models are in every service's metadata. They count only if they are listed or marked.
         """
-        model = self.consumer.aggregate
-        package = model.__module__.partition(".")[0]
-        mappers = known_mappers(model) | other_bases.mappers(package)
+        package = self._package
+        mappers = self._mappers | other_bases.mappers(package)
         foreign = {each.local_table for each in mappers if each.class_.__module__.partition(".")[0] != package}
         foreign -= {column_of(each).table for each in (*self.subjects, *self.users)}
         columns = (column for table in self.declared_tables for column in table.columns)
@@ -190,3 +211,17 @@ def column_of(attribute: QueryableAttribute[Any]) -> Column[Any]:
 def aggregate_of(attribute: QueryableAttribute[Any]) -> type[Aggregate] | None:
     model = attribute.parent.class_
     return model if issubclass(model, Aggregate) else None
+
+
+def entity_of(attribute: QueryableAttribute[Any]) -> str | None:
+    """The `__entity__` of a sidecar's model: the first word of the events whose key is its primary key."""
+    return getattr(attribute.parent.class_, "__entity__", None)
+
+
+def subject_of(attribute: QueryableAttribute[Any]) -> ColumnElement[Any] | None:
+    """The subject of each row of this attribute's model. `None` if its rows are no sagas."""
+    table = column_of(attribute).table
+    if entity := entity_of(attribute):
+        [key] = table.primary_key
+        return func.subject_of(entity, cast(key, Text), type_=Uuid)
+    return table.c.id if aggregate_of(attribute) else None

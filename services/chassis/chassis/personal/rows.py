@@ -1,7 +1,7 @@
 """A user's personal data in the service's own tables."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
@@ -11,7 +11,7 @@ from sqlalchemy import Column, ColumnElement, RowMapping, Table, false, null, or
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.personal.events import ErasureRequested
-from chassis.personal.inventory import ONE_USER, Columns, Inventory, aggregate_of, column_of
+from chassis.personal.inventory import ONE_USER, Columns, Inventory, aggregate_of, column_of, entity_of, subject_of
 from chassis.personal.redaction import Redaction
 
 MAX_ROWS = 200  # of a table that is searched by user, in one round
@@ -105,11 +105,19 @@ async def read(
             query = query.where(or_(false(), *owned), or_(false(), *left)).limit(MAX_ROWS)
         else:
             columns = dict.fromkeys([*_of_table(inventory.subjects, table), *([table.c.id] if is_aggregate else [])])
-            query = query.where(or_(false(), *(has_id(each, *request.subjects) for each in columns)))
+            in_batch = (has_id(each, *request.subjects) for each in columns)
+            query = query.where(or_(false(), *in_batch, *_emitting(inventory, table, request)))
         result = await connection.execute(query.with_for_update(key_share=True) if request.erase else query)
         rows = result.mappings().all()
         found.append(Rows(table, own, rows, [row["id"] for row in rows] if is_aggregate else [], extra))
     return found
+
+
+def _emitting(inventory: Inventory, table: Table, request: ErasureRequested) -> Iterator[ColumnElement[bool]]:
+    """The conditions for the rows of a sidecar's application that have emitted the batch's events."""
+    for each in inventory.users:
+        if entity_of(each) and column_of(each).table is table and (subject := subject_of(each)) is not None:
+            yield has_id(column_of(each), request.user) & subject.in_(request.subjects)
 
 
 def _of_table(attributes: Columns, table: Table) -> list[Column[Any]]:

@@ -7,7 +7,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Transaction
 from chassis.personal.events import ErasureRequested
-from chassis.personal.inventory import Inventory, aggregate_of, column_of
+from chassis.personal.inventory import Inventory, column_of, subject_of
 from chassis.personal.rows import has_id
 from chassis.schema.row_security import HiddenRowsError, all_rows
 
@@ -48,5 +48,7 @@ async def upcoming(
 
 
 def _queries(inventory: Inventory, user: str) -> list[tuple[str, Select[UUID]]]:
-    owners = (column_of(each) for each in inventory.users if aggregate_of(each))
-    return [(owner.name, select(owner.table.c.id).where(has_id(owner, user))) for owner in owners]
+    owners = ((column_of(each), subject_of(each)) for each in inventory.users)
+    return [
+        (owner.name, select(id_.label("id")).where(has_id(owner, user))) for owner, id_ in owners if id_ is not None
+    ]
