@@ -11,6 +11,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+import psutil
 import pytest
 
 from containers.live.conftest import have_images
@@ -20,13 +21,11 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker import images
-from quicksand.runtimes.native import postgres
 from sidecar.server import Server, running
 
 HERE = Path(__file__).parent
 TUTORIAL = (CHECKOUT / "docs" / "tutorials" / "existing-application.md").read_text()
 BLOCK = re.compile(r"(?:`([^`\n]+)`:\n\n)?^```(\w+)\n(.*?)^```", re.MULTILINE | re.DOTALL)
-BRIDGE = ("docker", "network", "inspect", "bridge", "--format", "{{(index .IPAM.Config 0).Gateway}}")
 
 
 @dataclass
@@ -82,39 +81,50 @@ def _patch(file: Path, diff: str) -> None:
     file.write_text("\n".join(after))
 
 
-@pytest.fixture(scope="module", params=["native", "compose"])
-def joined(request, tmp_path_factory) -> Iterator[Joined]:
-    directory, name = tmp_path_factory.mktemp("sidecar"), f"{os.environ.get('TEST_STACK', 'tests')}-library"
-    project, addresses, port = made(directory / name, empty=True), "127.0.0.1", _free_port()
+@contextmanager
+def joining(directory: Path, runtime: str, server: Server, url_query: str = "") -> Iterator[Joined]:
+    """Follow the tutorial. The application and the stack run until the block ends."""
+    name, port = f"{os.environ.get('TEST_STACK', 'tests')}-library", _free_port()
+    project = made(directory / name, empty=True)
+    variables = {
+        "PATH": f"{project}/.venv/bin:{server.programs}:{os.environ['PATH']}",
+        "PYTHONDONTWRITEBYTECODE": "",
+        "RUNTIME": runtime,
+        "STACK": name,
+        "TEST_STACK": f"{name}-tests",
+        "BASE_PORT": str(free_base()),
+        "DATABASE_URL": server.url() + url_query,
+        "ADMIN_URL": server.url("administrator") + url_query,
+        "APP_URL": f"http://127.0.0.1:{port}",
+        "DJANGO_SETTINGS_MODULE": "loans.settings",
+    }
+    joined = Joined(project, directory / "application", server, variables)
+    _install(joined)
+    joined.schema_before = joined.schema()
     with ExitStack() as stack:
-        if request.param == "compose":
-            have_images()
-            addresses += f",{run(directory, *BRIDGE).strip()}"
+        if runtime == "compose":
             stack.callback(images.remove_built, name)
-        server = stack.enter_context(running(_free_port(), addresses))
-        variables = {
-            "PATH": f"{project}/.venv/bin:{postgres.binaries()}:{os.environ['PATH']}",
-            "PYTHONDONTWRITEBYTECODE": "",
-            "RUNTIME": request.param,
-            "STACK": name,
-            "TEST_STACK": f"{name}-tests",
-            "BASE_PORT": str(free_base()),
-            "DATABASE_URL": server.url(),
-            "ADMIN_URL": server.url("administrator"),
-            "APP_URL": f"http://127.0.0.1:{port}",
-            "DJANGO_SETTINGS_MODULE": "loans.settings",
-        }
-        joined = Joined(project, directory / "application", server, variables)
-        _install(joined)
-        joined.schema_before = joined.schema()
         stack.callback(joined.shell, "quicksand down --volumes")
         for file, language, content in BLOCK.findall(TUTORIAL):
             if language == "sh":
                 joined.printed = joined.shell(content)
             elif language == "python":
-                (project / file).write_text(content)
+                ((project if file.startswith("services/") else joined.application) / file).write_text(content)
             else:
                 _patch(joined.application / file, content)
                 stack.enter_context(joined.process("-m", "django", "runserver", "--noreload", str(port)))
                 assert until(lambda: _listens(port), 60)
+        yield joined
+
+
+@pytest.fixture(scope="module", params=["native", "compose"])
+def joined(request, tmp_path_factory) -> Iterator[Joined]:
+    addresses = "127.0.0.1"
+    if request.param == "compose":
+        have_images()
+        addresses += f",{psutil.net_if_addrs()['docker0'][0].address}"
+    with (
+        running(_free_port(), addresses) as server,
+        joining(tmp_path_factory.mktemp("sidecar"), request.param, server) as joined,
+    ):
         yield joined

@@ -17,7 +17,7 @@ HOLDS = "every invariant holds"
 GUIDE = (CHECKOUT / "docs" / "how-to" / "sidecars.md").read_text()
 EMIT = "SELECT library_sidecar.emit_event('loan.requested.v1', {}, jsonb_build_object('book', {}))"
 BORROW = """
-    INSERT INTO loans_loan VALUES (DEFAULT, 'Emma', '')
+    INSERT INTO loans_loan VALUES (DEFAULT, 'Emma', 'requested')
     RETURNING library_sidecar.emit_event('loan.requested.v1', id, jsonb_build_object('book', book))
 """
 MODELS = """
@@ -96,6 +96,22 @@ def test_the_reply_lands_in_the_applications_table(joined):
     assert "library" not in joined.shell("quicksand admin primary -Atc 'SELECT datname FROM pg_database'")
 
 
+def test_the_applications_own_tests_pass_on_sqlite(joined):
+    databases = "DATABASES = {'default': {'ENGINE': 'django.db.backends.sqlite3'}}"
+    (joined.application / "on_sqlite.py").write_text(f"from loans.settings import *\n{databases}")
+    assert "1 passed" in joined.shell(f"cd '{joined.application}'; .venv/bin/python -m pytest --ds on_sqlite loans")
+
+
+def test_a_repeated_reply_does_not_change_a_returned_loan(joined):
+    replies = "SELECT count(*) FROM library_sidecar.inbox"
+    before = joined.server.sql(replies, "administrator")
+    joined.server.sql(f"INSERT INTO loans_loan VALUES (999, 'Emma', 'returned'); {EMIT.format(999, '1::text')}")  # noqa: S608  constants
+    wait_for(joined, f"({replies}) > {before}")
+    assert (
+        joined.server.sql("UPDATE loans_loan SET status = 'approved' WHERE status = 'returned' RETURNING id") == "999"
+    )
+
+
 def test_an_invalid_payload_blocks_its_subject_until_it_is_dropped(joined):
     subject = joined.server.sql(EMIT.format(1, "NULL"))
     joined.server.sql(BORROW)
@@ -107,7 +123,7 @@ def test_an_invalid_payload_blocks_its_subject_until_it_is_dropped(joined):
 
 def test_a_row_that_the_application_has_locked_delays_only_its_reply(joined):
     joined.server.sql("INSERT INTO loans_loan VALUES (1000, 'Emma', 'approved')")
-    with open_transaction(joined, "UPDATE loans_loan SET status = 'again' WHERE id = 1000 RETURNING id"):
+    with open_transaction(joined, "UPDATE loans_loan SET status = 'requested' WHERE id = 1000 RETURNING id"):
         joined.server.sql(f"{EMIT.format(1000, '1::text')}; {BORROW}")
         all_are_approved(joined)
         wait_for(joined, "count(*) = 1 FROM library_sidecar.parked")
@@ -192,8 +208,3 @@ def test_leaving_restores_the_database(joined):
     assert joined.schema() == joined.schema_before
     assert joined.server.sql("TABLE members; TABLE alembic_version").split() == ["ann", "e2412789c190"]
     assert joined.server.sql("SELECT rolname FROM pg_roles WHERE rolname ^@ 'library'") == ""
-
-
-def test_the_stub_accepts_the_applications_calls(joined):
-    calls = ";".join(EMIT.format(key, 1) for key in ("1", "'a'"))
-    assert joined.server.sql(f"BEGIN; {example('sql', 'anycompatible')} {calls}; ROLLBACK") == ""
