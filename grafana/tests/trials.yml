@@ -183,6 +183,9 @@ OutboxStalled:
 OutboxBlocked:
   fires: {'outbox_blocked_subjects{service="order"}': 1}
   silent: {'outbox_blocked_subjects{service="order"}': "0 3 3 0+0"}
+SidecarRestored:
+  fires: {'startup_waiting{service="library",instance="library",dependency="restore"}': 1}
+  silent: {'startup_waiting{service="library",instance="library",dependency="schema"}': 1}
 BrokerConnectionDown:
   fires: {'broker_connected{service="order",instance="order",vhost="orders",purpose="publish"}': 0}
   silent:

@@ -13,10 +13,11 @@ from pydantic import SecretStr
 
 from chassis.data import Database, DatabaseSettings
 from chassis.schema.migrations import upgrade
+from chassis.schema.namespace import sidecar_schema
 from chassis.schema.tables import TABLES as CHASSIS_SQL
 from chassis.testing.provisioning import Logins, ProvisioningError, connected, drop, provision
 from quicksand.base.errors import StackError
-from quicksand.base.services import SERVICES
+from quicksand.base.services import SERVICES, SIDECARS
 from quicksand.clients.database import Connection
 from quicksand.system import state
 from quicksand.system.clock import EPOCH
@@ -83,6 +84,9 @@ class Storage:
         await asyncio.to_thread(upgrade, service, Database(self._owner))
         if days := await self.connection.fetchval(DAYS):  # partitions for real dates, which only cost planning time
             await self.connection.execute(f"DROP TABLE {days}")
+        if service in SIDECARS:  # the id of an application's event follows from the time of its commit
+            trigger = f"{sidecar_schema(service)}.chassis_position_at_commit"
+            await self.connection.execute(f"ALTER FUNCTION {trigger} SET search_path = virtual, pg_catalog")
 
     async def set_time(self, now: datetime) -> None:
         if now != self._now:

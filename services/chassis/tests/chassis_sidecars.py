@@ -100,12 +100,13 @@ def provisioned(folder):
 
 
 @asynccontextmanager
-async def running(server):
+async def running(server, frozen_seconds=Maintenance.frozen_seconds):
     """The sidecar's parts, with a broker that confirms every event."""
     contract, database = importlib.import_module("depot.events").CONTRACT, Database(server.login("depot_app"))
     shared, intake, maintenance, broker = Shared(), Intake(), Maintenance(), Accepting()
     for each in (contract, database, Partitions(4), maintenance, Health("127.0.0.1", 1)):
         shared.put(each)
+    maintenance.frozen_seconds = frozen_seconds
     intake.join(shared)
     maintenance.join(shared)
     relay = Relay(contract, database, broker)

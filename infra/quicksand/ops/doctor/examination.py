@@ -28,6 +28,7 @@ from quicksand.ops.doctor import (
     progress,
     project,
     requests,
+    sidecars,
     signals,
     snapshots,
 )
@@ -212,6 +213,7 @@ async def _databases(
                     found += [each async for each in check(service, connection)]
             if errors:  # the remaining checks compare the services' databases
                 return found, None
+            found += [finding async for finding in sidecars.findings(node)]
             found += [symptom async for symptom in project.symptoms(node)]
             subjects = await overdue.examine(node)
             empty = await asyncio.to_thread(broker.empty_queues, addresses) if subjects else set()

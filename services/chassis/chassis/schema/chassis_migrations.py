@@ -34,6 +34,7 @@ class Migration:
     name: str
     statements: tuple[str, ...]
     compatible_from: str | None = None
+    sidecars_only: bool = False  # other services only record it
 
     @property
     def sql(self) -> str:
@@ -44,7 +45,10 @@ def known() -> list[Migration]:
     """This code's migrations, sorted by name."""
     names = sorted(module.name for module in pkgutil.iter_modules(versions.__path__))
     modules = {name: importlib.import_module(f"{versions.__name__}.{name}") for name in names}
-    return [Migration(name, each.STATEMENTS, getattr(each, "COMPATIBLE_FROM", None)) for name, each in modules.items()]
+    return [
+        Migration(name, each.STATEMENTS, getattr(each, "COMPATIBLE_FROM", None), getattr(each, "SIDECARS_ONLY", False))
+        for name, each in modules.items()
+    ]
 
 
 def pending(applied: Applied) -> list[Migration]:
@@ -72,6 +76,6 @@ def applied_in(connection: Connection, schema: str = PUBLIC) -> Applied:
 def apply(connection: Connection, schema: str = PUBLIC) -> None:
     """Apply the pending migrations in the caller's transaction."""
     for migration in pending(applied_in(connection, schema)):
-        for statement in migration.statements:
+        for statement in () if migration.sidecars_only and schema == PUBLIC else migration.statements:
             connection.exec_driver_sql(relocated(statement, schema))
         connection.execute(RECORD, {"name": migration.name, "compatible_from": migration.compatible_from})

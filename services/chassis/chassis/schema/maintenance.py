@@ -2,8 +2,9 @@
 
 import math
 import time
+from collections.abc import Awaitable, Callable
 
-from sqlalchemy import TextClause, text
+from sqlalchemy import text
 
 from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
@@ -68,7 +69,8 @@ class Maintenance(Looping):
         self._answered = -math.inf
         self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
-        self.before_outbox: TextClause | None = None  # selects the number and age of events that have yet to reach it
+        # Returns the number of events that have yet to reach the outbox, and the age of the oldest in seconds.
+        self.before_outbox: Callable[[], Awaitable[tuple[int, float]]] | None = None
         self.loops = [
             Loop("sample", self._sample, SAMPLE_SECONDS),
             Loop("maintenance", self._maintain, MAINTENANCE_SECONDS),
@@ -89,9 +91,7 @@ class Maintenance(Looping):
 
     async def _sample(self) -> None:
         [sample] = await self._database.poll(SAMPLE, ages=lambda rows: rows[0].outbox_pending > 0)
-        waiting, seconds = (
-            (await self._database.fetch(self.before_outbox))[0] if self.before_outbox is not None else (0, 0)
-        )
+        waiting, seconds = await self.before_outbox() if self.before_outbox else (0, 0)
         metrics.OUTBOX_PENDING.set(sample.outbox_pending + waiting)
         metrics.OUTBOX_AGE.set(max(sample.outbox_age, seconds))
         metrics.OUTBOX_BACKLOG_AGE.set(max(sample.backlog_age, seconds))

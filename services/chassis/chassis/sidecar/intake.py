@@ -3,7 +3,10 @@
 It polls, because `NOTIFY` would make all of the application's commits take one global lock.
 """
 
+import asyncio
+import hashlib
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -18,14 +21,18 @@ from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.outbox import append
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.maintenance import Maintenance
+from chassis.schema.namespace import application_tables
+from chassis.sidecar import watchdog
+from chassis.sidecar.arrivals import FIRST, Arrivals
+from chassis.sidecar.restores import require_original
 from chassis.sidecar.subjects import Subject
 
 POLL_SECONDS = 0.1
 RECHECK_SECONDS = 15.0
+RESTORE_SECONDS = 1.0
 BATCH_BYTES = 2**20  # a batch ends with the event that exceeds this
 MAX_REASON_LENGTH = 300
 
-FIRST = text("SELECT position FROM chassis_intake ORDER BY position LIMIT 1")
 # The count is capped: after weeks there may be millions of rows.
 BACKLOG = text("""
     SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0)
@@ -41,7 +48,8 @@ TAKE = text("""
                 SELECT position, sum(octet_length(data)) OVER (ORDER BY position) - octet_length(data) AS before
                 FROM chassis_intake ORDER BY position LIMIT :batch) AS first
             WHERE before < :bytes))
-        RETURNING position, type, subject, key, data)
+        RETURNING position, type, subject, key, data,
+                  CAST(extract(epoch FROM coalesce(committed_at, now())) * 1000000 AS bigint) AS microseconds)
     SELECT * FROM taken ORDER BY position
 """)
 INVALID_IDS = text("SELECT id FROM outbox WHERE published_at IS NULL AND data ? :field")
@@ -63,6 +71,9 @@ class Intake(Looping):
 
     Each payload is parsed with its class in the `Contract`, and only that class' fields are published. An invalid one
     blocks its subject, until the class accepts it, or an operator corrects or drops it.
+
+    An event keeps its id if a failover or a restore makes it wait again. On a restored dump the service stops, until
+    an operator has followed docs/runbooks/SidecarRestored.md.
     """
 
     stage = Stage.TRAFFIC
@@ -72,10 +83,33 @@ class Intake(Looping):
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database)
         self._partitions = shared.get(Partitions)
-        self._classes = {event.type: event for event in shared.get(Contract).publishes}
+        self._arrivals = Arrivals(self._database)
+        contract, maintenance = shared.get(Contract), shared.get(Maintenance)
+        self._classes = {event.type: event for event in contract.publishes}
         self._database.shared[invalid.MayBeInvalid] = invalid.MayBeInvalid()
-        shared.get(Maintenance).before_outbox = BACKLOG
-        self.loops = [Loop("intake", self.move, POLL_SECONDS), Loop("invalid events", self.recheck, RECHECK_SECONDS)]
+        maintenance.before_outbox = self._backlog
+        self.loops = [
+            Loop("intake", self.poll, POLL_SECONDS),
+            Loop("invalid events", self.recheck, RECHECK_SECONDS),
+            Loop("restore check", self.open, RESTORE_SECONDS),
+        ]
+        self._may_lock_application = bool(contract.consumes or application_tables(contract.service))
+        self._watchdog = Loop("watchdog", partial(watchdog.watch, self._database, maintenance.frozen_seconds), 1)
+
+    async def open(self) -> None:
+        """Raises `RestoredError` on a restored dump."""
+        await require_original(self._database)
+
+    async def run(self) -> None:
+        async with asyncio.TaskGroup() as group:
+            watching = [group.create_task(self._watchdog.run())] if self._may_lock_application else []
+            await super().run()
+            for task in watching:
+                task.cancel()
+
+    async def poll(self) -> bool:
+        """As `move`, but it reads no table while nothing arrives."""
+        return await self._arrivals.poll() and await self.move()
 
     async def move(self) -> bool:
         """Move one batch, in one transaction. Returns whether it was full."""
@@ -89,8 +123,9 @@ class Intake(Looping):
             subjects = await self._subjects(transaction, rows)
             for row in rows:
                 event, data = _checked(self._classes, row)
-                transaction.cause = Cause.new()
-                append(transaction, subjects[row.subject], row.type, row.subject, data, event=event)
+                id_ = _event_id(row)
+                transaction.cause = Cause.new(id_)
+                append(transaction, subjects[row.subject], row.type, row.subject, data, event=event, id_=id_)
         return len(rows) == self.batch or sum(len(row.data.encode()) for row in rows) >= BATCH_BYTES
 
     async def recheck(self) -> None:
@@ -103,6 +138,10 @@ class Intake(Looping):
                 if event is not None:
                     await self._database.fetch(RELEASE, {"id": row.id, "data": data, "checked": row.data, **field})
 
+    async def _backlog(self) -> tuple[int, float]:
+        [[count, seconds]] = [(0, 0)] if self._arrivals.is_idle else await self._database.fetch(BACKLOG)
+        return count, seconds
+
     async def _subjects(self, transaction: Transaction, rows: Sequence[Row[Any]]) -> dict[UUID, Subject]:
         """All are read before any is changed, because `locked` writes a changed row, and reads it again."""
         by_id = {row.subject: row for row in rows}
@@ -113,6 +152,17 @@ class Intake(Looping):
     def _new_subject(self, row: Row[Any]) -> Subject:
         partition = self._partitions.choose(row.subject, row.key)
         return Subject(id=row.subject, partition=partition, entity=row.type.partition(".")[0], key=row.key)
+
+
+def _event_id(row: Row[Any]) -> UUID:
+    """A UUIDv7 of the commit's time, with a hash of the row in place of the random bits.
+
+    Never change it: a restored dump has events that an earlier version has published. The time is part of the hash,
+    because a restored database hands out positions again.
+    """
+    digest = hashlib.sha256(f"{row.microseconds} {row.position} {row.subject}".encode()).digest()
+    milliseconds, microseconds = divmod(row.microseconds, 1000)
+    return UUID(int=milliseconds << 80 | 0x7 << 76 | microseconds << 64 | 0b10 << 62 | int.from_bytes(digest[:8]) >> 2)
 
 
 def _checked(classes: Mapping[str, type[Event]], row: Row[Any]) -> tuple[Event | None, str]:

@@ -20,7 +20,7 @@ groups:
     expr: (up{namespace="${NAMESPACE}",job!="load"} == 0 unless max_over_time(up{namespace="${NAMESPACE}",job="postgres"}[70s])
       == 1 unless (max_over_time(up{namespace="${NAMESPACE}"}[5m]) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
       unless on (service) (sum by (service) (up{namespace="${NAMESPACE}",job="services"}) >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"}
-      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 240) or (startup_waiting{namespace="${NAMESPACE}"}
+      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 240) or (startup_waiting{namespace="${NAMESPACE}",dependency!="restore"}
       > 0 unless on () stack:starting{namespace="${NAMESPACE}"})) unless on (pod) max_over_time(workload_pod_in_transition{namespace="${NAMESPACE}"}[30s])
       > 0
     for: 15s
@@ -83,6 +83,13 @@ groups:
     annotations: {summary: 'the broker rejects events of {{ $labels.service }}, and {{ $value }} subjects are blocked in its
         outbox', runbook_url: '{{ $externalURL }}/user/runbooks.html#OutboxBlocked', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
+  - alert: SidecarRestored
+    expr: max by (service) (startup_waiting{namespace="${NAMESPACE}",dependency="restore"}) > 0
+    for: 15s
+    labels: {severity: page, namespace: '${NAMESPACE}'}
+    annotations: {summary: 'the sidecar {{ $labels.service }} has stopped, because its database was restored from a dump',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#SidecarRestored', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/services'}
   - alert: BrokerConnectionDown
     expr: min by (service, instance, vhost, purpose) (broker_connected{namespace="${NAMESPACE}"}) == 0
     for: 30s

@@ -119,13 +119,13 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             " store the content elsewhere, and emit a reference to it"
         )
     session.state(Declared).require(event)
-    append(session, aggregate, event.type, event.subject, data, event=event)
+    append(session, aggregate, event.type, event.subject, data, event=event, id_=uuid7())
 
 
 def append(
-    session: Changes, aggregate: Aggregate, type_: str, subject: UUID, data: str, *, event: Event | None
+    session: Changes, aggregate: Aggregate, type_: str, subject: UUID, data: str, *, event: Event | None, id_: UUID
 ) -> None:
-    """As `emit`, for data that is JSON already. Nothing is checked."""
+    """As `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked."""
     emissions = session.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1
@@ -144,7 +144,7 @@ def append(
     versions.append(version)
     emissions.all.append(
         Emission(
-            id=uuid7(),
+            id=id_,
             shard=partition,
             type=type_,
             subject=subject,

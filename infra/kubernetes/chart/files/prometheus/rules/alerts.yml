@@ -35,7 +35,7 @@ groups:
           unless (max_over_time(up[5m]) == 0 and on () stack:starting)
           unless on (service) (sum by (service) (up{job="services"}) >= on (service) autoscale_wanted_instances
           and on (service) time() - autoscale_step_timestamp_seconds < 240)
-          or (startup_waiting > 0 unless on () stack:starting))
+          or (startup_waiting{dependency!="restore"} > 0 unless on () stack:starting))
           unless on (pod) max_over_time(workload_pod_in_transition[30s]) > 0
         for: 15s
         labels: {severity: page}
@@ -128,6 +128,14 @@ groups:
           summary: the broker rejects events of {{ $labels.service }}, and {{ $value }} subjects are blocked in its outbox
           runbook_url: "{{ $externalURL }}/user/runbooks.html#OutboxBlocked"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
+      - alert: SidecarRestored
+        expr: max by (service) (startup_waiting{dependency="restore"}) > 0
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: the sidecar {{ $labels.service }} has stopped, because its database was restored from a dump
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#SidecarRestored"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: BrokerConnectionDown
         expr: min by (service, instance, vhost, purpose) (broker_connected) == 0
         for: 30s

@@ -1,0 +1,27 @@
+"""Whether the database of a sidecar's application has gone back in time, and which rows that may confuse."""
+
+from collections.abc import AsyncIterator
+
+from quicksand.base.services import SIDECARS
+from quicksand.clients.database import Node
+from quicksand.ops.doctor.findings import Finding, broken, warning
+from quicksand.verify.sidecars import RUNBOOK, compare, time_of
+
+PAGES = 20  # of each inbox; `verify` reads all
+
+
+async def findings(node: Node) -> AsyncIterator[Finding]:
+    for sidecar in SIDECARS:
+        found = await compare(node, sidecar, PAGES)
+        if found.is_restored_dump:
+            yield broken(sidecar, "runs on a restored dump, so it neither publishes nor handles events", RUNBOOK)
+        if found.lost:
+            what = (
+                f"its database has gone back in time: it lacks {len(found.lost)} events that subscribers have handled,"
+                f" from {time_of(found.lost[0]['id']):%Y-%m-%dT%H:%M:%SZ} on"
+            )
+            yield broken(sidecar, what, RUNBOOK)
+        for subject, entity, key in found.reused:
+            yield warning(
+                sidecar, f"{entity} {key} may have the key of a lost row, and so its subject {subject}", RUNBOOK
+            )

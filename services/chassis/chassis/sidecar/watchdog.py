@@ -1,0 +1,40 @@
+"""Ends the sessions of a frozen sidecar from within Postgres, so that they cannot block the application's migrations.
+
+No timeout of Postgres 15 or 16 ends a session whose client stalls between preparing and executing a statement. Other
+instances do that (`chassis.schema.maintenance`), but there may be none. So one statement is always running on the
+server, where it continues while this process is frozen or its host is lost.
+"""
+
+import asyncio
+
+from chassis.data import Database
+
+# It ends after 50 s, but not while a session may be about to stall. Each COMMIT releases its snapshot, and renews
+# `pg_stat_activity`. The message fails once the connection is closed, which ends it, too.
+WATCH = """
+    DO $$ DECLARE active bigint; BEGIN LOOP
+        PERFORM pg_sleep(1);
+        SELECT count(*), count(CASE WHEN wait_event = 'ClientRead'
+                                     AND state_change < clock_timestamp() - make_interval(secs => {seconds})
+                                    THEN pg_terminate_backend(pid) END)
+        INTO active FROM pg_stat_activity
+        WHERE usename = current_user AND datname = current_database() AND state = 'active'
+          AND query NOT LIKE '%the watchdog of a sidecar%';
+        EXIT WHEN active = 0 AND clock_timestamp() > statement_timestamp() + interval '50 seconds';
+        RAISE INFO 'the watchdog of a sidecar';
+        COMMIT;
+    END LOOP; END $$
+"""
+
+
+async def watch(database: Database, frozen_seconds: float) -> bool:
+    """Run the statement once. Returns `True`, so that a `Loop` repeats it at once."""
+    async with database.query("api") as query:
+        driver = await query.driver()
+        try:
+            await driver.execute("SET statement_timeout = 0")
+            await driver.execute(WATCH.format(seconds=frozen_seconds))
+        except asyncio.CancelledError:
+            driver.terminate()  # closing it would wait for the statement
+            raise
+    return True

@@ -1,0 +1,252 @@
+"""A sidecar beside what teams do with their database: dumps, restores, failovers, reports, migrations and erasures."""
+
+import asyncio
+import importlib
+import subprocess
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import asyncpg
+import pytest
+from chassis_kit import eventually
+from chassis_sidecars import Server, count, provisioned, running
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from chassis.data import age_of
+from chassis.data.ids import first_id
+from chassis.data.systemic import systemic
+from chassis.messaging.consuming import inbox
+from chassis.personal import ErasureRequested, activity
+from chassis.schema.days import keep_days
+from chassis.sidecar.arrivals import QUIET_POLLS
+from chassis.testing.provisioning import connected
+from quicksand.runtimes.native import postgres
+
+HANDLERS = """
+from sqlalchemy.orm import Mapped, mapped_column
+from chassis.data import Base
+from chassis.messaging import Consumer
+from chassis.personal import ErasureCoordinator, personal
+from chassis.sidecar import Subject
+from depot.events import CONTRACT
+
+class Item(Base):
+    __tablename__, __table_args__, __entity__ = "items", {"schema": "public"}, "item"
+    id: Mapped[int] = mapped_column(primary_key=True)
+    number: Mapped[int]
+    phone: Mapped[str] = mapped_column(info=personal())
+
+erasures = ErasureCoordinator(Consumer(CONTRACT, Subject), users=[Item.number], also=["extra"])
+"""
+
+
+@pytest.fixture(scope="module")
+async def server(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("routine") / "depot"  # a service's name gives its models their own registry
+    folder.mkdir()
+    with provisioned(folder) as server:
+        await server.migrate()
+        yield server
+
+
+@pytest.fixture
+async def app(server):
+    async with connected(server.login("web")) as connection:
+        yield connection
+
+
+@pytest.fixture
+async def admin(server):
+    async with connected(server.login("postgres")) as connection:
+        await connection.execute("SET search_path = depot_sidecar")
+        yield connection
+
+
+@pytest.fixture
+async def sidecar(server, admin):
+    await admin.execute("TRUNCATE outbox, outbox_blocked, inbox, chassis_intake, chassis_subjects")
+    async with running(server) as sidecar:
+        yield sidecar
+
+
+def run(server, program, *arguments):
+    place = Path(server.login("web").nodes[0][0])
+    command = [postgres.binaries() / program, *arguments]
+    environment = {"PGHOST": str(place), "PGUSER": "postgres"}
+    subprocess.run(command, cwd=place, env=environment, user=postgres.user(), check=True, stdout=subprocess.DEVNULL)
+
+
+def restore(server):
+    """As the manual says."""
+    assert not server.psql(r"\connect site", "SET client_min_messages = warning; DROP SCHEMA depot_sidecar CASCADE")
+    run(server, "pg_restore", "--clean", "--if-exists", "--single-transaction", "-d", "site", "dump")
+
+
+@asynccontextmanager
+async def in_background(intake):
+    task = asyncio.create_task(intake.run())
+    try:
+        yield
+    finally:
+        await intake.stop()
+        await task
+
+
+async def test_an_event_keeps_its_id_on_a_promoted_standby_which_is_not_stopped(server, sidecar, app):
+    await count(app, 1, 7)
+    run(server, "pg_basebackup", "-D", "standby", "-R", "-c", "fast", "-N")
+    options = f"-k {server.login('web').nodes[0][0]} -p 5433 --listen_addresses= --fsync=off"
+    run(server, "pg_ctl", "-D", "standby", "-l", "standby.log", "-o", options, "start")
+    try:
+        run(server, "pg_ctl", "-D", "standby", "promote")
+        async with running(Server(server.address.replace(":5432", ":5433"), server.folder)) as promoted:
+            await promoted.intake.open()
+            assert await sidecar.published() == await promoted.published() == [7]
+    finally:
+        run(server, "pg_ctl", "-D", "standby", "-m", "immediate", "stop")
+
+    assert sidecar.events[0].id == promoted.events[0].id
+
+
+async def test_the_id_of_a_waiting_event_is_the_same_in_every_version(sidecar, app, admin):
+    await count(app, 1, 1)
+    await admin.execute("""
+        ALTER TABLE chassis_intake ALTER position RESTART 1000;
+        UPDATE chassis_intake SET position = DEFAULT, committed_at = '2026-01-31 12:00:00.123456Z'
+    """)
+    await sidecar.published()
+
+    assert (str(sidecar.events[0].id), sidecar.events[0].id.version) == ("019c13ec-9e7b-71c8-a193-2e4174674c08", 7)
+
+
+async def test_an_event_that_has_waited_ten_days_is_published_kept_and_awaited_by_erasures(sidecar, app, admin):
+    subject = await count(app, 1, 1)
+    await admin.execute("UPDATE chassis_intake SET committed_at = now() - interval '10 days'")
+    await count(app, 1, 2)
+
+    assert await sidecar.published() == [1, 2]
+    assert round(age_of(sidecar.events[0].id) / 86400) == 10
+    now = datetime.now(UTC)
+    request = ErasureRequested.model_construct(subjects=[subject], since=first_id(now - timedelta(days=6)), before=now)
+    for is_new in (True, False):
+        async with sidecar.database.transaction("test") as transaction:
+            assert bool((await inbox.record(transaction, sidecar.events[:1])).fresh) == is_new
+            report = await activity.read(transaction, request)
+        await keep_days(sidecar.database, outbox=7, inbox=30)
+        assert sidecar.events[0].id in report.sent.keys() & report.received.keys()
+    assert await admin.fetchval("SELECT count(*) FROM outbox") == 2
+
+
+async def test_a_restored_dump_stops_the_sidecar_but_not_the_application_until_it_is_resumed(
+    server, sidecar, app, admin
+):
+    await count(app, 1, 1)
+    await sidecar.published()
+    await count(app, 1, 2)
+    run(server, "pg_dump", "-Fc", "-f", "dump", "site")
+    await count(app, 1, 3)
+    assert await sidecar.published() == [1, 2, 3]
+
+    restore(server)
+    await count(app, 1, 4)
+
+    with pytest.raises(SystemExit, match="SidecarRestored"):
+        await sidecar.intake.open()
+    with pytest.raises(DBAPIError, match="SidecarRestored"):
+        await sidecar.intake.move()
+    with pytest.raises(DBAPIError, match="SidecarRestored") as raised:
+        async with sidecar.database.transaction("test") as transaction:
+            await inbox.record(transaction, sidecar.events)
+    assert systemic(raised.value)
+    await server.migrate()
+    with pytest.raises(SystemExit):
+        await sidecar.intake.open()
+    with pytest.raises(asyncpg.InsufficientPrivilegeError):
+        await app.execute("SELECT depot_sidecar.chassis_resume()")
+
+    await admin.execute("SELECT depot_sidecar.chassis_resume()")
+
+    await sidecar.intake.open()
+    assert await sidecar.published() == [1, 2, 3, 2, 4]
+    _, waiting, lost, again, new = sidecar.events
+    assert again.id == waiting.id
+    assert new.id != lost.id  # it has the same position
+    assert new.sequence > lost.sequence
+    assert await server.lacks() == []
+
+
+async def test_the_sidecar_commits_durably_whatever_the_default_of_the_database_is(server, admin):
+    await admin.execute("ALTER DATABASE site SET synchronous_commit = off")
+    async with running(server) as sidecar:
+        assert await sidecar.database.fetch(text("SHOW synchronous_commit")) == [("on",)]
+    await admin.execute("ALTER ROLE depot_app RESET synchronous_commit")  # as the script of 1.3.0 has left it
+    [lack] = await server.lacks()
+    assert "synchronous_commit" in lack.sentence
+    assert not server.provide()
+
+
+async def test_an_idle_sidecar_reads_no_table_and_misses_no_late_commit(server, sidecar, app, admin):
+    async def poll():
+        for _ in range(2 * QUIET_POLLS):
+            await sidecar.intake.poll()
+        return await admin.fetchval("SELECT count(*) FROM outbox")
+
+    async with connected(server.login("web")) as late:
+        await late.execute("BEGIN; SET CONSTRAINTS ALL IMMEDIATE")
+        await count(late, 1, 1)
+        await count(app, 2, 2)
+        assert await poll() == 1
+        await late.execute("COMMIT")
+    assert await poll() == 2
+
+    async with admin.transaction():
+        await admin.execute("LOCK chassis_intake")  # a read would time out
+        await poll()
+        await sidecar.maintenance._sample()
+    await count(app, 1, 3)
+    await sidecar.intake.poll()
+    assert await admin.fetchval("SELECT count(*) FROM outbox") == 3
+
+
+async def test_a_migration_of_the_application_gets_its_lock_beside_a_frozen_sidecar(server, admin):
+    watching = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+
+    async def is_unwatched():
+        return not await admin.fetchval(watching)
+
+    async with running(server, frozen_seconds=0.5) as sidecar, connected(server.login("depot_app")) as handler:
+        async with in_background(sidecar.intake):
+            await eventually(lambda: admin.fetchval(watching))
+            await handler.execute("BEGIN")
+            await handler.prepare("SELECT FROM public.items")  # no timeout of Postgres applies until it is executed
+            # It blocks the event loop, which freezes the sidecar.
+            assert not server.psql(r"\connect site web", "SET lock_timeout = '30s'; ALTER TABLE items ADD note text")
+        await eventually(is_unwatched)
+
+
+async def test_a_sidecar_coordinates_an_erasure_that_covers_waiting_events(server, sidecar, app, admin):
+    await app.execute("ALTER TABLE items ADD phone text; GRANT UPDATE ON items TO depot_app")
+    await app.execute("INSERT INTO items (id, number, phone) VALUES (71, 7, '555'), (81, 8, '666')")
+    for key in (71, 81):
+        await count(app, key, key, extra={"note": "personal"})
+    (server.folder / "depot/handlers.py").write_text(HANDLERS)
+    importlib.invalidate_caches()
+    erasures = importlib.import_module("depot.handlers").erasures
+    async with sidecar.database.transaction("test") as transaction:
+        await erasures.start(transaction, "7", requested_by="test")
+
+    async def next_round():
+        await admin.execute("UPDATE chassis_erasures SET due_at = now() WHERE due_at IS NOT NULL")
+        await erasures._run_due(sidecar.database)
+        return await admin.fetchval("SELECT completed_at FROM chassis_erasures")
+
+    assert not any([await next_round() for _ in range(8)])
+    assert "is unpublished" in await admin.fetchval("SELECT waiting_for FROM chassis_erasures")
+    await sidecar.published()
+    await eventually(next_round)
+
+    events = await admin.fetch("SELECT data ->> 'extra' FROM outbox ORDER BY seq")
+    assert [row[0] for row in events] == ["[erased]", '{"note": "personal"}']
+    assert await app.fetchval("SELECT array_agg(phone ORDER BY id) FROM items WHERE id > 70") == ["[erased]", "666"]
