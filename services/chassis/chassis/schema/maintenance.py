@@ -77,7 +77,7 @@ class Maintenance(Looping):
         ]
 
     def join(self, shared: Shared) -> None:
-        self._database = shared.get(Database)
+        self._database = shared.get(Database).upkeep
         shared.get(Health).needs("database", lambda: self.reachable)
 
     @property

@@ -81,7 +81,7 @@ class Intake(Looping):
     recheck_batch = 20  # each may have 1 MiB
 
     def join(self, shared: Shared) -> None:
-        self._database = shared.get(Database)
+        self._database = shared.get(Database).upkeep
         self._partitions = shared.get(Partitions)
         self._arrivals = Arrivals(self._database)
         contract, maintenance = shared.get(Contract), shared.get(Maintenance)
