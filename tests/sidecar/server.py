@@ -1,5 +1,6 @@
 """An application's own Postgres, with passwords and default settings. Its administrator is no superuser."""
 
+import os
 import secrets
 import shutil
 import subprocess
@@ -92,7 +93,14 @@ class Server:
 
     def _as_owner(self) -> dict:
         user = postgres.user()
-        return {"cwd": self.directory, "user": user, "group": user, "extra_groups": [] if user else None}
+        environment = os.environ | {"PGSSLCERT": "absent"}  # ours may be closed to the server's user
+        return {
+            "cwd": self.directory,
+            "env": environment,
+            "user": user,
+            "group": user,
+            "extra_groups": [] if user else None,
+        }
 
 
 @contextmanager

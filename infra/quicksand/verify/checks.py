@@ -12,7 +12,7 @@ from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Line
 from quicksand.metrics import tell
-from quicksand.verify import commands, messages, outage, project, quiescence
+from quicksand.verify import commands, messages, outage, project, quiescence, sidecars
 from quicksand.verify.bounds import COUNTED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.own import FIRST_NUMBER, check_own
@@ -58,6 +58,8 @@ async def run(
             if not sample.is_working:
                 async with take_snapshot(backlog=waiting) as snapshot:
                     results = await added_up(_check(snapshot))
+                [deliveries] = (result for result in results if result.number == 10)
+                deliveries.include(await sidecars.check_sidecars(databases.primary))
                 results += [rest, await check_replica(databases)]
                 first = max(FIRST_NUMBER, *(result.number + 1 for result in results))
                 results += await check_own(databases.primary, first=first, addresses=addresses)

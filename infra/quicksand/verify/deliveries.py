@@ -7,7 +7,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from quicksand.base.project import PROJECT
-from quicksand.base.services import EXTERNAL
+from quicksand.base.services import EXTERNAL, SIDECARS
 from quicksand.clients.broker import Subscribers
 from quicksand.verify.report import Result
 from quicksand.verify.spool import Slice
@@ -53,6 +53,7 @@ class Deliveries:
         self._subscribers = subscribers
         self._parked = parked
         self._without_outbox = {type_ for service in EXTERNAL.values() for type_ in service.publishes}
+        self._without_outbox.update(*(subscribers[name] for name in SIDECARS))  # `sidecars` compares theirs
         self.handled = 0
         self.queued = 0  # of the deliveries in flight, those that may be in a queue
         self.result = Result(10, "deliveries", {"events": 0, "deliveries due": 0, "lost": 0})

@@ -15,7 +15,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import KEPT_DAYS, from_each
 from quicksand.clients.history import Line
 from quicksand.metrics import verdict
-from quicksand.verify import carryover, checks, commands, messages, own, project, sagas
+from quicksand.verify import carryover, checks, commands, messages, own, project, sagas, sidecars
 from quicksand.verify.bounds import COUNTED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.quiescence import PATIENCE_SECONDS
@@ -115,6 +115,7 @@ async def _check(window: Window, services: Checks, outside: dict[str, object]) -
         async for result in window.judge():
             yield result
     yield Result(0, "rest", {"in flight": len(window.subjects - window.judged)})
+    yield await sidecars.check_sidecars(window.databases, pages=5)
     yield Result(8, "replica", asked=False, remark="not compared in a live run")
     async with snapshots(window.databases) as now:
         parked = await from_each(window.databases, f"{PARKED} WHERE subject IS NULL")
