@@ -42,6 +42,7 @@ READ_ALL = {
     "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",
     "SAMPLE": "counts what is pending",
+    "SAMPLE_DRAINED": "counts what is pending",
     "UNPAID": "reads what is pending, which load shedding limits; only with a quota",
     "BACKLOG": "counts what is pending",
     "INTAKE": "an erasure waits for what is pending",

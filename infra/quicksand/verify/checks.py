@@ -74,8 +74,9 @@ async def run(
                     continue
                 if all(result.ok for result in results if result.number in (7, 10)):  # no need to read them again
                     raise _undecided(sample.waiting_for if not rest.ok else "the system changed during the check")
+            of_sidecars = await sidecars.check_sidecars(databases.primary)
             async with take_snapshot(backlog=waiting or await observe()) as snapshot:
-                results = [rest, *await _check_in_flight(snapshot, sample)]
+                results = [rest, *await _check_in_flight(snapshot, sample, of_sidecars)]
             unseen.append("the other invariants were not checked, because work is still in flight")
             break
     report = await concluded(results, time.monotonic() - started, unseen, addresses)
@@ -116,11 +117,12 @@ async def _read_events(snapshot: Snapshot) -> None:
                 advance(sum(map(len, events.published.values())))
 
 
-async def _check_in_flight(snapshot: Snapshot, sample: Sample) -> list[Result]:
+async def _check_in_flight(snapshot: Snapshot, sample: Sample, of_sidecars: Result) -> list[Result]:
     """The invariants that hold at every moment. Raises `StackError` unless one is violated."""
     await _read_events(snapshot)
     sequence, deliveries = await messages.check_sequence(snapshot), snapshot.deliveries.losses
     deliveries.include(await messages.check_duplicates(snapshot))
+    deliveries.include(of_sidecars)
     if sequence.ok and deliveries.ok:
         raise _undecided("the system changed during the check" if sample.quiet else sample.waiting_for)
     return [sequence, deliveries]

@@ -20,6 +20,7 @@ from chassis.data.systemic import systemic
 from chassis.messaging.consuming import inbox
 from chassis.personal import ErasureRequested, activity
 from chassis.schema.days import keep_days
+from chassis.schema.maintenance import DrainedOutbox
 from chassis.sidecar.arrivals import QUIET_POLLS
 from chassis.testing.provisioning import connected
 from quicksand.runtimes.native import postgres
@@ -191,6 +192,7 @@ async def test_an_idle_sidecar_reads_no_table_and_misses_no_late_commit(server, 
     async def poll():
         for _ in range(2 * QUIET_POLLS):
             await sidecar.intake.poll()
+            await sidecar.intake.check_outbox()
         return await admin.fetchval("SELECT count(*) FROM outbox")
 
     async with connected(server.login("web")) as late:
@@ -200,11 +202,19 @@ async def test_an_idle_sidecar_reads_no_table_and_misses_no_late_commit(server, 
         assert await poll() == 1
         await late.execute("COMMIT")
     assert await poll() == 2
+    assert DrainedOutbox not in sidecar.database.shared
+    await sidecar.published()
+    await poll()
 
     async with admin.transaction():
         await admin.execute("LOCK chassis_intake")  # a read would time out
         await poll()
         await sidecar.maintenance._sample()
+    assert DrainedOutbox in sidecar.database.shared
+    await admin.execute("UPDATE outbox SET published_at = NULL")
+    await sidecar.intake._outbox.recheck()
+    await poll()
+    assert DrainedOutbox not in sidecar.database.shared
     await count(app, 1, 3)
     await sidecar.intake.poll()
     assert await admin.fetchval("SELECT count(*) FROM outbox") == 3

@@ -36,6 +36,7 @@ SAMPLE = text("""
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
                  CAST(current_setting('max_connections') AS integer)) AS connection_limit
 """)
+SAMPLE_DRAINED = text(SAMPLE.text.replace("published_at IS NULL", "false"))
 # If a process freezes between two messages of a statement (the driver flushes after "parse"), its session counts as
 # active. idle_in_transaction_session_timeout does not end it, and its locks stay. So other instances end it.
 # The oldest snapshot is read here, because `SAMPLE` is skipped while nobody writes.
@@ -56,6 +57,13 @@ DROP_EFFECTS = deletion(
     f"id < {OLD_ID} AND done_at < {OLD} AND NOT EXISTS (SELECT FROM parked WHERE parked.id = effects.id)",
 )
 DROPPED_AFTER_DAYS = {DROP_KEYS: 7, DROP_SUSPECTS: 1, DROP_MEMBERS: 1, DROP_EFFECTS: 30}
+
+
+class DrainedOutbox:
+    """In `Database.shared` of a sidecar while no event is unpublished, so that nobody needs to look for one.
+
+    `Database.poll` cannot spare a sidecar these reads, because its application keeps writing.
+    """
 
 
 class Maintenance(Looping):
@@ -90,7 +98,8 @@ class Maintenance(Looping):
         return time.monotonic() - self._answered < self.away_seconds
 
     async def _sample(self) -> None:
-        [sample] = await self._database.poll(SAMPLE, ages=lambda rows: rows[0].outbox_pending > 0)
+        statement = SAMPLE_DRAINED if DrainedOutbox in self._database.shared else SAMPLE
+        [sample] = await self._database.poll(statement, ages=lambda rows: rows[0].outbox_pending > 0)
         waiting, seconds = await self.before_outbox() if self.before_outbox else (0, 0)
         metrics.OUTBOX_PENDING.set(sample.outbox_pending + waiting)
         metrics.OUTBOX_AGE.set(max(sample.outbox_age, seconds))

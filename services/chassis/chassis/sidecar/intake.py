@@ -20,19 +20,22 @@ from chassis.messaging.payloads import dump, parse
 from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.outbox import append
 from chassis.runtime import Loop, Looping, Shared, Stage
-from chassis.schema.maintenance import Maintenance
+from chassis.schema.maintenance import DrainedOutbox, Maintenance
 from chassis.schema.namespace import application_tables
 from chassis.sidecar import watchdog
-from chassis.sidecar.arrivals import FIRST, Arrivals
+from chassis.sidecar.arrivals import Arrivals
 from chassis.sidecar.restores import require_original
 from chassis.sidecar.subjects import Subject
 
 POLL_SECONDS = 0.1
 RECHECK_SECONDS = 15.0
-RESTORE_SECONDS = 1.0
+CHECK_SECONDS = 1.0
+UNPUBLISH_SECONDS = 120.0  # until an idle sidecar notices that a published event is pending again
 BATCH_BYTES = 2**20  # a batch ends with the event that exceeds this
 MAX_REASON_LENGTH = 300
 
+FIRST = text("SELECT position FROM chassis_intake ORDER BY position LIMIT 1")
+UNPUBLISHED = text("SELECT seq FROM outbox WHERE published_at IS NULL LIMIT 1")
 # The count is capped: after weeks there may be millions of rows.
 BACKLOG = text("""
     SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0)
@@ -83,7 +86,8 @@ class Intake(Looping):
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database).upkeep
         self._partitions = shared.get(Partitions)
-        self._arrivals = Arrivals(self._database)
+        self._arrivals = Arrivals(self._database, "chassis_intake", "position", FIRST)
+        self._outbox = Arrivals(self._database, "outbox", "seq", UNPUBLISHED)
         contract, maintenance = shared.get(Contract), shared.get(Maintenance)
         self._classes = {event.type: event for event in contract.publishes}
         self._database.shared[invalid.MayBeInvalid] = invalid.MayBeInvalid()
@@ -91,7 +95,9 @@ class Intake(Looping):
         self.loops = [
             Loop("intake", self.poll, POLL_SECONDS),
             Loop("invalid events", self.recheck, RECHECK_SECONDS),
-            Loop("restore check", self.open, RESTORE_SECONDS),
+            Loop("restore check", self.open, CHECK_SECONDS),
+            Loop("outbox check", self.check_outbox, CHECK_SECONDS),
+            Loop("outbox recheck", self._outbox.recheck, UNPUBLISH_SECONDS),
         ]
         self._may_lock_application = bool(contract.consumes or application_tables(contract.service))
         self._watchdog = Loop("watchdog", partial(watchdog.watch, self._database, maintenance.frozen_seconds), 1)
@@ -110,6 +116,16 @@ class Intake(Looping):
     async def poll(self) -> bool:
         """As `move`, but it reads no table while nothing arrives."""
         return await self._arrivals.poll() and await self.move()
+
+    async def check_outbox(self) -> None:
+        """Tell the relay and maintenance whether they need to look for unpublished events."""
+        is_drained = False
+        try:
+            is_drained = not await self._outbox.poll()
+        finally:
+            self._database.shared.pop(DrainedOutbox, None)
+            if is_drained:
+                self._database.shared[DrainedOutbox] = DrainedOutbox()
 
     async def move(self) -> bool:
         """Move one batch, in one transaction. Returns whether it was full."""
@@ -130,6 +146,8 @@ class Intake(Looping):
 
     async def recheck(self) -> None:
         """Release the invalid events that have become valid, through a new contract or a corrected payload."""
+        if DrainedOutbox in self._database.shared:
+            return
         field = {"field": invalid.FIELD}
         ids = [row.id for row in await self._database.poll(INVALID_IDS, field)]
         for start in range(0, len(ids), self.recheck_batch):
