@@ -4,8 +4,8 @@ from collections.abc import AsyncIterator
 
 from quicksand.base.services import SIDECARS
 from quicksand.clients.database import Node
+from quicksand.clients.sidecars import RUNBOOK, compare, time_of
 from quicksand.ops.doctor.findings import Finding, broken, warning
-from quicksand.verify.sidecars import RUNBOOK, compare, time_of
 
 PAGES = 20  # of each inbox; `verify` reads all
 
