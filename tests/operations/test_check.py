@@ -120,7 +120,7 @@ async def test_a_reader_is_made_cannot_write_and_gets_back_what_it_lacks(prepare
 
 async def test_too_few_connections_are_named(prepared: Postgres) -> None:
     greedy = settings(prepared.port).model_copy(update={"pool_size": 40})
-    assert "allows 100 connections, and an instance opens up to 121" in await missing(greedy)
+    assert "allows 100 connections, and an instance opens up to 124" in await missing(greedy)
 
 
 async def test_without_the_passwords_files_the_sql_changes_nothing(prepared: Postgres, tmp_path: Path) -> None:

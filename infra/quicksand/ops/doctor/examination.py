@@ -39,7 +39,7 @@ from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
 ANSWER_SECONDS = 5.0
-ONE_INSTANCE = 31  # connections, with pools of the default size: what a service needs of which no instance can tell
+ONE_INSTANCE = 34  # connections, with pools of the default size: what a service needs of which no instance can tell
 # Where the first runbook applies, the advice of the second one is wrong.
 INSTEAD = (
     (disks.RUNBOOK, "NoSynchronousStandby"),

@@ -16,7 +16,7 @@ from chassis.data import DatabaseSettings
 from chassis.data.cluster import STATE, Cluster
 from chassis.data.connect import DENIALS, Connector, Node, role_of
 from chassis.data.consistency import written
-from chassis.data.database import POOLS
+from chassis.data.database import POOLS, RESERVE_CONNECTIONS
 from chassis.data.driver.pool import PLANNER
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.schema import branches, chassis_migrations, drift, migrations, namespace
@@ -192,7 +192,7 @@ class _Check:
             yield finding
         if not self.primary:
             return
-        needed = len(POOLS) * self._settings.pool_size + 1
+        needed = len(POOLS) * self._settings.pool_size + RESERVE_CONNECTIONS + 1
         if (limit := await session.fetchval(CONNECTION_LIMIT)) < needed:
             advice = "raise the limit, or lower QS_DATABASE_POOL_SIZE"
             sentence = f"{self._server} allows {limit} connections, and an instance opens up to {needed}: {advice}"
