@@ -1,6 +1,7 @@
 """Whatever a transaction does between reading a row and writing it, no update is lost and no deletion counts twice."""
 
 import asyncio
+from contextlib import nullcontext
 from random import Random
 
 import pytest
@@ -162,6 +163,27 @@ async def test_its_own_statements_and_triggers_are_no_conflict(bank, lone_sql, r
     await run(bank, request_, 0, BETWEEN)
     assert await lone_sql.fetchval("SELECT count(*) FROM postings WHERE kind <> 'note'") == 2
     await assert_nothing_lost(lone_sql)
+
+
+@pytest.mark.parametrize("step", BETWEEN)
+@pytest.mark.parametrize("overtaken", [True, False])
+async def test_after_a_commit_only_another_transactions_change_is_a_conflict(bank, lone_sql, step, overtaken):
+    with pytest.raises(StaleDataError) if overtaken else nullcontext():
+        async with bank.transaction("test") as transaction:
+            account = await transaction.session.get(Account, 0)
+            await step(transaction.session, 0)
+            account.balance += 1
+            await transaction.session.commit()
+            await lone_sql.execute("UPDATE accounts SET balance = balance + 1000 WHERE $1", overtaken)
+            account.balance += 1
+
+
+async def test_a_table_lock_makes_a_doubtful_write_a_conflict_that_the_retry_wins(bank, lone_sql):
+    async def lock(session, _):
+        await session.execute(text("LOCK TABLE accounts"))
+
+    await bank.retrying()(run, bank, deposit, 0, [lock, orm_deposit])
+    assert await lone_sql.fetchval("SELECT sum(balance) FROM accounts") == 6
 
 
 @pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.long) for seed in range(2, 30))])

@@ -442,6 +442,45 @@ async def test_covering_all_tenants_is_rejected_without_the_policy_of_a_table_th
     assert not await owner.fetch("TABLE notes")
 
 
+async def test_a_job_may_take_one_tenant_after_the_other(app, owner, listen):
+    await owner.execute("INSERT INTO things SELECT gen_random_uuid(), 0, 0, unnest(ARRAY['a', 'b'])")
+    await hide_things(owner, listen)
+
+    @(cron := Cron()).job("bill", "@daily")
+    async def bill(_, transaction):
+        for tenant in "ab":
+            TENANT.set(tenant)
+            await transaction.execute(text("UPDATE things SET version = version + 1"))
+            await transaction.session.commit()
+
+    await in_own_context(cron.firing.jobs["cron:bill"].run_now(app))
+    assert await owner.fetch("SELECT version FROM things") == [(1,), (1,)]
+
+
+async def test_a_timer_stays_if_its_row_is_in_another_tenants_schema(app, owner):
+    timers = Timers(Thing, timeout_seconds=30)
+    timers.on(Nudge)(lambda *_: asyncio.sleep(0))
+    async with app.transaction("test") as transaction:
+        schedule(transaction, make(transaction), Nudge(tenant="a"), after=timedelta(0))
+    await owner.execute("CREATE TABLE b.things AS TABLE things; GRANT ALL ON b.things TO leaks_app; DELETE FROM things")
+    await timers.firing.step(app)
+    await owner.execute("DROP TABLE b.things")
+    assert "choose its tenant" in await owner.fetchval("SELECT error FROM timers")
+
+
+async def test_a_secured_row_that_a_statement_has_inserted_and_changed_is_no_conflict(
+    app, owner, listen, all_rows_policy
+):
+    await hide_things(owner, listen)
+    await all_rows_policy()
+    async with app.transaction("test") as transaction:
+        await transaction.execute(text("INSERT INTO things VALUES (gen_random_uuid(), 0, 0, '')"))
+        thing = await transaction.scalar(select(Thing))
+        await transaction.execute(text("UPDATE things SET partition = 1"))
+        thing.partition = 2
+    assert await owner.fetchval("SELECT partition FROM things") == 2
+
+
 def by_cursor(connection, _):
     connection.cursor().execute("SELECT set_config($1, 'a', false)", ("app.tenant",))
 

@@ -51,7 +51,7 @@ async def raw(request: Request):
 
 
 async def by_key(request: Request, query: FreshQuery):
-    await query.get(Thing, uuid7())
+    await (query.driver() if "driver" in request.headers else query.get(Thing, uuid7()))
     return await signed(request) if "key_" in request.headers else None
 
 
@@ -144,6 +144,10 @@ async def test_an_upload_is_not_received_before_its_401(client, length):
     writer.write(f"POST /keyed HTTP/1.1\r\nHost: x\r\n{length}\r\n\r\n".encode())
     assert b"401" in await asyncio.wait_for(reader.readline(), PATIENCE_SECONDS)
     writer.close()
+
+
+async def test_the_authentication_of_an_upload_may_use_the_driver(client):
+    assert await (await send(client, megabytes(1), path="/keyed", key_="1", driver="1")).json() == str(MB)
 
 
 async def test_an_authentication_holds_no_connection_while_it_waits_for_an_upload(client, lone):

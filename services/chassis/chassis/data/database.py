@@ -12,7 +12,7 @@ from typing import Any, Literal, TypeVar
 from weakref import WeakKeyDictionary
 
 import asyncpg
-from sqlalchemy import Row, Select, text
+from sqlalchemy import Row, text
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
@@ -46,7 +46,7 @@ TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica", "reserve"]
 POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
 RESERVE_CONNECTIONS = 3
-USES_ROWS = re.compile(r"\b(select|insert|update|delete|merge)\b", re.IGNORECASE)  # unlike VACUUM, for example
+NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)  # some cannot run in one
 
 
 class Database:
@@ -183,7 +183,7 @@ class Database:
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
-        if self._has_listeners() and (isinstance(statement, Select) or USES_ROWS.search(str(statement))):
+        if self._has_listeners() and not NO_TRANSACTION.match(getattr(statement, "text", "")):
             async with self.query(pool) as query:
                 return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
         if compiled(statement) is None:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import DeclarativeBase, Session
+from sqlalchemy.orm import DeclarativeBase
 from sqlalchemy.orm.attributes import set_committed_value
 
 from chassis.compat.sessions import FormerQuery
@@ -19,7 +19,7 @@ from chassis.data.driver.internals import attach_loaded
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
 from chassis.data.orm.rows import find
-from chassis.data.orm.session import as_in_sqlmodel
+from chassis.data.orm.session import announce_begin, as_in_sqlmodel
 from chassis.data.row_security import current_job, warn_without_tenant
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
@@ -37,10 +37,8 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
     return method
 
 
-def announce_begin(session: Session) -> None:
-    """Call the listeners of `after_begin` again."""
-    connection = session.connection()
-    session.dispatch.after_begin(session, session.get_transaction(), connection)
+class NoConnectionError(RuntimeError):
+    """A query that connects for each read was asked for its session or its connection."""
 
 
 class Query(FormerQuery):
@@ -154,7 +152,7 @@ class Query(FormerQuery):
 
     def require_session(self, name: str) -> None:
         if self._released:
-            raise RuntimeError(CLOSED if self.borrow is None else NO_CONNECTION.format(name=name))
+            raise RuntimeError(CLOSED) if self.borrow is None else NoConnectionError(NO_CONNECTION.format(name=name))
         self.expose()
 
     async def _connect(self) -> Any:

@@ -224,6 +224,7 @@ class Transaction(Changes, FormerSession):
         if self.is_atomic:
             await self.session.flush()
             self._commit_asked = True
+            self.rows.begin_again()
             return
         self._ending = True
         try:

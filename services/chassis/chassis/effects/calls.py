@@ -191,7 +191,7 @@ class Calls:
 def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:
     """A thread cannot be cancelled. It keeps its slot, and its result is logged as outdated."""
     if task and not invocation.has_thread:
-        get_logger().info("cancelled the call of an outdated attempt", **attempt.log_fields)
+        get_logger().warning("cancelled the call of an outdated attempt", **attempt.log_fields)
         task.cancel()
 
 

@@ -55,7 +55,7 @@ class Invocation:
         get_logger().warning("a plain `perform` needs the event loop, and runs there: make it async", performer=name)
         outcome = self._performer.perform(effect, self._attempt)
         if inspect.isawaitable(outcome):  # so it does not block, and later calls need no thread
-            setattr(self._performer, NEEDS_LOOP, True)
+            vars(self._performer)[NEEDS_LOOP] = True
         return outcome
 
     async def join(self) -> Any:

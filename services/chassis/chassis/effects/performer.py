@@ -175,8 +175,8 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
         Write it as `async def`, or as a plain `def` if it blocks. That runs in a thread, which a timeout cannot stop:
         until it ends, it keeps its bulkhead slot, and this process does not retry the effect. Each call starts with
-        the context variables of the service's start. An async call that is superseded is cancelled when it next renews
-        its lease.
+        the context variables of the service's start. A long async call that is superseded is cancelled at its next
+        lease renewal.
         """
 
     @_required

@@ -12,6 +12,7 @@ from fastapi.routing import get_request_handler
 from jwt.utils import base64url_decode
 from starlette.responses import Response
 
+from chassis.data.query import NoConnectionError
 from chassis.http.attempts import run_query
 from chassis.http.authentication import HEADER, MAX_PRINCIPAL_LENGTH, PRINCIPAL, Authenticator, Caller
 from chassis.http.bodies import JsonRequest
@@ -85,14 +86,20 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
         )
     endpoint, yields = get_request_handler(dependant), has_yield(dependant)
 
+    async def attempt(request: JsonRequest, *, late: bool) -> None:
+        if not late:
+            await request.spool.fill()
+        await run_query(endpoint, request.copy(), yields=yields, late=late)
+
     async def run(request: JsonRequest) -> Caller:
         # It may check a signature of the body, and must hold no connection while that arrives. An upload is only
         # received if it does, or anybody could fill the disk.
         length = request.headers.get("Content-Length", 0)
         is_upload = "Transfer-Encoding" in request.headers or int(length) > MAX_BODY_BYTES
-        if not is_upload:
-            await request.spool.fill()
-        await run_query(endpoint, request.copy(), yields=yields, late=is_upload)
+        try:
+            await attempt(request, late=is_upload)
+        except NoConnectionError:  # it needs one for itself
+            await attempt(request, late=False)
         del request.state.reading
         caller: Caller = request.state.caller
         return caller

@@ -9,14 +9,11 @@ from pydantic import SecretStr
 from sqlalchemy import NullPool, event
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
-from sqlalchemy.orm import Session
 from sqlalchemy.orm.attributes import instance_state
-from sqlalchemy.util.concurrency import in_greenlet
 
 from chassis.data import Database, DatabaseSettings, Transaction
 from chassis.data.driver.access import PROBE, failed_connections
 from chassis.data.driver.compiled import dump_json
-from chassis.data.query import announce_begin
 from chassis.runtime.contexts import in_own_context
 
 T = TypeVar("T")
@@ -100,24 +97,24 @@ async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) 
     await transaction.rows.access.fetch(PROBE, {})  # it sends a pending SAVEPOINT
     had_session = transaction.rows.in_session
     await _read_columns(transaction)
-    _begin_again(transaction)
+    transaction.rows.begin_again()
     transaction.rows.leave_session()
     try:
         return await in_own_context(run())
     finally:
         if had_session:
             transaction.rows.session()
-        _begin_again(transaction)
+        transaction.rows.begin_again()
 
 
 async def refresh(transaction: Transaction) -> None:
     """Read the test's objects again, because a nested transaction may have changed or deleted their rows."""
     session = transaction.session
-    _begin_again(transaction)
+    transaction.rows.begin_again()
     for row in list(session):
         with suppress(InvalidRequestError):  # it was deleted
             await session.refresh(row)
-    _begin_again(transaction)
+    transaction.rows.begin_again()
 
 
 async def _read_columns(transaction: Transaction) -> None:
@@ -126,19 +123,3 @@ async def _read_columns(transaction: Transaction) -> None:
             await transaction.session.refresh(row, instance_state(row).mapper.column_attrs.keys())
         except InvalidRequestError:  # it was deleted
             transaction.session.expunge(row)
-
-
-def _begin_again(transaction: Transaction) -> None:
-    """Call the listeners of `after_begin` at the session's next use, which may be for another tenant."""
-    if not transaction.rows.in_session:
-        return
-    session: Session = transaction.session.sync_session
-
-    def get_bind(*_: Any, **__: Any) -> Any:
-        if in_greenlet():
-            del vars(session)["get_bind"]
-            announce_begin(session)
-        return type(session).get_bind(session)
-
-    if session.dispatch.after_begin:
-        vars(session)["get_bind"] = get_bind

@@ -36,7 +36,7 @@ Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awa
 Setup = Callable[[Any, Transaction], Awaitable[None]]
 
 HIDDEN = (
-    "row-level security or a loader criterion may hide the {model} of this timer:"
+    "row-level security, a loader criterion or the search path may hide the {model} of this timer:"
     " choose its tenant in the `setup` of `Timers`"
 )
 
@@ -76,9 +76,13 @@ POSTPONE = text(f"""
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
     RETURNING true
 """)  # noqa: S608  a constant of this module
-SECURED = text("""
-    SELECT CAST(CAST(oid AS regclass) AS text) FROM pg_class
-    WHERE relname = ANY(CAST(:tables AS text[])) AND row_security_active(oid)
+# With a schema for each tenant, a model has several tables.
+TABLES = text("""
+    SELECT CAST(CAST(oid AS regclass) AS text) AS name, relname = :first AND NOT pg_table_is_visible(oid) AND EXISTS (
+        SELECT FROM pg_attribute WHERE attrelid = oid AND attname = 'id' AND atttypid = to_regtype('uuid')
+    ) AS elsewhere
+    FROM pg_class WHERE relname = ANY(CAST(:tables AS text[])) AND relkind IN ('r', 'p')
+      AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
 """)
 ADVANCE = text("""
     WITH advanced AS (UPDATE timers SET next_attempt_at = next_attempt_at - make_interval(secs => :seconds))
@@ -217,15 +221,18 @@ class Firing:
 async def _exists(transaction: Transaction, model: type[Aggregate], id_: UUID) -> bool:
     """Whether any tenant has this row. Raises `LookupError` if the table's policies allow no answer."""
     access = transaction.access
-    secured = await access.fetch(SECURED, {"tables": [table.name for table in model.__mapper__.tables]})
+    names = [table.name for table in model.__mapper__.tables]
+    tables = await access.fetch(TABLES, {"tables": names, "first": names[0]})
     try:
-        await row_security.require_visible(access, [name for (name,) in secured], "SELECT")
+        await row_security.require_visible(access, [table.name for table in tables], "SELECT")
     except row_security.HiddenRowsError as error:
         raise LookupError(f"{HIDDEN.format(model=model.__name__)}. If the row was deleted: {error}") from None
     await access.fetch(row_security.SET, {"value": "on"})
-    found = await find(access, model, [id_])
+    found = bool(await find(access, model, [id_]))
+    if others := [f"SELECT 1 FROM {table.name} WHERE id = :id" for table in tables if table.elsewhere]:  # noqa: S608  quoted by Postgres
+        found |= bool(await access.fetch(text(" UNION ALL ".join(others)), {"id": id_}))
     await access.fetch(row_security.SET, {"value": ""})
-    return bool(found)
+    return found
 
 
 def _columns(keys: Sequence[Key]) -> dict[str, list[Any]]:

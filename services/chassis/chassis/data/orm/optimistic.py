@@ -9,17 +9,18 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from itertools import islice
 from typing import Any
-from weakref import WeakKeyDictionary
+from weakref import WeakKeyDictionary, WeakSet
 
 from sqlalchemy import Connection, literal_column, select, text, tuple_
-from sqlalchemy.exc import ProgrammingError
+from sqlalchemy.exc import DBAPIError, ProgrammingError
 from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.orm import InstanceState, Mapper, Session
 from sqlalchemy.sql import ClauseElement
 
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import previous_values
-from chassis.data.row_security import SETTING
+from chassis.data.errors import lock_timed_out
+from chassis.data.row_security import FIND_HIDDEN, SETTING
 
 KEYS_PER_STATEMENT = 1000  # the protocol limits the number of parameters
 ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
@@ -30,10 +31,13 @@ IS_OWN_WRITE = text("""
     FROM pg_current_xact_id() AS own, unnest(CAST(:ages AS bigint[])) AS age
 """)
 SCOPE = text("""
-    SELECT current_setting('search_path'), bool_or(row_security_active(oid))
-    FROM pg_class WHERE relname = ANY(CAST(:tables AS text[]))
+    SELECT current_setting('search_path'), array_agg(CAST(CAST(oid AS regclass) AS text))
+    FROM pg_class WHERE relname = ANY(CAST(:tables AS text[])) AND row_security_active(oid)
 """)
-ENTER_SCOPE = text(f"SELECT set_config('search_path', :path, true), set_config('{SETTING}', 'on', true)")
+ENTER_SCOPE = text(f"""
+    SELECT set_config('search_path', :path, true), set_config('{SETTING}', 'on', true),
+           set_config('lock_timeout', '250ms', true)
+""")
 
 State = InstanceState[Any]
 Values = dict[str, str]  # the `repr` of each, by attribute
@@ -45,6 +49,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
     def __init__(self, spare_engine: AsyncEngine | None) -> None:
         super().__init__()
         self._spare_engine = spare_engine
+        self._written: WeakSet[State] = WeakSet()  # locked by now, but their objects may have outdated attributes
 
     def remember(self, state: State, names: Iterable[str] | None = None) -> None:
         """Note that these attributes, or all, have their stored values."""
@@ -64,36 +69,45 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
     def conflicts(self, connection: Connection, state: State, stored: Values | None, *, deleting: bool) -> bool:
         """Whether a write would lose another transaction's change of a row that differs, or repeat its deletion."""
         if stored is None:  # this transaction may have deleted it, as by a cascade
-            return not deleting or self._changed_by_others(connection, state, exists=False)
-        assigned = {
-            name for name in previous_values(state.obj()) if not isinstance(state.dict.get(name), ClauseElement)
-        }
-        if not (assigned or deleting):
-            return False
-        if not _is_own_write(connection, state):
+            return not deleting or bool(self._changed_by_others(connection, state, exists=False))
+        changed = previous_values(state.obj())
+        assigned = {name for name in changed if not isinstance(state.dict.get(name), ClauseElement)}
+        if (assigned or deleting) and not _is_own_write(connection, state):
             return True
         overwritten = {name for name in self.differing(state, stored) if deleting or name in assigned}
-        if overwritten and self._changed_by_others(connection, state, overwritten):
+        if overwritten and overwritten & self._changed_by_others(connection, state):
             return True
         for name in assigned:  # the row is locked, and gets these values now
             self[state].pop(name, None)
+        self._written.add(state)
         return False
 
-    def _changed_by_others(
-        self, own: Connection, state: State, names: set[str] | None = None, *, exists: bool = True
-    ) -> bool:
-        """Whether the committed row may differ from what was read, in these attributes or in any."""
+    def renew(self, connection: Connection, held: Iterable[State]) -> None:
+        """Before a commit ends the locks, accept this transaction's values. Another one's changes stay conflicts."""
+        written, self._written = {state for state in self._written if state in self}, WeakSet()
+        for state, stored in stored_values(connection, {*held, *written}, lock=False):
+            foreign = self._changed_by_others(connection, state) if state in written else ()
+            self[state] = stored | {name: self[state][name] for name in foreign}
+
+    def _changed_by_others(self, own: Connection, state: State, *, exists: bool = True) -> set[str]:
+        """The attributes whose committed values differ from those that were read; all, if that cannot be told."""
         if self._spare_engine is None:
-            return False
-        path, is_secured = own.execute(SCOPE, {"tables": [table.name for table in state.mapper.tables]}).one()
+            return set()
+        path, tables = own.execute(SCOPE, {"tables": [table.name for table in state.mapper.tables]}).one()
         schemas = {"schema_translate_map": own.get_execution_options().get("schema_translate_map")}
-        with Session(self._spare_engine.sync_engine) as session:  # its listeners choose the tenant
-            second = session.connection(execution_options=schemas)
-            second.execute(ENTER_SCOPE, {"path": path})
-            committed = dict(stored_values(second, [state], lock=False)).get(state)
-        if committed is None:  # if it exists and is not hidden, this transaction has inserted it
-            return is_secured or not exists
-        return any(names is None or name in names for name in self.differing(state, committed))
+        try:
+            with Session(self._spare_engine.sync_engine) as session:  # its listeners choose the tenant
+                second = session.connection(execution_options=schemas)
+                second.execute(ENTER_SCOPE, {"path": path})
+                committed = dict(stored_values(second, [state], lock=False)).get(state)
+        except DBAPIError as error:
+            if not lock_timed_out(error):  # a table lock that is, or waits for, this transaction's
+                raise
+            return {*self[state]}
+        if committed is not None:
+            return self.differing(state, committed)
+        is_inserted = exists and not own.execute(FIND_HIDDEN, {"tables": tables, "commands": ["SELECT"]}).first()
+        return set() if is_inserted else {*self[state]}
 
 
 def stored_values(connection: Connection, states: Iterable[Any], *, lock: bool) -> Iterator[tuple[State, Values]]:

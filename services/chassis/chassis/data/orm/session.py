@@ -26,6 +26,7 @@ from sqlalchemy.orm.exc import StaleDataError
 from sqlalchemy.schema import sort_tables
 from sqlalchemy.types import Indexable, TypeDecorator
 from sqlalchemy.util import await_only, greenlet_spawn
+from sqlalchemy.util.concurrency import in_greenlet
 
 from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate
@@ -92,6 +93,7 @@ class TrackingSession(Session):
         super().__init__(expire_on_commit=False, join_transaction_mode="control_fully", **options)
         self.owner = owner
         self.closed = False
+        self.begins_again = False  # whether its next use calls the listeners of `after_begin`, which may set a tenant
         self._created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
@@ -105,6 +107,9 @@ class TrackingSession(Session):
         bind, self.owner.access.needs_reset = self.owner.access.bind(), True
         if isinstance(bind, GuardedConnection):
             bind.guard = self._guard
+        if self.begins_again and in_greenlet():
+            self.begins_again = False
+            announce_begin(self)
         return bind
 
     # The owner ends the transaction, so that rows and their events are committed together.
@@ -199,8 +204,8 @@ class TrackingSession(Session):
     def remember_locked(self) -> None:
         """A commit is about to end the locks. The server may have normalized the values that were assigned."""
         held = [state for state in self.identity_map.all_states() if state.key in self._held]
-        if held:
-            self._unlocked.update(stored_values(self.connection(), held, lock=False))
+        if held or self._unlocked:
+            self._unlocked.renew(self.connection(), held)
 
     def detached_to_persistent(self, row: object) -> None:
         if (state := instance_state(row)).key not in self._held:
@@ -285,6 +290,12 @@ class TransactionSession(AsyncSession):
     async def exec(self, statement: Any, **options: Any) -> Any:
         """SQLModel's name for `execute`."""
         return as_in_sqlmodel(statement, await self.execute(statement, **options))
+
+
+def announce_begin(session: Session) -> None:
+    """Call the listeners of `after_begin` again."""
+    connection = session.connection()
+    session.dispatch.after_begin(session, session.get_transaction(), connection)
 
 
 def as_in_sqlmodel(statement: Any, result: Result[Any]) -> Any:

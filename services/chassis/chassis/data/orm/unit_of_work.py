@@ -71,6 +71,11 @@ class UnitOfWork:
             self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
         return self._session
 
+    def begin_again(self) -> None:
+        """Call the listeners of `after_begin` at the session's next use, as after a commit."""
+        if self._session and self.in_session:
+            self._session.sync_session.begins_again = bool(self._session.sync_session.dispatch.after_begin)
+
     def leave_session(self) -> None:
         """For tests, whose handlers continue one transaction: after a flush, move the plain rows back to the buffer."""
         if self._session and not (self._access.has_listeners or self._session.in_nested_transaction()):
