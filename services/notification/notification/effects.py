@@ -65,9 +65,9 @@ class MailSender(Performer[SendMail, Outcome]):
     async def perform(self, effect: SendMail, attempt: Attempt) -> Outcome | Unanswered[Outcome]:
         """Render and send the email. An invalid address fails it. A broken template delays it until the correction."""
         fields = effect.model_dump()
-        if attach := ATTACHMENTS.get(effect.template):
-            fields["attachments"] = await self._produce(attach, fields.get("variables", {}) | fields)
         try:
+            if attach := ATTACHMENTS.get(effect.template):
+                fields["attachments"] = await self._produce(attach, fields.get("variables", {}) | fields)
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
@@ -89,17 +89,17 @@ class MailSender(Performer[SendMail, Outcome]):
             emit(changes, notification, event.of(notification))
 
     async def _produce(self, attach: Attach, variables: dict[str, Any]) -> Sequence[Attachment]:
-        """A failure delays only this email, and the mail server's circuit breaker does not count it."""
+        """Raises `DeferredError`, which the mail server's circuit breaker does not count."""
         seconds = ATTACH_SHARE * self.guard.policy.timeout_seconds
         try:
             async with asyncio.timeout(seconds):
                 return await attach(variables)
         except TimeoutError as error:
             reason = f"the attachments took more than {seconds:g} s: raise QS_EFFECT_TIMEOUT_SECONDS"
-            raise RetryableError(reason, alive=True) from error
+            raise DeferredError(reason, alive=True) from error
         except Exception as error:
             log_failure("an email's attachments could not be produced", error)
-            raise RetryableError(f"the attachments could not be produced: {error}", alive=True) from error
+            raise DeferredError(f"the attachments could not be produced: {error}", alive=True) from error
 
 
 def _outcome(refusal: str | None) -> Outcome:
@@ -116,7 +116,7 @@ async def _later(answer: Awaitable[str | None], effect: SendMail, attempt: Attem
 def _deferred(error: RejectedError, effect: SendMail, attempt: Attempt) -> MailRefused:
     """Give the email up, or raise the error with a pause that grows with the email's age."""
     age = age_of(attempt.id)
-    if effect.mail_from:  # one tenant's unverified address must not open the circuit breaker for all
+    if effect.mail_from and error.after_content:  # one tenant's unverified address must not open the breaker for all
         error = DeferredError(str(error), alive=True)
     if isinstance(error, DeferredError) and age > GIVE_UP_SECONDS and attempt.tries > GIVE_UP_TRIES:
         return MailRefused(f"after {attempt.tries} attempts, {error}")

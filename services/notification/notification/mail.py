@@ -40,6 +40,8 @@ UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a 
 class RejectedError(RetryableError):
     """The server has rejected the email, and may accept it later."""
 
+    after_content = False  # it has read the headers by then
+
 
 class DeferredError(RejectedError):
     """The cause may be this recipient or message, so the retries must end some day."""
@@ -205,7 +207,10 @@ class Mailer:
             self._idle.append(client)
         if cause is Cause.EMAIL and code >= PERMANENT:
             return f"{code} {_quoted(message)}"
-        raise _error(cause, code, message)
+        error = _error(cause, code, message)
+        if isinstance(error, RejectedError):
+            error.after_content = step == "message"
+        raise error
 
 
 def _quoted(reply: str) -> str:

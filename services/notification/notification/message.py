@@ -22,6 +22,7 @@ RECIPIENT = re.compile(rf'(?=.{{3,254}}$)(({ATOM_CHARACTER}|\.)+|"([ !#-\[\]-~]|
 MEDIA_TYPE = re.compile(r"(?!multipart/|message/)[\w.+-]+/[\w.+-]+", re.ASCII | re.IGNORECASE)
 NAMED = re.compile(r'(?:"(?P<quoted>[^"\\]*)"|(?P<name>[^"<>@]*?)) *<(?P<address>.*)>')
 LONGEST_NAME = 100
+MAX_ATTACHED_BYTES = 10_000_000  # in sum; mail servers have limits, and sending needs several copies in memory
 PLAIN = re.compile(r"(?=.{1,66}$)[!->@-~]+( [!->@-~]+)*")  # a subject that fits a line and has no encoded word
 BOUNDARY = "=_part"  # base64 has no underscore, so no content contains it
 OUTER_BOUNDARY = "=_mixed"
@@ -59,11 +60,8 @@ class Sender:
 
     def showing(self, author: str, reply_to: str) -> Self:
         """This sender with other headers; an empty text changes nothing. Raises `ValueError`."""
-        try:
-            headers = {"shown_author": author, "reply_to": reply_to}
-            return replace(self, **{name: Mailbox.parse(text) for name, text in headers.items() if text})
-        except ValueError:  # its message would publish the address
-            raise ValueError("its sender or reply address is not of the form Ann <ann@example.com>") from None
+        headers = {"shown_author": author, "reply_to": reply_to}
+        return replace(self, **{name: Mailbox.parse(text) for name, text in headers.items() if text})
 
 
 DEFAULT_FROM = "Quicksand Tickets <shop@quicksand.example>"
@@ -112,8 +110,10 @@ def write(
 ) -> bytes:
     """The message. With `html` it is multipart/alternative. No subject or content can add a header or a part.
 
-    Raises `ValueError` unless `email` is one address in ASCII.
+    Raises `ValueError` unless `email` is one address in ASCII, and if the attachments are too large.
     """
+    if sum(len(file.content) for file in attachments) > MAX_ATTACHED_BYTES:
+        raise ValueError(f"its attachments have more than {MAX_ATTACHED_BYTES:,} bytes: send a link instead")
     if not RECIPIENT.fullmatch(email):
         raise ValueError(f"{email!r} is no address")
     shown = subject if PLAIN.fullmatch(subject) else Header(subject, "utf-8", header_name="Subject").encode()

@@ -71,6 +71,10 @@ class Templates:
                 raise self._explained(name, error) from error
         for kind in kinds:
             for sample in SAMPLES.get(kind) or [{}]:
+                if reserved := sorted(sample.keys() & {*SAMPLE, "money", "subject"}):
+                    raise BrokenTemplateError(
+                        f"the service sets the variable {reserved[0]} itself: rename that of {kind}"
+                    )
                 self.render(kind, {**sample, **SAMPLE, "money": money})
 
     def render(self, kind: str, variables: dict[str, object]) -> Content:

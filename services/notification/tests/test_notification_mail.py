@@ -383,6 +383,13 @@ async def test_the_rejected_sender_of_one_email_does_not_count_against_the_serve
     assert isinstance(await perform(mailer, age_seconds=10**6, tries=300, mail_from=sender), MailRefused)
 
 
+async def test_a_problem_of_the_account_fails_no_email_with_its_own_sender(to):
+    mailer = await to(Scripted(b"530 5.7.0 Authentication required"))
+    with pytest.raises(RetryableError, match="Authentication required") as raised:
+        await perform(mailer, age_seconds=10**6, tries=300, mail_from="gym@tenant.example")
+    assert not raised.value.alive
+
+
 async def test_a_late_rejection_of_the_recipient_is_waited_for(to):
     server = Scripted(b"550 5.1.1 unknown")
     mailer = await to(server, 1)

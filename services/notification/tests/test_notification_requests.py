@@ -1,12 +1,14 @@
 """What a request can have besides its recipient: a key, a sender, a reply address and attachments."""
 
 import asyncio
+from dataclasses import replace
 from email import message_from_bytes, policy
-from uuid import uuid5
+from uuid import UUID, uuid5
 
 import pytest
 from prometheus_client import REGISTRY
 
+from chassis.data import ParkError
 from chassis.effects import EffectSettings, RetryableError, effect_guard
 from chassis.testing import apply_outcome, emitted, requests, uuid7
 from notification import handlers, metrics
@@ -14,8 +16,9 @@ from notification.effects import MailSender
 from notification.fakes import FakeMailer
 from notification.inputs import MailRequested
 from notification.mapping import ATTACHMENTS, EVENTS, KINDS, SAMPLES
-from notification.message import DEFAULT_SENDER, Attachment
+from notification.message import DEFAULT_SENDER, MAX_ATTACHED_BYTES, Attachment
 from notification.outcomes import MailAccepted, MailRefused
+from notification.templates import BrokenTemplateError, Templates
 
 EVENT = EVENTS[0]
 KIND = KINDS[EVENT.type]
@@ -85,11 +88,19 @@ async def test_an_email_shows_its_own_sender_and_bounces_to_the_services(ask, se
     assert message["Message-ID"].endswith(f"@{own.partition('@')[2]}>")
 
 
-@pytest.mark.parametrize("field", ["email", "sender", "reply_to"])
 @pytest.mark.parametrize("address", ["ann", "ann@example.com,bob@example.com", "ann@example.com\nBcc: bob"])
-async def test_an_email_with_anything_but_one_address_fails(ask, sender, field, address):
-    request = await ask(**{field: address})
+async def test_a_wrong_recipient_fails_the_email_and_a_wrong_sender_is_dead_lettered(ask, sender, address):
+    for field in ("sender", "reply_to"):
+        with pytest.raises(ParkError, match=f"{field} is no address"):
+            await ask(**{field: address})
+    request = await ask(email=address)
     assert isinstance(await sender.perform(request.effect, request.attempt), MailRefused)
+
+
+def test_a_variable_that_the_service_would_replace_stops_the_start(monkeypatch):
+    monkeypatch.setitem(SAMPLES, KIND, [{**SAMPLE, "subject": "French"}])
+    with pytest.raises(BrokenTemplateError, match="sets the variable subject itself"):
+        Templates()
 
 
 async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mailer, monkeypatch, subject):
@@ -136,7 +147,7 @@ async def forget_to_encode(_):
     ("attach", "reason"),
     [(stall, "raise QS_EFFECT_TIMEOUT"), (misname, "file name"), (mistype, "media type"), (forget_to_encode, "bytes")],
 )
-async def test_an_email_waits_for_its_attachments_and_delays_no_other(ask, sender, mailer, monkeypatch, attach, reason):
+async def test_an_email_waits_for_its_attachments_for_some_days(ask, sender, mailer, monkeypatch, attach, reason):
     request = await ask()
     monkeypatch.setitem(ATTACHMENTS, KIND, attach)
 
@@ -144,4 +155,16 @@ async def test_an_email_waits_for_its_attachments_and_delays_no_other(ask, sende
         await sender.perform(request.effect, request.attempt)
 
     assert raised.value.alive
+    old = replace(request.attempt, id=UUID(int=uuid7().int - (6 * 86_400_000 << 80)), number=300)
+    assert isinstance(await sender.perform(request.effect, old), MailRefused)
     assert mailer.sent == []
+
+
+async def test_an_email_with_too_large_attachments_fails(ask, sender, monkeypatch):
+    async def attach(_):
+        return [Attachment("a", bytes(MAX_ATTACHED_BYTES)), Attachment("b", b"1")]
+
+    request = await ask()
+    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+
+    assert "send a link instead" in (await sender.perform(request.effect, request.attempt)).reason
