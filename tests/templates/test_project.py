@@ -25,7 +25,7 @@ def changed(file, old, new):
 
 
 def test_it_takes_at_most_40_lines():
-    assert len(re.findall(r"^\+.+", PAGE.partition("## Charging again")[0], re.MULTILINE)) <= 40
+    assert len(re.findall(r"^\+.+", PAGE, re.MULTILINE)) <= 40
 
 
 @pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy", "quicksand generate --check"])

@@ -33,8 +33,8 @@ class Hotel:
         async with aiohttp.request(method, url, json=body, headers=headers, raise_for_status=True) as response:
             return await response.json()
 
-    async def book(self, path="/bookings", **fields):
-        return (await self.request("POST", path, {"slot": uuid4().hex, **fields}))["id"]
+    async def book(self, **fields):
+        return (await self.request("POST", "/bookings", {"slot": uuid4().hex, **fields}))["id"]
 
     async def shows(self, path, value):
         """Wait until the response has this string."""
@@ -66,7 +66,7 @@ def hotel(request, reader):
     finally:
         operator.types("down", "--volumes")
         if request.param == "compose":
-            images.remove_built(NAME)
+            images.remove_built(f"{NAME}-hotel")
 
 
 def test_the_demo_passes(hotel):
@@ -88,16 +88,8 @@ async def test_a_booking_is_confirmed_at_the_bank_emailed_and_refunded(hotel):
     assert booking in hotel.operator.types("admin", "primary", "-d", "billing", "-Atc", webhooks)
 
 
-async def test_a_charge_is_retried_only_after_a_decline_and_only_once(hotel):
-    declined = await hotel.book(payment_token="tok_declined")
-    await hotel.shows(f"/bookings/{declined}", "cancelled")
-
-    paid = await hotel.book(f"/bookings/{declined}/retry")
-
-    await hotel.payment(paid, "captured")
-    for booking in (declined, paid):
-        with pytest.raises(aiohttp.ClientResponseError, match="409"):
-            await hotel.book(f"/bookings/{booking}/retry")
+async def test_a_decline_cancels_the_booking(hotel):
+    await hotel.shows(f"/bookings/{await hotel.book(payment_token='tok_declined')}", "cancelled")
 
 
 async def test_a_failed_email_can_be_resent(hotel):
