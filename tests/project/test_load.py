@@ -19,16 +19,16 @@ print(asyncio.run(probe.once(60)), asyncio.run(probe.once(0)))
 PROFILE = "brief: {what: a test, phases: [[0.1, 5]], gates: {objectives: false, drops: true, backlog: 120}}\n"
 
 
-def loaded(project, *options):
+def loaded(project, *options, run="brief"):
     """The results of a run with a profile of the project's own."""
     file = project / "loadtest" / "profiles.yml"
     file.parent.mkdir(exist_ok=True)
     file.write_text(PROFILE)
     try:
-        quicksand(project, "load", "brief", "--id", "brief", *options)
+        quicksand(project, "load", "brief", "--id", run, *options)
     finally:
         file.unlink()
-    return json.loads((project / "loadtest" / "runs" / "brief" / "results.json").read_text())
+    return json.loads((project / "loadtest" / "runs" / run / "results.json").read_text())
 
 
 def test_the_default_probe_follows_a_saga_to_its_end(hotel):
@@ -45,6 +45,13 @@ def test_a_calibrated_run_counts_the_projects_sagas(hotel):
     results["system"]["idle_cores"] = dict.fromkeys(results["system"]["idle_cores"], 0.0)
     (hotel / "loadtest" / "runs" / "brief" / "results.json").write_text(json.dumps(results))
     assert "bookings a day" in quicksand(hotel, "capacity", "--bookings-per-day", "1e6", "--run", "brief")
+
+
+@pytest.mark.long
+def test_a_run_can_verify_only_its_own_window(hotel):
+    results = loaded(hotel, "--rate", "3", "--verify-window", run="window")
+    assert results["verdict"]["outcome"] == "passed"
+    assert results["verify"]["unseen"]  # a live run names what it has not checked
 
 
 @pytest.mark.long

@@ -35,6 +35,7 @@ def load_options() -> Parser:
         "--rate", type=positive, help=f"{PROJECT.subjects}/s (default: a share of the measured capacity)"
     )
     parser.add_argument("--seed", default="1", help="random seed of the virtual users and faults (1)")
+    parser.add_argument("--verify-window", action="store_true", help=f"verify only the {PROJECT.subjects} of this run")
     parser.add_argument("--id", help="run name (default: the time and the drill's name)")
     return parser
 
@@ -63,8 +64,9 @@ def loaded(
     confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
     directory = new_directory(arguments.id, name)
+    window = getattr(arguments, "verify_window", False)  # a caller may have a parser of its own
     with alone(target.stack.name):
-        wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed)
+        wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed, verify_window=window)
         verdict = run_to_undo(run(target, wish, act, panels))
     report = page.write(directory)  # first: Ctrl-C also ends a `tee` that reads the output
     failed = [check for check in verdict.checks if not check.ok]

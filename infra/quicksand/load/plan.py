@@ -1,5 +1,6 @@
 """The generator's configuration, in one JSON file, so that it can be another process."""
 
+from datetime import datetime
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,8 @@ class Plan(BaseModel):
     """One run. The profile's phases are sagas a second here.
 
     `starts` are the requests that start a saga, and `data` is what the script's `set_up` returned. `simulators`
-    has the URL of each simulator that the generator can reach, by name.
+    has the URL of each simulator that the generator can reach, by name. With `verify_since`, only sagas from then on
+    are verified.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")  # plans of releases have further fields
@@ -36,6 +38,7 @@ class Plan(BaseModel):
     customers: int = 500
     most_in_flight: int = 1000
     metrics_port: int | None = None
+    verify_since: datetime | None = None
 
     @cached_property
     def options(self) -> Any:

@@ -9,7 +9,7 @@ from asyncio.subprocess import DEVNULL, Process
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +22,7 @@ from quicksand.load.direct import set_up
 from quicksand.load.interruption import notify
 from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
-from quicksand.load.profiles import Gates, Profile, capacity_for, fitted
+from quicksand.load.profiles import Profile, capacity_for, fitted
 from quicksand.load.record import TOLD
 from quicksand.load.resources import Sample, System
 from quicksand.load.target import Target
@@ -30,7 +30,7 @@ from quicksand.load.verdict import Check, Verdict, judge
 from quicksand.load.words import SUBJECTS
 from quicksand.observe.boards.kit import Panel
 from quicksand.stack import Stack, StackError
-from quicksand.verify import checks
+from quicksand.verify import checks, live
 from quicksand.verify.bounds import Bounds
 
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
@@ -38,13 +38,14 @@ SAMPLE_SECONDS = 10.0
 DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this above its gate
 ELECTION_SECONDS = 60
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
+LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window checks only this run"
 CLOSED = 512  # file descriptors beside one for each visitor
 
 
 @dataclass(frozen=True)
 class Wish:
     """What the user asks for. `rate`: what the profile begins with, in sagas a second; `None`: as its share of
-    the capacity, which is measured then.
+    the capacity, which is measured then. `verify_window`: verify only the sagas of this run.
     """
 
     profile: Profile
@@ -52,6 +53,7 @@ class Wish:
     rate: float | None
     seconds: float | None
     seed: str
+    verify_window: bool = False
 
 
 # What somebody does to the stack while visitors come, who come for as long as that takes. Returns what is judged of it.
@@ -67,8 +69,13 @@ async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequen
     """
     directory = wish.directory
     await target.check()
+    if not wish.verify_window and await live.is_history_large(Addresses.load(target.stack.name)):
+        print(LONG_HISTORY, file=sys.stderr)
     capacity = capacity_for(wish.profile, wish.rate) if wish.rate else await _capacity(target, wish)
     plan = target.plan(fitted(wish.profile, capacity, wish.seconds), directory, wish.seed)
+    if wish.verify_window:
+        since = datetime.now(UTC) - timedelta(seconds=sagas.CLOCKS_SECONDS)
+        plan = plan.model_copy(update={"verify_since": since})
     plan, exchanges = await asyncio.to_thread(set_up, target.edge, target.tokens, plan)
     async with System(target.stack) as looks:
         before = await looks.sample()
@@ -132,7 +139,7 @@ async def _measure(
 async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Verdict:
     """Hold what the visitors were told against the system as it is now, judge the run by that, and write both down."""
     plan = Plan.read(directory / "plan.json")
-    verified = await _verify(target, directory, plan.profile.gates)
+    verified = await _verify(target, directory, plan)
     found = found | {"interrupted": plan.interrupted}
     verdict = judge(plan.profile.gates, found, verified)
     results.write(directory, found | {"verify": verified, "verdict": verdict.document})
@@ -248,11 +255,15 @@ async def _backlog(watch: sagas.Sagas, plan: Plan) -> float | None:
     return None if latest is None else max(0.0, latest - ended)
 
 
-async def _verify(target: Target, directory: Path, gates: Gates) -> dict[str, Any] | None:
+async def _verify(target: Target, directory: Path, plan: Plan) -> dict[str, Any] | None:
     """What `verify` says about what the visitors were told; `None` where it could not check."""
-    addresses, bounds = Addresses.load(target.stack.name), Bounds(gates.unasked, gates.gap)
+    addresses, gates, told = Addresses.load(target.stack.name), plan.profile.gates, stream(directory / TOLD)
+    bounds = Bounds(gates.unasked, gates.gap)
     try:
-        report = await checks.run(addresses, stream(directory / TOLD), bounds=bounds)
+        if plan.verify_since:
+            report = await live.run(addresses, told, since=plan.verify_since, wait_seconds=None, bounds=bounds)
+        else:
+            report = await checks.run(addresses, told, bounds=bounds)
     except sagas.OUTAGES as error:
         print(error, file=sys.stderr)
         return None

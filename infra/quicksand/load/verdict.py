@@ -120,7 +120,8 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     used = results["system"]
     noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
     checks, broken = list(_checks(gates, results)), list(_broken(verified))
-    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, list(_notes(results)))
+    notes = [*_notes(results), *(verified or {}).get("unseen", ())]
+    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, notes)
 
 
 def _notes(results: dict[str, Any]) -> Iterator[str]:

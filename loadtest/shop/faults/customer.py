@@ -40,9 +40,9 @@ class Customer(Fault):
     cancels: bool = False
 
     def __str__(self) -> str:
-        reads = f", and {self.orders * self.reads:g} reads/s" if self.reads else ""
-        cancels = ", each cancelled" if self.cancels else ""
-        return f"customer {self.customer}: {self.orders:g} orders/s with {self.card}{reads}{cancels}"
+        reads = f", and sends {self.orders * self.reads:g} reads/s" if self.reads else ""
+        cancels = ", and cancels each" if self.cancels else ""
+        return f"the customer '{self.customer}' places {self.orders:g} orders/s with {self.card}{reads}{cancels}"
 
     @property
     def components(self) -> Sequence[str]:
