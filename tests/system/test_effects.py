@@ -8,6 +8,21 @@ from shop.actions import place, prepare
 ACCOUNT = ContextVar("account", default=None)
 
 
+async def test_a_call_begins_with_the_context_of_the_start(system, monkeypatch):
+    async def perform(*_):
+        seen.append(ACCOUNT.get())
+        raise RetryableError("down")
+
+    payment, seen = system.world.instances["payment"], []
+    monkeypatch.setattr(payment.shared, "start_context", payment.shared.new_context())
+    payment.shared.start_context.run(ACCOUNT.set, "of app.py")
+    monkeypatch.setattr(payment.performers["charge"], "perform", perform)
+    await prepare(system)
+    await place(system, "tok_ok")
+    await system.settle()
+    assert seen == ["of app.py"]
+
+
 async def test_a_blocking_performer_is_retried_in_fresh_contexts_until_its_time_is_over(system, monkeypatch):
     def perform(*_):
         seen.append(ACCOUNT.get())

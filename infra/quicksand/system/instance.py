@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AsyncExitStack, suppress
+from contextvars import copy_context
 from copy import copy
 from dataclasses import replace
 from functools import partial
@@ -32,7 +33,7 @@ from chassis.service import Clients, Service
 from chassis.telemetry.transient import is_transient
 from quicksand.system.errors import ViolationError
 from quicksand.system.logs import described
-from quicksand.system.network import fresh_context
+from quicksand.system.network import guarded
 from quicksand.system.state import OpenEffect, State
 from quicksand.system.storage import Storage
 
@@ -46,6 +47,7 @@ class Instance:
     def __init__(self, service: Service, storage: Storage) -> None:
         self.storage = storage
         self.shared = service.shared
+        self.shared.start_context = copy_context()  # as `Service.run` does: with what `app.py` has set
         self.contract = service.shared.get(Contract)
         self.database = service.shared.get(Database)
         self.api: ASGIApp | None = None
@@ -125,7 +127,7 @@ class Instance:
 
         `on_bug` gets an exception that says nothing of the dependency, as one line. The effect is retried all the same.
         """
-        call = asyncio.create_task(self._outcome(attempt), context=fresh_context())
+        call = asyncio.create_task(self._outcome(attempt), context=guarded(self.shared.new_context()))
         result = await result_of(attempt, call)
         if (error := call.exception()) and not _is_outage(error):
             on_bug(described(error))

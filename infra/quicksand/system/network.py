@@ -34,9 +34,8 @@ def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -
         _guards.pop()
 
 
-def fresh_context() -> Context:
-    """A context without variables, whose tasks stay guarded like the caller's."""
-    context = Context()
+def guarded(context: Context) -> Context:
+    """Keep the tasks of this context guarded like the caller's. Returns it."""
     context.run(_inherited.set, _inherited.get())
     return context
 
