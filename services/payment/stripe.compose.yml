@@ -8,6 +8,7 @@ services:
       # Without a value: passed on only if the shell or .env sets it.
       QS_STRIPE_RETURN_URL:
       QS_STRIPE_API_BASE:
+      QS_STRIPE_SEARCH:
     secrets: [stripe_api_key, {source: stripe_webhook_secret, target: webhook_secret}]
 
   # For `verify` and `reconcile`.

@@ -126,6 +126,7 @@ class Proxy:
     def expire_keys(self) -> None:
         """The provider forgets all idempotency keys, as Stripe does after a day."""
         self._key_prefix += "later/"
+        self._failed_keys.clear()
 
     def lose_response(self, ending: str) -> None:
         """The provider acts, and the connection closes without a response."""

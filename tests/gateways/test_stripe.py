@@ -6,7 +6,7 @@ import traceback
 from datetime import UTC, datetime
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
-from urllib.parse import parse_qs
+from urllib.parse import parse_qs, parse_qsl
 from uuid import UUID, uuid4
 
 import pytest
@@ -68,17 +68,21 @@ async def test_a_refund_gets_past_a_replayed_500(order_with, proxy, performed):
     assert await order.moves() == (1, 1)
 
 
-@PERFORMED
-async def test_a_partial_refund_gets_past_a_replayed_500_and_never_goes_without_a_key(order_with, proxy, performed):
+@pytest.mark.parametrize("performed", ["at once", "later", "never"])
+async def test_a_partial_refund_waits_for_the_outcome_of_a_500(order_with, party, proxy, performed):
     order, refund_id = await order_with("pays"), uuid4()
     await order.charge()
-    proxy.fail("/refunds", performed=performed)
-    with pytest.raises(RetryableError):
-        await order.refund_part(refund_id, 900)
+    proxy.fail("/refunds", performed=performed == "at once")
+    for _ in range(1 if performed == "at once" else 2):
+        with pytest.raises(RetryableError, match="500"):
+            await order.refund_part(refund_id, 900)
+    if performed == "later":
+        await party.api("refunds", dict(parse_qsl(proxy.posts("/refunds")[0].body)))
+    elif performed == "never":
+        proxy.expire_keys()
 
     assert (await order.refund_part(refund_id, 900)).parts[refund_id].status == "succeeded"
     assert await order.refunded() == [900]
-    assert all(str(refund_id) in each.headers["Idempotency-Key"] for each in proxy.posts("/refunds"))
 
 
 async def test_a_partial_refund_is_not_made_again_after_its_key_has_expired(order_with, proxy):
@@ -169,9 +173,10 @@ async def test_the_search_prefers_the_intent_that_has_taken_money(order_with, pa
 
 
 @pytest.mark.needs("search")
-async def test_a_void_after_a_restore_refunds_the_earlier_charge(order_with):
+@pytest.mark.parametrize("hours_ago", [1, 13])
+async def test_a_void_after_a_restore_refunds_the_earlier_charge(order_with, hours_ago):
     order = await order_with("pays")
-    order.key = subject_of(13)
+    order.key = subject_of(hours_ago)
     await order.charge()
     order.id = None
 

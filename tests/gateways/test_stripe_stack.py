@@ -142,6 +142,8 @@ async def test_verify_reads_stripes_ledger_and_says_what_it_cannot_check(stripe_
     assert status == 0, said
     assert invariants["money"]["counts"]["captured"] > 0
     assert not invariants["charges"]["checked"]
+    status, said = await quicksand(stripe_stack, "verify", "--live", "--wait", "60")
+    assert (status, " 0 captured" in said) == (0, False), said
     for command in ("verify", "reconcile"):
         status, said = await quicksand(stripe_stack, command, STRIPE_LEDGER_KEY="")
         assert (status, "set STRIPE_LEDGER_KEY" in said) == (2, True), said
@@ -173,6 +175,8 @@ async def test_reconcile_refunds_an_order_that_a_restore_has_lost(stripe_stack, 
         await (lost := Order(gateway, stripe, body)).charge()
     try:
         status, said = await quicksand(stripe_stack, "verify", "--wait", "60")
+        assert (status, str(lost.key) in said) == (1, True), said
+        status, said = await quicksand(stripe_stack, "verify", "--live")
         assert (status, str(lost.key) in said) == (1, True), said
         status, said = await quicksand(stripe_stack, "reconcile")
         assert (status, "45.00 EUR were taken; to be paid back" in said) == (1, True), said

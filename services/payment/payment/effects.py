@@ -258,7 +258,7 @@ class PartRefunder(ProviderCall[RefundPart, Charge | CallRejected]):
 
     async def apply_outcome(self, attempt: Attempt, outcome: Charge | CallRejected, changes: Transaction) -> None:
         if isinstance(outcome, CallRejected):
-            raise ParkError(f"the partial refund was rejected: {outcome.reason}")
+            raise ParkError(f"the partial refund {self.read(attempt).refund_id} was rejected: {outcome.reason}")
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         await self._update_parts(payment, outcome, changes)
         if payment.waiting_for:
@@ -312,7 +312,7 @@ def _charged(charge: Charge, effect: ChargeCard) -> Charged:
             return ChargeCreated(charge.id, effect.payment_token, effect.save_card)
         case "created" | "processing":
             raise _unfinished(charge)
-    return CallRejected(f"the charge is {charge.status} already")
+    return CallRejected(f"the charge is {charge.status} already: cancel the subject, and charge a new one")
 
 
 def _change(status: str, charge: Charge) -> object | None:

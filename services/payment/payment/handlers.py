@@ -57,10 +57,11 @@ async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
 
 
 async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None:
-    """A request that cannot be met gets a rejection event. Parking it would block the subject's cancellation."""
+    """A payment rejects a refund by an event, because a parked request would block its cancellation."""
     payment = await transaction.locked(Payment, wanted.subject)
     if payment is None:
-        raise ParkError(f"{wanted.subject} has no payment to refund: let mapping.py give the charge's subject")
+        advice = "let mapping.py give the charge's subject and replay, or drop this if it was never charged here"
+        raise ParkError(f"{wanted.subject} has no payment to refund: {advice}")
     refund = Refund.of(wanted)
     earlier = await transaction.session.get(Refund, refund.id)
     if earlier and earlier.amount_cents == refund.amount_cents:

@@ -53,6 +53,7 @@ SAVED_CARD = re.compile(r"(cus_\w+)/(\w+)")
 PAGE = 100  # the most that Stripe allows
 HOUR_SECONDS = 3600
 RECENT_SECONDS = 12 * HOUR_SECONDS  # half the life of an idempotency key
+NEW_SECONDS = 600  # a subject this young is voided without a search, and so even while Stripe is down
 ENDED = ("succeeded", "canceled")
 FAILED = ("failed", "canceled")  # of a refund
 # Card testers must not learn which cards are flagged: https://docs.stripe.com/declines/codes
@@ -131,7 +132,7 @@ class StripeGateway(Gateway):
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         if id_ is None:
-            earlier = None if _is_recent(key) else await self._search(key)
+            earlier = None if _is_younger(key, RECENT_SECONDS) else await self._search(key)
             return same_charge(_charge(earlier or await self._create(key, body), "created"), body)
         intent = await self._retrieve(id_)
         if intent.status != "requires_confirmation":
@@ -151,7 +152,7 @@ class StripeGateway(Gateway):
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         if id_ is None:  # no intent was confirmed, unless a restore has lost its id
-            if _is_recent(key) or not (earlier := await self._search(key)):
+            if _is_younger(key, NEW_SECONDS) or not (earlier := await self._search(key)):
                 return Charge(status="voided")
             id_ = earlier.id
         intent = await self._cancel(await self._retrieve(id_))
@@ -161,7 +162,7 @@ class StripeGateway(Gateway):
         return await self._refund(key, await self._refundable(id_))
 
     async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
-        """Unlike a full refund, Stripe would make this one twice. So it is never sent without an idempotency key."""
+        """Unlike a full refund, Stripe would make this one twice. So only a 4xx lets it take a new idempotency key."""
         intent = await self._refundable(id_)
         params: RefundCreateParams = {
             "payment_intent": intent.id,
@@ -180,7 +181,7 @@ class StripeGateway(Gateway):
             if not _is_kept(charge) or started + params["amount"] > intent.amount:
                 raise RejectedError(f"less than the refund's amount is left of {id_}")
             attempt = f"{refund_id}/{part.failures if part else 0}/{spent_keys}"
-            if (refund := await _post_once(attempt, create)) is not None:
+            if (refund := await _post_once(attempt, create, may_run_twice=False)) is not None:
                 return _paid(intent, [*refunds, refund])
             spent_keys += 1
 
@@ -333,10 +334,13 @@ async def _post(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
         return await send({})
 
 
-async def _post_once(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T | None:
+async def _post_once(
+    key: str, send: Callable[[RequestOptions], Awaitable[T]], *, may_run_twice: bool = True
+) -> T | None:
     """Send a request under an idempotency key. Raises `ConflictError` if the key was used with other parameters.
 
-    Returns `None` if the key is spent: Stripe replays its first response for 24 hours, even a 500.
+    Returns `None` if the key is spent: Stripe replays its first response for 24 hours, even a 500. A request that
+    got a 500 may still take effect, so it raises `RetryableError` again unless it `may_run_twice`.
     """
     with _translated():
         try:
@@ -346,12 +350,14 @@ async def _post_once(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -
         except stripe.StripeError as error:
             if (error.headers or {}).get("Idempotent-Replayed") != "true":
                 raise
+            if not may_run_twice and (error.http_status or 500) >= 500:
+                raise RetryableError(f"Stripe replays a 500 for {key}, until that key expires", alive=True) from None
     return None
 
 
-def _is_recent(key: UUID) -> bool:
-    """Whether the time in a UUIDv7 shows that Stripe still has its idempotency key. A future time shows nothing."""
-    return key.version == 7 and abs(datetime.now(UTC).timestamp() - (key.int >> 80) / 1000) < RECENT_SECONDS
+def _is_younger(key: UUID, seconds: float) -> bool:
+    """By the time in a UUIDv7. Any other id has no age, and a time far in the future tells nothing."""
+    return key.version == 7 and abs(datetime.now(UTC).timestamp() - (key.int >> 80) / 1000) < seconds
 
 
 def _is_off_session(intent: PaymentIntent) -> bool:

@@ -68,7 +68,7 @@ def _advice(difference: Difference) -> str:
     if difference.kept_cents > difference.due_cents:
         return "correct it at the provider"
     if difference.kept_cents:
-        return "if a part was refunded, request that again with its key: it is not made twice"
+        return "if a part was refunded, request that again with the same key: another key would refund it twice"
     return "if it was refunded, cancel its subject again"
 
 

@@ -30,6 +30,7 @@ SCENARIOS: Mapping[str, Scenario] = {
     "notification.sent.v1": "paid",
     "notification.failed.v1": "refused",
 }
+UNUSED = ("payment.card_saved.v1", "payment.partially_refunded.v1", "payment.refund_rejected.v1")  # by the shop
 NAMED_ELSEWHERE = {"payment_token": 15}  # no row keeps it
 LEFT_OUT_NAMED = {"payment.action_required.v1": (12, 16)}  # the payment has left that state when the order has expired
 LEFT_OUT_HARMS = {
@@ -48,7 +49,7 @@ def mutants() -> list[Mutant]:
         mutant
         for contract in CONTRACTS
         for event in contract.publishes
-        if "erasure" not in event.type
+        if "erasure" not in event.type and event.type not in UNUSED
         for mutant in (_left_out(contract, event), *(_misled(contract, event, field) for field in _fields(event)))
     ]
 
