@@ -13,6 +13,7 @@ from notification.events import MailAccepted
 from payment.events import ChargeCaptured, ChargeRefunded, ChargeVoided
 
 SERVICES = ("payment", "notification")
+UNUSED = ("refund_part",)  # by the shop
 
 # How a customer comes to each kind of call, what its absence means, and the answer it is pretended to have had.
 CALLS: Mapping[str, tuple[Scenario, str, object]] = {
@@ -34,6 +35,7 @@ def mutants() -> list[Mutant]:
         Mutant(f"{how}.{kind}", service, CALLS[kind][0], CALLS[kind][1], NAMED[how][kind])
         for service in SERVICES
         for kind in _performers(service)
+        if kind not in UNUSED
         for how in NAMED
     ]
 
