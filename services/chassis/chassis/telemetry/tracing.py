@@ -66,12 +66,11 @@ def start(service: str, endpoint: str) -> None:
     _tracer = trace.get_tracer("chassis")
 
 
-def _exports_to(provider: Any, endpoint: str) -> bool:
+def _exports_to(tracer_provider: Any, endpoint: str) -> bool:
     """Whether the service's own tracer provider sends spans to this collector. The SDK has no public way to tell."""
-    processors = getattr(getattr(provider, "_active_span_processor", None), "_span_processors", ())
-    own = (each for each in processors if provider is not _own_tracer_provider)
-    urls = (str(getattr(getattr(each, "span_exporter", None), "_endpoint", "")) for each in own)
-    return _collector(endpoint) in map(_collector, urls)
+    processors = getattr(getattr(tracer_provider, "_active_span_processor", None), "_span_processors", ())
+    urls = (str(getattr(getattr(each, "span_exporter", None), "_endpoint", "")) for each in processors)
+    return tracer_provider is not _own_tracer_provider and _collector(endpoint) in map(_collector, urls)
 
 
 def _collector(url: str) -> str:
