@@ -53,8 +53,8 @@ test-newest: dev  # the chassis on the newest releases of its libraries, regardl
 	@tests/newest --only-servers -m "not slow and not long" -k "not has_bounds" services/chassis
 
 .PHONY: test-scale
-test-scale: dev  # the memory and CPU time of verify and reconcile over a million orders
-	@$(PY) -m pytest -s loadtest/tests/test_verify_scale.py -k test_a_million_orders
+test-scale: dev  # the cost of verify and reconcile over a million orders; 30 live runs beside faults
+	@$(PY) -m pytest -s loadtest/tests/test_verify_scale.py loadtest/tests/test_verify_under_load.py -k "test_a_million_orders or test_thirty_live_runs"
 
 .PHONY: test-any-restore
 test-any-restore: dev  # reconcile after a restore, for every pair of an order's states
@@ -77,12 +77,12 @@ test-faults-all: dev  # test-faults at full length
 	@FAULTS_LENGTH=full tests/run faults
 
 .PHONY: test-upgrade-last
-test-upgrade-last: dev  # test-upgrade for the last release, without running two versions side by side
-	@$(PY) -m pytest -k 9fb675e tests/released/test_released_services.py tests/released/test_upgraded_project.py
+test-upgrade-last: dev  # test-upgrade for the last release, without running two versions side by side; programs of earlier releases
+	@$(PY) -m pytest -k "9fb675e or programs" tests/released/test_released_programs.py tests/released/test_released_services.py tests/released/test_upgraded_project.py
 
 .PHONY: test-upgrade
 test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
-	@$(PY) -m pytest tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
+	@$(PY) -m pytest tests/released/test_released_programs.py tests/released/test_released_services.py tests/released/test_upgraded_project.py tests/faults/test_upgrades.py
 
 .PHONY: test-first-year
 test-first-year: dev  # a project of init changes its events, tables, services and jobs under load; each unsafe change is stopped
@@ -165,7 +165,7 @@ test-sidecar-short: dev  # test-sidecar on the native runtime, without the resto
 	@$(PY) -m pytest tests/sidecar/test_joined.py -k "native and not after_a_restore"
 
 .PHONY: test-sidecar
-test-sidecar: dev  # a Django application joins by the tutorial, natively and under Compose; kills under load; a benchmark
+test-sidecar: dev  # a Django application joins by the tutorial, natively, under Compose and in the lab; its year on Postgres 17; a benchmark
 	@infra/offline/engine start && infra/offline/compose $(PY) -m pytest tests/sidecar -s
 
 .PHONY: test-login
