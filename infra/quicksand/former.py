@@ -132,7 +132,6 @@ MOVED = {
     "quicksand.verify.told": "shop.history.client_record",
     "quicksand.verify.witnesses": "shop.invariants.witnesses",
     "quicksand.watch": "quicksand.observe.watch",
-    "shop.reconcile.providers": "payment_ops.providers",
 }
 
 
