@@ -47,6 +47,14 @@ async def test_a_bug_in_a_performer_fails_although_the_saga_compensates(system_h
     assert "name the SUCCESSFUL_END" in [*report.warning(warned.warnings[BUG])][-1]
 
 
+async def test_a_typo_is_a_bug_although_the_client_asks_for_a_retry(system_host, monkeypatch):
+    wrapped = RetryableError("failed")
+    wrapped.__cause__ = TypeError("a typo")
+    charges_raise(monkeypatch, wrapped)
+    failed = await player(system_host, buy, successful_ends=CONFIRMED).replay([BUY])
+    assert failed.violation.details[0] == "TypeError: a typo"
+
+
 @pytest.mark.parametrize("error", [RetryableError("busy"), ConnectionResetError()])
 async def test_an_outage_is_no_bug(system_host, monkeypatch, error):
     charges_raise(monkeypatch, error)

@@ -29,11 +29,11 @@ from quicksand.clients import broker, database, history
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.tokens import Tokens
-from quicksand.demo.chain import TIMEOUT_SECONDS, Chains
+from quicksand.demo.chain import TIMEOUT_SECONDS, Chain, Chains
 from quicksand.demo.stage import Demo, breakable_stack
 from quicksand.demo.status import status_line
 from quicksand.load.probe import Probe
-from quicksand.load.script import NO_SUCCESSFUL_END, failure, is_outcome, script
+from quicksand.load.script import FILE, NO_SUCCESSFUL_END, failure, is_outcome, script
 from quicksand.load.target import Target
 from quicksand.ops import starting
 from quicksand.stack import remembered
@@ -84,13 +84,21 @@ async def _one_saga(name: str | None, told: Path, demo: Demo) -> None:
             raise StackError(f"the load script completed no saga within {TIMEOUT_SECONDS} s: see quicksand doctor")
         created = [line.id for line in history.stream(told) if isinstance(line, history.Command) and line.id]
         chains = [await demo.chains.complete(one) for one in await demo.chains.subjects(created) if one not in shown]
+        if wanted and not chains:
+            raise StackError(f"no saga was found: the response to START in {FILE} must have its subject as `id`")
         shown.update(chain.subject for chain in chains)
         print(*chains, sep="\n")
         if not wanted:
             print(f"WARNING: {NO_SUCCESSFUL_END}, so any outcome passes\n")
-        if not wanted or any(is_outcome(step.type, wanted) for chain in chains for step in chain.steps):
+        if not wanted or any(map(_has_succeeded, chains)):
             return
     raise StackError(f"none of {MAX_SAGAS} sagas of the load script ended with {' or '.join(wanted)}")
+
+
+def _has_succeeded(chain: Chain) -> bool:
+    """As in a load test, the first of the script's `ENDS` counts."""
+    ends = [step.type for step in chain.steps if is_outcome(step.type, script().ends)]
+    return bool(ends) and is_outcome(ends[0], script().successful_ends)
 
 
 async def _demonstrate(name: str | None, play: Play, told: Path) -> int:

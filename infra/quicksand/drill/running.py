@@ -35,7 +35,7 @@ def load_options() -> Parser:
         "--rate", type=positive, help=f"{PROJECT.subjects}/s (default: a share of the measured capacity)"
     )
     parser.add_argument("--seed", default="1", help="random seed of the virtual users and faults (1)")
-    parser.add_argument("--verify-window", action="store_true", help=f"verify only the {PROJECT.subjects} of this run")
+    parser.add_argument("--verify-window", action="store_true", help="verify as --live does, since the run began")
     parser.add_argument("--id", help="run name (default: the time and the drill's name)")
     return parser
 

@@ -1,7 +1,7 @@
 """How the sagas of a history have ended."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from quicksand.base.project import PROJECT
 from quicksand.explore.actions import PLACE, Workload
@@ -43,13 +43,20 @@ def check_performers(world: World) -> ViolationError | None:
     return None
 
 
-def check_reached(wanted: Sequence[str], emitted: Collection[str], *, by: str) -> ViolationError | None:
-    """The violation, if there are `wanted` ends, and none of them was emitted `by` a path or a history."""
+def check_reached(wanted: Sequence[str], emitted: Collection[str]) -> ViolationError | None:
+    """The violation, if there are `wanted` ends, and the paths have emitted none of them."""
     if not wanted or any(is_among(event, wanted) for event in emitted):
         return None
     seen = f"the only events were {', '.join(sorted(map(unversioned, emitted)))}" if emitted else "there was no event"
     advice = f"correct the services, or let an action in {PLACE} lead there"
-    return UnsuccessfulError(f"No {by} reaches {' or '.join(wanted)}", [seen, advice])
+    return UnsuccessfulError(f"No path reaches {' or '.join(wanted)}", [seen, advice])
+
+
+def never_reached(ends: Sequence[str], emitted: Collection[str]) -> Iterator[ViolationError]:
+    """Warnings for a load script without a `SUCCESSFUL_END`: any of its ends may be that one."""
+    for end in ends:
+        if not any(is_among(event, [end]) for event in emitted):
+            yield UnsuccessfulError(f"No history reaches {end}", ["that is a bug if it is the successful end"])
 
 
 def statuses(world: World) -> set[tuple[str, str, str]]:

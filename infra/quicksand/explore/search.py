@@ -86,10 +86,9 @@ class Search:
         unused = self.coverage.unused
         if (self.ok or self.unreached) and len(unused) == len(player.workload.actions) and any(unused.values()):
             raise StackError(f"no action has succeeded ({max(unused.values())}): correct {PLACE}")
-        if self.is_conclusive and not player.workload.successful_ends:  # any of the ends may be the successful one
-            for end in player.workload.ends:
-                if missed := endings.check_reached([end], self.coverage.emitted, by="history"):
-                    self.warnings[missed.invariant] = missed
+        if self.is_conclusive and not player.workload.successful_ends:
+            missed = endings.never_reached(player.workload.ends, self.coverage.emitted)
+            self.warnings |= {each.invariant: each for each in missed}
 
     async def _systematic(self) -> None:
         """Each kind of fault is tried on the plain paths early, because most bugs show there."""
@@ -101,7 +100,7 @@ class Search:
             self.paths, self.singles = len(self._paths.found), self._frontier.singles
             self.has_all_paths = complete and combined
             wanted = self._player.workload.successful_ends
-            if complete and self.ok and (missed := endings.check_reached(wanted, self.coverage.emitted, by="path")):
+            if complete and self.ok and (missed := endings.check_reached(wanted, self.coverage.emitted)):
                 self.unreached = missed if combined else None
                 continue  # no fault is tried before a saga has succeeded without one
             singles = self._frontier.take_singles(new_kinds_only=not combined)

@@ -119,7 +119,7 @@ def _parser() -> Parser:
     runs.add_argument("--rate", type=positive, help=f"initial {SUBJECTS}/s (default: a share of the measured capacity)")
     runs.add_argument("--duration", type=durations.positive_seconds, help="total duration, such as 90s or 5m")
     runs.add_argument("--seed", default="1", help="random seed of the virtual users (1)")
-    runs.add_argument("--verify-window", action="store_true", help=f"verify only the {SUBJECTS} of this run")
+    runs.add_argument("--verify-window", action="store_true", help="verify as --live does, since the run began")
     runs.add_argument("--id", help="run name (default: the time and the profile)")
     runs.add_argument("--stack", help="stack name (default: $STACK)")
     again = commands.add_parser("verdict", help="evaluate a run again, against the stack's current data")

@@ -20,8 +20,8 @@ class Plan(BaseModel):
     """One run. The profile's phases are sagas a second here.
 
     `starts` are the requests that start a saga, and `data` is what the script's `set_up` returned. `simulators`
-    has the URL of each simulator that the generator can reach, by name. With `verify_since`, only sagas from then on
-    are verified.
+    has the URL of each simulator that the generator can reach, by name. With `verify_since`, the run ends with a live
+    `verify` from then on.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")  # plans of releases have further fields

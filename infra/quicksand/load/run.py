@@ -38,14 +38,14 @@ SAMPLE_SECONDS = 10.0
 DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this above its gate
 ELECTION_SECONDS = 60
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
-LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window checks only this run"
+LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window leaves that out"
 CLOSED = 512  # file descriptors beside one for each visitor
 
 
 @dataclass(frozen=True)
 class Wish:
     """What the user asks for. `rate`: what the profile begins with, in sagas a second; `None`: as its share of
-    the capacity, which is measured then. `verify_window`: verify only the sagas of this run.
+    the capacity, which is measured then. `verify_window`: verify live, since the run began.
     """
 
     profile: Profile

@@ -129,8 +129,8 @@ class Instance:
         """
         call = asyncio.create_task(self._outcome(attempt), context=guarded(self.shared.new_context()))
         result = await result_of(attempt, call)
-        if (error := call.exception()) and not _is_outage(error):
-            on_bug(described(error))
+        if (error := call.exception()) and (bug := _bug(error)):
+            on_bug(described(bug))
         performer = self.performers.get(attempt.kind)
         return replace(result, retry_for_seconds=performer.retry_for_seconds if performer else None)
 
@@ -153,10 +153,12 @@ async def _drain(step: Callable[[], Awaitable[float | None]]) -> None:
             return
 
 
-def _is_outage(error: BaseException) -> bool:
-    """Whether it is a `RetryableError` or a network's error, or was raised `from` one."""
+def _bug(error: BaseException) -> BaseException | None:
+    """The error, unless it or its cause tells of an outage. A typo is a bug even if `RetryableError` wraps it."""
+    if isinstance(wrapped := error.__cause__ or error.__context__, TypeError | AttributeError | NameError):
+        return wrapped
     causes = filter(None, (error, error.__cause__))
-    return any(isinstance(each, RetryableError) or is_transient(each) for each in causes)
+    return None if any(isinstance(each, RetryableError) or is_transient(each) for each in causes) else error
 
 
 def _of_chassis(part: Part) -> bool:
