@@ -104,12 +104,10 @@ class Server:
 
 
 @contextmanager
-def running(port: int, addresses: str, prefix: Path | None = None) -> Iterator[Server]:
-    """`prefix` is an installation of Postgres. It is copied, because the server's user may be unable to reach it."""
+def running(port: int, addresses: str, programs: Path | None = None) -> Iterator[Server]:
     directory = Path(tempfile.mkdtemp(prefix="quicksand-application-", dir="/tmp"))
     postgres.own(directory)
-    programs = shutil.copytree(prefix, directory / "prefix", symlinks=True) / "bin" if prefix else postgres.binaries()
-    server = Server(directory, port, addresses, programs)
+    server = Server(directory, port, addresses, programs or postgres.binaries())
     server.run("initdb", "-D", "data", "--username=postgres", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync")
     (server.directory / "data" / "pg_hba.conf").write_text("local all all trust\nhost all all samenet scram-sha-256\n")
     server.start()

@@ -54,8 +54,9 @@ class Granted(ApprovalGranted, type=ApprovalGranted.type):
 
 @consumer.on(Granted)
 async def record(event, transaction):
-    row = {"id": int(await key_of(transaction, "loan", event.subject)), "value": int(event.customer)}
-    await transaction.execute(text("INSERT INTO public.replies VALUES (DEFAULT, :id, :value)"), row)
+    if key := await key_of(transaction, "loan", event.subject):
+        row = {"id": int(key), "value": int(event.customer)}
+        await transaction.execute(text("INSERT INTO public.replies VALUES (DEFAULT, :id, :value)"), row)
 """,
     "library/library/migrations/__init__.py": 'APPLICATION_TABLES["public.replies"] = "INSERT"\n',
 }

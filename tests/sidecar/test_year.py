@@ -16,6 +16,7 @@ from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.base.waiting import until
+from quicksand.runtimes.native import postgres
 from sidecar.conftest import _free_port, joining
 from sidecar.server import running
 from sidecar.test_joined import ECHO, HOLDS, example, wait_for
@@ -50,8 +51,10 @@ STAGING = {
 @pytest.fixture(scope="module")
 def joined(tmp_path_factory):
     directory = tmp_path_factory.mktemp("year")
-    prefix, authority = run(CHECKOUT, "infra/offline/conda", "postgresql=17.10").split()[-1], Authority(directory)
-    with running(_free_port(), "127.0.0.1", Path(prefix)) as server:
+    cache = {"XDG_CACHE_HOME": "/var/cache"} if postgres.user() else {}  # the server's user cannot enter root's home
+    prefix = run(CHECKOUT, "infra/offline/conda", "postgresql=17.10", variables=cache).split()[-1]
+    authority = Authority(directory)
+    with running(_free_port(), "127.0.0.1", Path(prefix, "bin")) as server:
         server.require_tls(authority.issue())
         assert server.sql("SHOW server_version").startswith("17.")
         with joining(directory, "native", server, f"?sslmode=verify-full&sslrootcert={authority.file}") as joined:
@@ -178,7 +181,7 @@ def test_the_applications_own_dump_is_restored_under_the_running_sidecar_and_the
     """)
     assert borrow(joined) == lost[0]
 
-    alerts = "eval $(quicksand env); curl -s $PROMETHEUS_URL/api/v1/alerts"
+    alerts = 'eval "$(quicksand env)"; curl -s "$PROMETHEUS_URL/api/v1/alerts"'
     assert until(lambda: re.search(r'SidecarRestored[^\]]*?"state":"firing"', joined.shell(alerts)), 180, 5)
     said = joined.shell("quicksand doctor --all", status=1)
     print(said)
