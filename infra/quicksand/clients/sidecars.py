@@ -56,13 +56,20 @@ class Comparison:
     reused: list[asyncpg.Record]
 
 
-async def compare(databases: Node, sidecar: str, pages: int | None = None) -> Comparison:
-    """Compare the subscribers' inboxes with the sidecar's outbox: all of a restored dump, else the newest `pages`."""
+async def compare(
+    databases: Node, sidecar: str, *, start: datetime | None = None, pages: int | None = None
+) -> Comparison:
+    """Compare the subscribers' inboxes with the sidecar's outbox.
+
+    `start` and `pages` limit that to the newest events, unless the database is a restored dump.
+    """
     own = databases[sidecar]
     is_restored, resumed_at = (await own.fetchval(HAS_ORIGIN) and await own.fetchrow(ORIGIN)) or (False, None)
     since = await kept_since(databases)
     if is_restored:  # the dump may be older than that
         since, pages = min(since, await own.fetchval(NEWEST) or since), None
+    elif start:
+        since = max(since, UUID(int=int(start.timestamp() * 1000) << 80))
     missing = {}
     for subscriber in databases.keys() & {name for names in declared()[sidecar].values() for name in names}:
         async for page in _received(databases[subscriber], sidecar, since, pages):

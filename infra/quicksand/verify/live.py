@@ -115,7 +115,7 @@ async def _check(window: Window, services: Checks, outside: dict[str, object]) -
         async for result in window.judge():
             yield result
     yield Result(0, "rest", {"in flight": len(window.subjects - window.judged)})
-    yield await sidecars.check_sidecars(window.databases, pages=5)
+    yield await sidecars.check_sidecars(window.databases, window.since)
     yield Result(8, "replica", asked=False, remark="not compared in a live run")
     async with snapshots(window.databases) as now:
         parked = await from_each(window.databases, f"{PARKED} WHERE subject IS NULL")

@@ -1,16 +1,18 @@
 """Part of invariant 10: a sidecar still has each event that its subscribers have handled."""
 
+from datetime import datetime
+
 from quicksand.base.services import SIDECARS
 from quicksand.clients.database import Node
 from quicksand.clients.sidecars import RUNBOOK, compare
 from quicksand.verify.report import Result
 
 
-async def check_sidecars(databases: Node, pages: int | None = None) -> Result:
-    """10. No sidecar's database has gone back in time. `pages` bounds the work, as in `compare`."""
+async def check_sidecars(databases: Node, start: datetime | None = None) -> Result:
+    """10. No sidecar's database has gone back in time, and lost an event from `start` on."""
     result = Result(10, "deliveries")
     for sidecar in SIDECARS:
-        found = await compare(databases, sidecar, pages)
+        found = await compare(databases, sidecar, start=start)
         names = [f"{event['type']} {event['id']} of subject {event['subject']}" for event in found.lost]
         result.blame(f"{sidecar} has lost events that were handled: see the runbook {RUNBOOK}", names)
         if found.is_restored_dump:

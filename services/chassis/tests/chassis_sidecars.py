@@ -120,6 +120,6 @@ async def running(server, frozen_seconds=Maintenance.frozen_seconds):
             pass
         return [event.data["number"] for event in broker.events]
 
-    parts = {"intake": intake, "maintenance": maintenance, "database": database, "contract": contract}
+    parts = {"intake": intake, "maintenance": maintenance, "database": database, "contract": contract, "relay": relay}
     yield SimpleNamespace(published=published, events=broker.events, **parts)
     await database.close()

@@ -207,8 +207,9 @@ async def test_an_idle_sidecar_reads_no_table_and_misses_no_late_commit(server, 
     await poll()
 
     async with admin.transaction():
-        await admin.execute("LOCK chassis_intake")  # a read would time out
-        await poll()
+        await admin.execute("LOCK chassis_intake, outbox_default")  # a read would time out
+        for step in (sidecar.intake.poll, sidecar.intake.check_outbox, sidecar.intake.recheck, sidecar.relay._poll):
+            await step()
         await sidecar.maintenance._sample()
     assert DrainedOutbox in sidecar.database.shared
     await admin.execute("UPDATE outbox SET published_at = NULL")
@@ -220,7 +221,8 @@ async def test_an_idle_sidecar_reads_no_table_and_misses_no_late_commit(server, 
     assert await admin.fetchval("SELECT count(*) FROM outbox") == 3
 
 
-async def test_a_migration_of_the_application_gets_its_lock_beside_a_frozen_sidecar(server, admin):
+@pytest.mark.parametrize("stalls", ["before_executing", "while_reading"])
+async def test_a_migration_of_the_application_gets_its_lock_beside_a_frozen_sidecar(server, admin, stalls):
     watching = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
 
     async def is_unwatched():
@@ -230,9 +232,15 @@ async def test_a_migration_of_the_application_gets_its_lock_beside_a_frozen_side
         async with in_background(sidecar.intake):
             await eventually(lambda: admin.fetchval(watching))
             await handler.execute("BEGIN")
-            await handler.prepare("SELECT FROM public.items")  # no timeout of Postgres applies until it is executed
+            large = "SELECT repeat('a', 5000000) FROM public.items"
+            await handler.prepare(large)  # no timeout of Postgres applies until it is executed
+            reading = [asyncio.create_task(handler.execute(large))] if stalls == "while_reading" else []
+            await asyncio.sleep(0)
             # It blocks the event loop, which freezes the sidecar.
-            assert not server.psql(r"\connect site web", "SET lock_timeout = '30s'; ALTER TABLE items ADD note text")
+            assert not server.psql(
+                r"\connect site web", "SET lock_timeout = '30s'; ALTER TABLE items ALTER id SET NOT NULL"
+            )
+            await asyncio.gather(*reading, return_exceptions=True)
         await eventually(is_unwatched)
 
 

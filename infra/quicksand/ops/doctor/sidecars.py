@@ -12,7 +12,7 @@ PAGES = 20  # of each inbox; `verify` reads all
 
 async def findings(node: Node) -> AsyncIterator[Finding]:
     for sidecar in SIDECARS:
-        found = await compare(node, sidecar, PAGES)
+        found = await compare(node, sidecar, pages=PAGES)
         if found.is_restored_dump:
             yield broken(sidecar, "runs on a restored dump, so it neither publishes nor handles events", RUNBOOK)
         if found.lost:

@@ -10,14 +10,17 @@ import asyncio
 from chassis.data import Database
 
 # It ends after 50 s, but not while a session may be about to stall. Each COMMIT releases its snapshot, and renews
-# `pg_stat_activity`. The message fails once the connection is closed, which ends it, too.
+# `pg_stat_activity`. The message fails once the connection is closed, which ends it, too. A healthy client may read a
+# large result for long, so such a session is ended only if it blocks another.
 WATCH = """
     DO $$ DECLARE active bigint; BEGIN LOOP
         PERFORM pg_sleep(1);
-        SELECT count(*), count(CASE WHEN wait_event = 'ClientRead'
-                                     AND state_change < clock_timestamp() - make_interval(secs => {seconds})
-                                    THEN pg_terminate_backend(pid) END)
-        INTO active FROM pg_stat_activity
+        SELECT count(*), count(CASE
+            WHEN state_change > clock_timestamp() - make_interval(secs => {seconds}) THEN NULL
+            WHEN wait_event = 'ClientRead' THEN pg_terminate_backend(pid)
+            WHEN wait_event = 'ClientWrite' AND pid IN (
+                SELECT unnest(pg_blocking_pids(pid)) FROM pg_locks WHERE NOT granted) THEN pg_terminate_backend(pid)
+        END) INTO active FROM pg_stat_activity
         WHERE usename = current_user AND datname = current_database() AND state = 'active'
           AND query NOT LIKE '%the watchdog of a sidecar%';
         EXIT WHEN active = 0 AND clock_timestamp() > statement_timestamp() + interval '50 seconds';

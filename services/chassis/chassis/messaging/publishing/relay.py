@@ -42,6 +42,7 @@ from chassis.messaging.publishing.outbox import take_stored
 from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.sending import Pass, Sender
 from chassis.runtime import Loop, crash_points, ticks
+from chassis.schema.maintenance import DrainedOutbox
 from chassis.telemetry import get_logger
 
 HUNG_SECONDS = 60.0  # the relay hangs if a step takes longer; a step normally ends within 30 s
@@ -205,7 +206,8 @@ class Relay:
         return self._recovery if self._recovery and self._recovery.active else None
 
     async def _poll(self) -> float:
-        found = await self._database.poll(OVERDUE, {"age": self.handover.seconds}, ages=bool)
+        is_drained = DrainedOutbox in self._database.shared
+        found = () if is_drained else await self._database.poll(OVERDUE, {"age": self.handover.seconds}, ages=bool)
         retries, filled = self._poll_retries, 0.0
         if any(overdue for [overdue] in found):
             _, filled = await self.publish(claimable_only=True, retries=retries)
