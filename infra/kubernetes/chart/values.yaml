@@ -155,6 +155,7 @@ tools:
   verify:                  # a CronJob that checks the invariants while the system serves
     schedule: ""           # such as "*/5 * * * *"; empty: none
     since: 15m             # the window: several times the period
+    arguments: []          # more options of `verify`, such as --explained and --overdue
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}

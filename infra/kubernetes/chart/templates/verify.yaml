@@ -1,6 +1,7 @@
 {{- with .Values.tools.verify }}
 {{- if .schedule }}
 {{- $script := printf "exec python -m quicksand.cli.container verify --live --since %s" .since }}
+{{- range .arguments }}{{ $script = printf "%s '%s'" $script (replace "'" "'\\''" .) }}{{ end }}
 # Checks the invariants while the system serves, and leaves the result at the Pushgateway.
 apiVersion: batch/v1
 kind: CronJob
