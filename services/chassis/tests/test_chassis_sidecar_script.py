@@ -62,7 +62,8 @@ async def findings(server):
     [
         ("staging", "production", {}, "this script is for the database site, and psql is in another"),
         ("site", "staging", {}, "belongs to another database or stack"),
-        ("postgres", "production-2", {}, "belongs to another database or stack"),
+        ("postgres", "production-2", {}, "connect psql to that one"),
+        ("site", "production-2", {}, "belongs to another database or stack"),
         ("staging", "production", {"name": "staging"}, "belongs to another database or stack"),
         ("staging", "", STAGING | {"owner": "other"}, "the role depot_verifier belongs to another"),
         ("site", "staging", STAGING | {"name": "site", "owner": "depot_x_owner", "user": "x"}, "the schema depot_"),
@@ -78,7 +79,9 @@ def test_roles_of_the_previous_release_belong_to_the_database_that_they_use(serv
     assert not server.psql(*(f"COMMENT ON ROLE {role} IS 'of the Quicksand sidecar depot';" for role in ROLES))
 
     assert "belongs to another" in provide(server, "staging", "staging", name="staging")
+    assert "connect psql to that one" in provide(server, "postgres", "staging")
     assert not provide(server, "site", "production")
+    assert not provide(server, "postgres", "production")
     assert "belongs to another" in provide(server, "site", "staging")
 
 
@@ -121,6 +124,15 @@ async def test_check_warns_until_the_script_lets_the_application_read(server):
 
     assert "warning: pg_dump fails for web" in await findings(server)
     assert await server.lacks() == []
+
+
+async def test_the_script_closes_the_functions_that_a_restore_has_opened(server):
+    assert not server.psql(r"\connect site", "GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA depot_sidecar TO PUBLIC;")
+    assert not provide(server, "site", "production")
+
+    async with connected(server.login("depot_verifier")) as connection:
+        with pytest.raises(asyncpg.InsufficientPrivilegeError):
+            await count(connection, 1, 1)
 
 
 async def test_a_sidecar_can_opt_out_of_being_read(server, monkeypatch):

@@ -297,8 +297,9 @@ class _SidecarCheck(_Check):
         return finding
 
     def _repair(self) -> str:
-        script = sidecar.script(self._service, self._settings, self._application_role, stack=os.getenv("STACK", ""))
-        return psql.command(self._service, [], [f"\\connect {psql.name(self._settings.name)}", *script])
+        role, stack = self._application_role, os.getenv("STACK", "")
+        script = sidecar.script(self._service, self._settings, role, stack=stack, from_any_database=True)
+        return psql.command(self._service, [], script)
 
 
 class _ReaderCheck(_Check):

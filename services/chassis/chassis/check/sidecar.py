@@ -55,11 +55,14 @@ OTHER_ENVIRONMENT = (
     " with {2}_QS_DATABASE_OWNER={1}_staging_owner and {2}_QS_DATABASE_USER={1}_staging_app, or replace the other one"
     " with quicksand sidecar-sql {1} --take-over"
 )
-COMMENT = "concat(shobj_description(oid, 'pg_authid'), ';') AS comment"
 # For a role of version 1.3, whose comment names no database.
 CONNECTS_ONLY_ELSEWHERE = """(SELECT NOT bool_or(datname = current_database())
     FROM pg_database, aclexplode(datacl) WHERE grantee = pg_roles.oid)"""
 FOREIGN_SCHEMA = "SELECT FROM pg_namespace WHERE nspname = '{}' AND pg_get_userbyid(nspowner) <> {}"
+# After a restore without privileges, every role could call the functions that run as the owner.
+REVOKE_EXECUTE = """SELECT format('REVOKE ALL ON ROUTINE %s FROM PUBLIC', CAST(oid AS regprocedure)) FROM pg_proc
+WHERE pronamespace = CAST('{schema}' AS regnamespace) AND prosecdef AND proowner = CAST({owner} AS regrole)
+  AND has_function_privilege('public', oid, 'EXECUTE') \\gexec"""
 RESTORE_EXECUTE = """SELECT format('GRANT EXECUTE ON FUNCTION %s TO {emitter}', CAST(oid AS regprocedure)) FROM pg_proc
 WHERE pronamespace = CAST('{schema}' AS regnamespace) AND proname IN ('emit_event', 'subject_of') \\gexec"""
 
@@ -97,12 +100,19 @@ def plain_text_hosts(settings: DatabaseSettings) -> list[str]:
 
 
 def script(
-    service: str, settings: DatabaseSettings, application_role: str, *, stack: str = "", take_over: bool = False
+    service: str,
+    settings: DatabaseSettings,
+    application_role: str,
+    *,
+    stack: str = "",
+    take_over: bool = False,
+    from_any_database: bool = False,
 ) -> list[str]:
     """Lines for psql: one idempotent transaction that creates the sidecar's roles, schema and privileges.
 
-    It fails, and changes nothing, in another application database than that of `settings`, and if a role or the schema
-    belongs to something else. With `take_over` it accepts this sidecar's roles of another database or stack.
+    It fails, and changes nothing, if a role or the schema belongs to something else. With `take_over` it accepts this
+    sidecar's roles of another database or stack. Without `from_any_database`, psql must be in the database of
+    `settings`, or in a maintenance database.
     """
     schema, database, owner_name = sidecar_schema(service), psql.name(settings.name), settings.owner_of(service)
     logins = {
@@ -117,7 +127,7 @@ def script(
     paths = {owner: schema, app: f"{schema}, public", reader: schema}
     return [
         *map(psql.needs_file, logins.values()),
-        *_enter(service, settings.name),
+        *_enter(service, settings, stack, from_any=from_any_database),
         "BEGIN;",
         "SET LOCAL client_min_messages = warning;",
         _reject(PUBLISHES_ALL, NARROW_IT),
@@ -132,6 +142,7 @@ def script(
         *sidecar_grants.statements(service, owner, app, emitter),
         *sidecar_grants.reading(service, owner, reader),
         *sidecar_grants.reading(service, owner, application, allowed=application_reads(service)),
+        REVOKE_EXECUTE.format(schema=schema, owner=psql.text(owner)),
         RESTORE_EXECUTE.format(schema=schema, emitter=emitter),
         f"GRANT {emitter} TO {application};",
         *(
@@ -142,18 +153,23 @@ def script(
     ]
 
 
-def _enter(service: str, database: str) -> list[str]:
-    """Leave a maintenance database for the application's. Any other one is probably another environment's."""
+def _enter(service: str, settings: DatabaseSettings, stack: str, *, from_any: bool) -> list[str]:
+    """Leave a maintenance database for the application's. Any other one is probably another environment's.
+
+    The URL then does not show which environment was meant. So roles that exist must name this stack already.
+    """
+    database, owner = psql.text(settings.name), settings.owner_of(service)
+    may_leave = "true" if from_any else "current_database() IN ('postgres', 'template1', 'defaultdb')"
+    unconfirmed = f"{_existing(owner)} AND comment <> {psql.text(_comment(service, settings.name, stack))}"
     advice = f"connect psql to that one, or set {service.upper()}_QS_DATABASE_NAME"
+    message = f"this script is for the database {settings.name}, and psql is in another: {advice}"
     return [
-        "SELECT current_database() IN ('postgres', 'template1', 'defaultdb') AS in_maintenance_database \\gset",
-        r"\if :in_maintenance_database",
-        rf"\connect {psql.name(database)}",
+        f"SELECT {may_leave} AND current_database() <> {database} AS leave \\gset",
+        r"\if :leave",
+        *([_reject(unconfirmed, message)] if stack else []),
+        rf"\connect {psql.name(settings.name)}",
         r"\endif",
-        _reject(
-            f"SELECT WHERE current_database() <> {psql.text(database)}",
-            f"this script is for the database {database}, and psql is in another: {advice}",
-        ),
+        _reject(f"SELECT WHERE current_database() <> {database}", message),
     ]
 
 
@@ -163,9 +179,7 @@ def claim(role: str, service: str, database: str, stack: str = "", *, take_over:
     Its comment names the sidecar, the database and the stack, so that no password of the application or of another
     environment is ever replaced. A part that the comment or the caller lacks is not compared.
     """
-    ours = f"of the Quicksand sidecar {service};"
-    comment = f"{ours} database {database};{f' stack {stack};' if stack else ''}"
-    existing = f"SELECT FROM pg_roles, {COMMENT} WHERE rolname = {psql.text(role)}"
+    ours, comment, existing = _comment(service), _comment(service, database, stack), _existing(role)
     yield _reject(f"{existing} AND NOT starts_with(comment, {psql.text(ours)})", NOT_OUR_ROLE.format(role))
     is_known = f"starts_with(comment, {psql.text(comment)})"
     if not take_over:
@@ -175,6 +189,17 @@ def claim(role: str, service: str, database: str, stack: str = "", *, take_over:
     yield psql.create_role(role)
     marking = f"COMMENT ON ROLE {psql.name(role)} IS {psql.text(comment.removesuffix(';'))}"
     yield psql.unless(f"EXISTS ({existing} AND {is_known})", marking)
+
+
+def _comment(service: str, database: str = "", stack: str = "") -> str:
+    parts = {"of the Quicksand sidecar": service, "database": database, "stack": stack}
+    return " ".join(f"{label} {value};" for label, value in parts.items() if value)
+
+
+def _existing(role: str) -> str:
+    """A query for the role, with its `comment` in the form of `_comment`."""
+    comment = "concat(shobj_description(oid, 'pg_authid'), ';') AS comment"
+    return f"SELECT FROM pg_roles, {comment} WHERE rolname = {psql.text(role)}"
 
 
 def _reject(query: str, message: str) -> str:
