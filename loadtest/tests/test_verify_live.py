@@ -1,7 +1,7 @@
 """`verify --live` judges the sagas at rest, counts those in flight, and clears only what it has checked again."""
 
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from uuid import UUID
@@ -152,11 +152,11 @@ async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytes
     assert verdict.tell(world.addresses.pushgateway, {0: 1, 4: 1, 8: 1}, 1)  # as a complete run does
     with DAMAGES["mail lost"].harm(world):
         await check(world)
-    later = await check(world, since=datetime.now(UTC))
+        assert red(await check(world, since=datetime.now(UTC))) == {5}  # its window reaches back to the unnamed
     assert violated(world) == {4, 5, 8}
-    assert "invariant 5 was not checked again, and stays: --since" in "".join(later.unseen)
-    await check(world, since=datetime.now(UTC) - timedelta(hours=3))
+    later = await check(world, since=datetime.now(UTC))
     assert violated(world) == {4, 8}
+    assert "invariant 4 was not checked again, and stays: verify without --live" in "".join(later.unseen)
 
 
 async def test_only_the_checks_run_that_say_that_they_can(world: World, tmp_path: Path, monkeypatch) -> None:

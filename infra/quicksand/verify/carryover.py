@@ -1,10 +1,13 @@
 """What a live run leaves at the Pushgateway: its own violations, and the earlier ones that it has not checked again."""
 
 import math
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import timedelta
 from uuid import UUID
 
+from quicksand.clients.database import KEPT_DAYS
 from quicksand.metrics.verdict import Verdict
 from quicksand.verify.report import Result
 from quicksand.verify.window import Window, named
@@ -12,6 +15,7 @@ from quicksand.verify.window import Window, named
 # Beside a subject's id, a mark is one of these. Its value is the start of the window that had the violation.
 OF_NO_SUBJECT = "none"  # found by a check that runs once, and so is run again from that time on
 UNNAMED = "all"  # only a window from that time on checks it again; with 0, only a complete run
+RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # with room for the start of the command
 MOST_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
 OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
 
@@ -19,6 +23,15 @@ OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
 def subjects(earlier: Verdict) -> set[UUID]:
     """The subjects to check again, however old."""
     return {UUID(mark) for marks in earlier.marks.values() for mark in marks.keys() - {OF_NO_SUBJECT, UNNAMED}}
+
+
+def start(earlier: Verdict, wanted: float) -> float:
+    """Where the window begins, as a Unix time: earlier than `wanted` to check the violators that were too many to name.
+
+    That longer run waits until the named ones are repaired, and cannot reach beyond the events' retention.
+    """
+    unnamed = (marks[UNNAMED] for marks in earlier.marks.values() if marks.keys() - {OF_NO_SUBJECT} == {UNNAMED})
+    return min([wanted, *(at for at in unnamed if at >= time.time() - RETENTION.total_seconds())])
 
 
 def since(earlier: Verdict, start: float) -> float:
@@ -50,10 +63,8 @@ class Carryover:
         """For each earlier violation that stays, what checks it again."""
         for number in self.earlier.violations:
             if kept := self._unchecked(number):
-                remedy = "the next live run"
-                if UNNAMED in kept:
-                    minutes = math.ceil((self.window.now.timestamp() - kept[UNNAMED]) / 60) + 10
-                    remedy = f"--since {minutes}m" if kept[UNNAMED] else "verify without --live"
+                is_too_old = kept.get(UNNAMED, math.inf) < (self.window.now - RETENTION).timestamp()
+                remedy = "verify without --live" if is_too_old else "a later live run"
                 yield f"an earlier violation of invariant {number} was not checked again, and stays: {remedy} checks it"
 
     def _marks(self, number: int, names: list[str]) -> dict[str, float]:

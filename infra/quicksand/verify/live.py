@@ -61,9 +61,10 @@ async def run(
     for `overdue_seconds` is stuck. The rest is as in `checks.run`.
     """
     started = time.monotonic()
-    if since < datetime.now(UTC) - timedelta(days=KEPT_DAYS, minutes=1):
+    if since < datetime.now(UTC) - carryover.RETENTION:
         raise StackError(f"the window is longer than the events' retention: use --since {KEPT_DAYS}d or less")
     earlier = (verdict.last(addresses.pushgateway) if addresses.pushgateway else None) or verdict.Verdict({}, {})
+    since = datetime.fromtimestamp(carryover.start(earlier, since.timestamp()), UTC)
     async with AsyncExitStack() as stack:
         told = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
         databases = await stack.enter_async_context(primary.primary(addresses, SETTINGS, STATEMENT_SECONDS + 5))

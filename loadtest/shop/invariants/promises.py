@@ -70,7 +70,8 @@ def _check_keys(facts: Facts, result: Result) -> None:
     )
     used = Counter(key.order_id for key in keys)
     result.blame("the order has more than one idempotency key", {id_ for id_, count in used.items() if count > 1})
-    kept = facts.whole.keys_since or facts.whole.now - KEY_RETENTION
+    kept = facts.whole.now - KEY_RETENTION
+    kept = max(kept, facts.whole.keys_since or kept)
     result.blame(
         "the order has no idempotency key", {o.id for o in orders.values() if o.created_at > kept and o.id not in used}
     )
