@@ -1,7 +1,7 @@
 """`verify --live` judges the sagas at rest, counts those in flight, and clears only what it has checked again."""
 
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from uuid import UUID
@@ -157,6 +157,14 @@ async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytes
     later = await check(world, since=datetime.now(UTC))
     assert violated(world) == {4, 8}
     assert "invariant 4 was not checked again, and stays: verify without --live" in "".join(later.unseen)
+
+
+async def test_an_old_violation_without_a_subject_does_not_widen_every_run(world: World) -> None:
+    old = {carryover.OF_NO_SUBJECT: (datetime.now(UTC) - timedelta(hours=4.5)).timestamp()}
+    assert verdict.tell(world.addresses.pushgateway, {3: 1, 4: 1}, 1, {3: old, 4: old})
+    report = await check(world, since=datetime.now(UTC))
+    assert violated(world) == {3}  # all stock rows are read in every run
+    assert "invariant 3 was not checked again, and stays: --since 5h" in "".join(report.unseen)
 
 
 async def test_only_the_checks_run_that_say_that_they_can(world: World, tmp_path: Path, monkeypatch) -> None:

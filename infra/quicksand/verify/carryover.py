@@ -9,6 +9,7 @@ from uuid import UUID
 
 from quicksand.clients.database import KEPT_DAYS
 from quicksand.metrics.verdict import Verdict
+from quicksand.verify.own import FIRST_NUMBER
 from quicksand.verify.report import Result
 from quicksand.verify.window import Window, named
 
@@ -16,6 +17,7 @@ from quicksand.verify.window import Window, named
 OF_NO_SUBJECT = "none"  # found by a check that runs once, and so is run again from that time on
 UNNAMED = "all"  # only a window from that time on checks it again; with 0, only a complete run
 RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # with room for the start of the command
+MOST_WIDENING_SECONDS = 3600
 MOST_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
 OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
 
@@ -35,8 +37,9 @@ def start(earlier: Verdict, wanted: float) -> float:
 
 
 def since(earlier: Verdict, start: float) -> float:
-    """From when on to check what belongs to no subject, as a Unix time."""
-    return min([start, *(marks.get(OF_NO_SUBJECT, start) for marks in earlier.marks.values())])
+    """From when on to check what belongs to no subject, as a Unix time. A lasting violation adds only so much work."""
+    marked = (marks.get(OF_NO_SUBJECT, start) for marks in earlier.marks.values())
+    return min([start, *(at for at in marked if at >= start - MOST_WIDENING_SECONDS)])
 
 
 @dataclass(frozen=True)
@@ -63,14 +66,18 @@ class Carryover:
         """For each earlier violation that stays, what checks it again."""
         for number in self.earlier.violations:
             if kept := self._unchecked(number):
-                is_too_old = kept.get(UNNAMED, math.inf) < (self.window.now - RETENTION).timestamp()
-                remedy = "verify without --live" if is_too_old else "a later live run"
+                age_seconds = self.window.now.timestamp() - min(kept.values())
+                remedy = "a later live run"
+                if age_seconds > RETENTION.total_seconds():
+                    remedy = "verify without --live"
+                elif OF_NO_SUBJECT in kept:
+                    remedy = f"--since {math.ceil(age_seconds / 3600)}h"
                 yield f"an earlier violation of invariant {number} was not checked again, and stays: {remedy} checks it"
 
     def _marks(self, number: int, names: list[str]) -> dict[str, float]:
         if names and self.window.recorded and number not in OF_UNFINISHED_WORK:
             return {UNNAMED: 0}  # later runs lack this client history
-        marks, before = {}, self.earlier.marks.get(number, {})
+        marks, before = {}, {} if number in self.window.timeless else self.earlier.marks.get(number, {})
         for name in names:
             # A finding from outside the batches may name a subject, and yet not follow from checking that subject.
             blamed = [*map(str, self.window.blamed.get(name, ()))]
@@ -83,12 +90,17 @@ class Carryover:
             return {}
         # A complete run leaves no marks.
         marks = self.earlier.marks.get(number) or ({} if number in OF_UNFINISHED_WORK else {UNNAMED: 0})
-        return {mark: at for mark, at in marks.items() if number not in self.results or not self._covers(mark, at)}
+        return {
+            mark: at for mark, at in marks.items() if number not in self.results or not self._covers(number, mark, at)
+        }
 
-    def _covers(self, mark: str, at: float) -> bool:
+    def _covers(self, number: int, mark: str, at: float) -> bool:
         if mark == UNNAMED:
             return self.start <= at
-        return self.window.since.timestamp() <= at if mark == OF_NO_SUBJECT else UUID(mark) in self.window.judged
+        if mark != OF_NO_SUBJECT:
+            return UUID(mark) in self.window.judged
+        is_undecided = number >= FIRST_NUMBER and self.results[number].loud
+        return not is_undecided and (number in self.window.timeless or self.window.since.timestamp() <= at)
 
 
 def _capped(found: dict[str, float], kept: dict[str, float]) -> dict[str, float]:

@@ -1,5 +1,6 @@
 """One live run: check the sagas of a window that have come to rest, and count those in flight."""
 
+import asyncio
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator
@@ -15,10 +16,9 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import KEPT_DAYS, from_each
 from quicksand.clients.history import Line
 from quicksand.metrics import verdict
-from quicksand.verify import carryover, checks, commands, messages, own, project, sagas, sidecars
+from quicksand.verify import carryover, checks, commands, messages, own, project, quiescence, sagas, sidecars
 from quicksand.verify.bounds import COUNTED, Bounds
 from quicksand.verify.history import History, history
-from quicksand.verify.quiescence import PATIENCE_SECONDS
 from quicksand.verify.report import Report, Result, Wording
 from quicksand.verify.row_security import see_all_rows
 from quicksand.verify.snapshot import PARKED, snapshots
@@ -51,7 +51,7 @@ async def run(
     *,
     since: datetime,
     wait_seconds: float | None = 0,
-    overdue_seconds: float = PATIENCE_SECONDS,
+    overdue_seconds: float = quiescence.PATIENCE_SECONDS,
     explained: Collection[str] = (),
     bounds: Bounds = COUNTED,
 ) -> Report:
@@ -145,7 +145,8 @@ async def _check_subjects(services: Checks, outside: dict[str, object], batch: B
 async def _check_twice(window: Window, check: own.Check, outside: dict[str, object], number: int) -> Result:
     """A check without subjects. Only what a second call finds, too, is a violation."""
     first, second = Result(number, ""), Result(number, "")
-    for result in (first, second):
+    for result, pause_seconds in ((first, 0), (second, quiescence.INTERVAL_SECONDS)):
+        await asyncio.sleep(pause_seconds)
         async with AsyncExitStack() as stack:
             for connection in window.databases.values():
                 await stack.enter_async_context(database.snapshot(connection))
@@ -153,6 +154,9 @@ async def _check_twice(window: Window, check: own.Check, outside: dict[str, obje
         if result.ok:
             return result
     both = {words: [*{*names} & {*first.findings[words]}] for words, names in second.findings.items()}
+    if not any(both.values()):
+        window.unseen.append(f"{check.name} is undecided, because its two calls found different violations")
+        return Result(number, "", loud=True)
     return replace(second, findings=defaultdict(list, {words: names for words, names in both.items() if names}))
 
 
@@ -164,7 +168,8 @@ def _number_services(results: list[Result]) -> None:
 
 
 def _unseen(since: datetime, services: Checks) -> Iterator[str]:
-    yield f"{PROJECT.subjects} that ended before {since.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC were not checked"
+    start = f"{since.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"
+    yield f"{PROJECT.subjects} that ended before {start} were not checked, nor the delivery of older events"
     invariants = project.invariants()
     for complete, live in (("check", "check_live"), ("pending", "unfinished")):
         if getattr(invariants, complete) and not getattr(invariants, live):

@@ -36,6 +36,7 @@ DUE = "SELECT aggregate_id, 'has not fired the timer ' || kind, due_at FROM time
 INTAKE = """
     SELECT subject, 'has not taken its application''s ' || type, coalesce(committed_at, now()) FROM chassis_intake
 """
+FIRST_OF_INTAKE = f"{INTAKE} ORDER BY position LIMIT 1000"  # it has no index by subject, so each batch scans it
 PUBLISHED = "SELECT id, type, subject, published_at FROM outbox WHERE id >= $1"
 RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
 OTHER_ROWS = f"""
@@ -127,7 +128,9 @@ async def _work(primary: Node, subjects: Sequence[UUID] | None, explained: Colle
     answers = (
         await each_scoped(primary, subjects, WORK, list(explained)),
         await each_scoped(await with_timers(primary), subjects, DUE),
-        await each_scoped({name: primary[name] for name in SIDECARS}, subjects, INTAKE),
+        await each_scoped(
+            {name: primary[name] for name in SIDECARS}, subjects, FIRST_OF_INTAKE if subjects is None else INTAKE
+        ),
     )
     work = [(row[0], Wait(name, row[1], row[2])) for answer in answers for name, rows in answer.items() for row in rows]
     if own := project.invariants().unfinished:

@@ -85,6 +85,7 @@ class Window:
     since: datetime
     now: datetime
     unseen: list[str] = field(default_factory=list)
+    timeless: set[int] = field(default_factory=lambda: {6})  # invariants whose findings do not depend on `since`
 
     broker: Broker
     overdue: timedelta

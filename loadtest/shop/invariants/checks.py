@@ -112,6 +112,7 @@ async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
 
 async def _check_window(window: Window) -> AsyncGenerator[Result]:
     window.unseen += live.UNSEEN
+    window.timeless.add(4)  # the stock
     async with live.reading(window) as reading:
         with liveness(window.bounds, recorded=window.recorded) as waits:
             totals = Totals(waits)

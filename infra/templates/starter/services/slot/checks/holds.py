@@ -12,9 +12,10 @@ CONFIRMED = """
 """
 HELD = "SELECT id::text, slot, hours::text FROM holds WHERE status = 'HELD' AND ($1::uuid[] IS NULL OR id = ANY($1))"
 UNBALANCED = """
-    SELECT name FROM slots LEFT JOIN holds ON slot = name AND status = 'HELD'
+    SELECT concat_ws(' ', name, string_agg(id::text, ' ') FILTER (WHERE id = ANY($1::uuid[]))) AS name
+    FROM slots LEFT JOIN holds ON slot = name AND status = 'HELD'
     WHERE $1::uuid[] IS NULL OR name = ANY(ARRAY(SELECT slot FROM holds WHERE id = ANY($1)))
-    GROUP BY name HAVING free_hours < 0 OR free_hours + coalesce(sum(hours), 0) <> 1
+    GROUP BY slots.name HAVING free_hours < 0 OR free_hours + coalesce(sum(hours), 0) <> 1
 """
 
 
