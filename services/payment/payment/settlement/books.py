@@ -26,6 +26,7 @@ DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
 
 ALONE = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
+UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
 # A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund is of the rest.
 REST = """payments.amount_cents - (
     SELECT CAST(coalesce(sum(amount_cents), 0) AS bigint) FROM partial_refunds
@@ -153,17 +154,19 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
 async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
     """Hold the settlement's advisory lock. Raises `BusyError`.
 
-    It is a session lock, because the server would end a transaction that idles during a slow call. The connection is
-    closed afterwards, which releases the lock after any error.
+    It is a session lock, because the server would end a transaction that idles during a slow call. After an error the
+    connection is closed, which releases the lock in any state.
     """
     async with database.engines["primary"].connect() as connection:
         await connection.execution_options(isolation_level="AUTOCOMMIT")
+        if not await connection.scalar(ALONE):
+            raise BusyError
         try:
-            if not await connection.scalar(ALONE):
-                raise BusyError
             yield connection
-        finally:
+            await connection.execute(UNLOCK)
+        except BaseException:
             await connection.invalidate()
+            raise
 
 
 async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Books:
