@@ -105,6 +105,8 @@ NAMED = {
     "lost_at": datetime(2999, 1, 1, tzinfo=UTC),
     "parent": "outbox",
     "table": "timers",
+    "tables": ["timers"],
+    "commands": ["SELECT"],
 }
 DIALECT: Any = asyncpg.dialect()  # type: ignore[no-untyped-call]
 MODES = ("force_custom_plan", "force_generic_plan")
@@ -157,7 +159,7 @@ def value(name: str, kind: str, first: int) -> Any:
         return [value("", kind.removesuffix("[]"), first + n) for n in range(BATCH)]
     now = datetime.now(UTC)
     known = {"uuid": key(first), "text": str(first), "varchar": str(first), "jsonb": "{}", "bytea": b"", "bool": True}
-    return {**known, "timestamptz": now - timedelta(days=1), "date": now.date()}.get(kind, 1)
+    return {**known, "name": "timers", "timestamptz": now - timedelta(days=1), "date": now.date()}.get(kind, 1)
 
 
 def rows(node: dict[str, Any]) -> int:
