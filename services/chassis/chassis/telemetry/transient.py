@@ -1,4 +1,4 @@
-"""Tells an outage from a bug. That chooses only the level of a log line, and never whether work is retried."""
+"""Tells an outage from a bug. That decides a log line's level and what `explore` reports, but never a retry."""
 
 import re
 from collections.abc import Callable
