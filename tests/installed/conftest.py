@@ -27,7 +27,7 @@ class User:
     def having(self, *program: str | Path, **variables: str) -> "User":
         return replace(self, program=program, variables={**self.variables, **variables})
 
-    def types(self, *words: str | Path, status: int = 0) -> str:
+    def types(self, *words: str | Path, status: int = 0, seconds: float = PATIENCE_SECONDS) -> str:
         """What it prints. Fails if its exit status is another one."""
         done = subprocess.run(
             [*self.program, *words],
@@ -37,7 +37,7 @@ class User:
             capture_output=True,
             text=True,
             check=False,
-            timeout=PATIENCE_SECONDS,
+            timeout=seconds,
         )
         assert done.returncode == status, done.stdout + done.stderr
         return done.stdout + done.stderr

@@ -49,7 +49,8 @@ def test_it_passes_its_tests(founder):
 
 
 def test_explore_passes(founder):
-    assert "PASSED" in founder.types("explore", "--further", "0")
+    """Each history plays two months, so this outlasts the patience for other commands."""
+    assert "PASSED" in founder.types("explore", "--further", "0", seconds=3000)
 
 
 async def until(condition):

@@ -56,12 +56,17 @@ def test_it_passes_its_tests_and_its_demo(old):
 @pytest.mark.usefixtures("said")
 def test_the_corrections_are_taken_as_the_page_says(old):
     [(_, steps)] = BLOCK.findall(PAGE.partition(CORRECTIONS)[2])
-    git, copy = old.having("git"), old.directory / "services" / "billing"
+    copy = old.directory / "services" / "billing"
 
-    shell(old).types(steps, status=1)  # git reports the conflict
+    shell(old).types(steps)
 
-    assert git.types("diff", "--name-only", "--diff-filter=U").split() == ["services/billing/billing/events.py"]
-    git.types("checkout", "--theirs", "services/billing/billing/events.py")
+    # The user's contract names events that have moved to another file.
+    contract, used = (
+        copy / "billing" / "events.py",
+        "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded",
+    )
+    assert f"without_subscribers=({used})" in contract.read_text()
+    contract.write_text(contract.read_text().replace("import PUBLISHED", f"import PUBLISHED, {used}"))
     assert "round(event.hours * 4000)" in (copy / "billing" / "mapping.py").read_text()
     upgraded = old.types("upgrade")
     assert "services/billing is a copy" not in upgraded
