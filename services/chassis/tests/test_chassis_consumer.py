@@ -282,7 +282,7 @@ def test_a_declared_event_without_a_handler_is_named() -> None:
 
 @pytest.mark.parametrize("skip", [True, False])
 async def test_history_is_skipped_on_request_with_one_query_and_in_one_batch(
-    database: Database, sql: Sql, listening: Listening, *, skip: bool
+    database: Database, sql: Sql, settings: SettingsOf, listening: Listening, *, skip: bool
 ) -> None:
     await sql.execute("CREATE TABLE applied_migrations AS SELECT now() - interval '1 day' AS applied_at")
     listening.consumer.on(Noted, skip_history=skip)(listening._handle)
@@ -290,8 +290,13 @@ async def test_history_is_skipped_on_request_with_one_query_and_in_one_batch(
 
     with round_trips() as statements:
         await listening.process(database, [envelope(word=word, id=id_) for word, id_ in ids.items()])
-
+        assert await sql.fetchval("SELECT count(DISTINCT xmin::text) FROM notes") == 1
+        await listening.process(database, said("later"))
+    await sql.execute("UPDATE applied_migrations SET applied_at = '2000-01-01'")
+    other = Database(settings().database)  # a project's tests use one consumer with several databases
+    await listening.process(other, [envelope(word="elsewhere", id=UUID(int=ids["old"].int + 1))])
+    await other.close()
     await sql.execute("DROP TABLE applied_migrations")
-    assert await noted(sql) == [*ids][skip:]
-    assert await sql.fetchval("SELECT count(DISTINCT xmin::text) FROM notes") == 1
+
+    assert await noted(sql) == [*ids, "later", "elsewhere"][skip:]
     assert sum("applied_migrations" in each for each in statements) == skip

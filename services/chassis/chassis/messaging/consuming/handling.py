@@ -29,6 +29,18 @@ CREATED_MS = text("SELECT floor(1000 * extract(epoch FROM min(applied_at))) FROM
 HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 
 
+class FirstMigration:
+    """The time of a database's first migration. In `Database.shared` it is read once, and else once a transaction."""
+
+    _milliseconds: int | None = None
+
+    async def follows(self, event_id: UUID, transaction: Transaction) -> bool:
+        if self._milliseconds is None:
+            [[milliseconds]] = await transaction.access.fetch(CREATED_MS, {})
+            self._milliseconds = int(milliseconds or 0)
+        return event_id.version == 7 and event_id.int >> 80 < self._milliseconds
+
+
 class Consumer:
     """The registry of a service's event handlers. The part `Consumers` runs them.
 
@@ -53,7 +65,6 @@ class Consumer:
         self.key = key
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
         self._skips_history: dict[str, bool] = {}  # by event type
-        self._created_ms: int | None = None  # the time of the service's first migration
 
     def on(
         self, *event_types: type[EventT], skip_history: bool = False
@@ -97,17 +108,11 @@ class Consumer:
         """Call the event's handler. Raises `MalformedEventError`, or what the handler raises."""
         if envelope.type not in self._handlers:
             raise MalformedEventError(f"there is no handler for {envelope.type}")
-        if self._skips_history[envelope.type] and await self._is_history(envelope.id, session):
+        if self._skips_history[envelope.type] and await session.state(FirstMigration).follows(envelope.id, session):
             get_logger().info("skipped an event that is older than this service")
             return
         event_type, handler = self._handlers[envelope.type]
         await handler(read(envelope, event_type), session)
-
-    async def _is_history(self, event_id: UUID, transaction: Transaction) -> bool:
-        if self._created_ms is None:
-            [[created_ms]] = await transaction.access.fetch(CREATED_MS, {})
-            self._created_ms = int(created_ms or 0)
-        return event_id.version == 7 and event_id.int >> 80 < self._created_ms
 
 
 async def handle(

@@ -12,7 +12,7 @@ from chassis.data.isolation import Batcher, Progress, isolating
 from chassis.data.systemic import systemic
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming import inbox
-from chassis.messaging.consuming.handling import Consumer, handle, labels, put_aside
+from chassis.messaging.consuming.handling import Consumer, FirstMigration, handle, labels, put_aside
 from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import WAITING, Outcome, outcome_of
 from chassis.messaging.partitions.ownership import LostPartitionError
@@ -31,6 +31,7 @@ class Processor:
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
         self._database = database
+        database.shared.setdefault(FirstMigration, FirstMigration())
         self._batcher = Batcher[Envelope](lambda envelope: envelope.type)
         self.listeners: list[Callable[[], None]] = []
 
