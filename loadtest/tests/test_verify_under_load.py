@@ -50,7 +50,8 @@ async def verify(stack: Stack, *options: str) -> dict[int, set[str]] | None:
         for each in report["invariants"]
         if not each["ok"]
     }
-    print(f"{report['seconds']:5.1f} s {report['invariants'][0]['counts']} violated: {[*found]}", flush=True)
+    counts = {number: len(culprits) for number, culprits in found.items()}
+    print(f"{report['seconds']:5.1f} s {report['invariants'][0]['counts']} violated: {counts}", flush=True)
     return found
 
 

@@ -6,7 +6,7 @@ suspected at first. Its subject is read again, and the violation counts if the s
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Iterator, Sequence, Set
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -96,7 +96,7 @@ class Window:
     blamed: dict[str, set[UUID]] = field(default_factory=dict)  # by the name in a finding, the subjects behind it
     is_judged: bool = False
     _backlog: Backlog | None = None
-    _queued: Set[str] = frozenset()  # the services with messages in their queues
+    _behind: set[str] = field(default_factory=set)  # the services with an overdue delivery
 
     async def judge(self, check: Check | None = None) -> AsyncIterator[Result]:
         """Yield the results of `check(batch)` and of the built-in invariants, for all sagas that are not in flight.
@@ -116,11 +116,11 @@ class Window:
             self._backlog = await quiescence.observe(self.databases, self.broker)
         elif suspects:
             await asyncio.sleep(quiescence.INTERVAL_SECONDS)
-        if suspects or slow:
-            self._queued = subscribers_of(await self.broker.ready())
         for subjects in _batches(suspects | slow):
             for result in await self._confirm(subjects, check):
                 yield result
+        if self._behind and (queued := self._behind & subscribers_of(await self.broker.ready())):
+            self.unseen.append(f"the events that {', '.join(sorted(queued))} never received may still be in a queue")
 
     async def drain(self, seconds: float | None) -> None:
         """Wait until the sagas are at rest: for at most `seconds`, or with `None` while their number shrinks."""
@@ -212,7 +212,8 @@ class Window:
         return now - wait.since > self.overdue
 
     def _stuck(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
-        """0. An overdue delivery that no queue has is lost, and not stuck: invariant 10 reports that."""
+        """0. Invariant 10 reports an overdue delivery, because a backlog does not show whether the event is in it."""
+        self._behind.update(wait.service for waits in overdue.values() for wait in waits if wait.publisher)
         result = Result(0, "rest", {"judged": sum(saga != Saga() for saga in judged.values())})
         result.blame_each(
             (
@@ -221,7 +222,7 @@ class Window:
             )
             for id_, waits in overdue.items()
             for wait in waits
-            if not wait.publisher or wait.service in self._queued
+            if not wait.publisher
         )
         return result
 
