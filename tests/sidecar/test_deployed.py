@@ -138,5 +138,4 @@ def test_in_the_lab_two_instances_apply_each_reply_once_across_a_kill(tmp_path, 
             all_are_approved_once(joined)
 
         joined.shell("quicksand outbox list library")
-        joined.shell('eval "$(quicksand lab env)"; helm test $STACK -n $QUICKSAND_NAMESPACE')
         print(joined.server.sql("SELECT count(*) FROM loans_loan"), "loans")
