@@ -167,6 +167,8 @@ def live_cost(copies: Copies, since: float) -> tuple[float, ...]:
 async def test_a_million_orders_in_the_past_do_not_double_the_cost_of_a_window(tmp_path) -> None:
     with own_stack("live-scale") as stack:
         stack.up(patroni=False)
+        for statement in ("ALTER SYSTEM SET autovacuum = off", "SELECT pg_reload_conf()"):
+            stack.sql(statement)  # it would work beside a measurement; and the plans must not need statistics
         since = time.time()
         copies = await Copies.of_one_order(stack, tmp_path / "told.jsonl")
         copies.grow(2_000)

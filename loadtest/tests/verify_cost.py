@@ -93,14 +93,12 @@ class Copies:
     def grow_past(self, count: int) -> None:
         """Add so many orders that are hours old. They only take up room: their rows do not agree in every detail."""
         while self.past < count:
-            numbers = range(self.past, min(count, self.past + 5 * AT_A_TIME))
+            numbers = range(self.past, min(count, self.past + AT_A_TIME))
             for database, tables in TABLES.items():
                 inserts = "".join(self._insert(database, *table, numbers, past=True) for table in tables.items())
                 self.stack.sql(f"SET synchronous_commit = off; {inserts}", database)
             self._copy_past_outside(numbers)
             self.past = numbers.stop
-        for database in TABLES:  # so that autovacuum does not work beside a measurement
-            self.stack.sql("VACUUM (ANALYZE)", database)
 
     def _copy_past_outside(self, numbers: range) -> None:
         """Their negative numbers come before those of all other rows."""
