@@ -150,7 +150,7 @@ def test_a_users_event_does_not_hide_a_class_of_the_copy():
 def test_only_imports_and_listed_whole_identifiers_are_renamed_in_code(source):
     recipe = Recipe.load(source)
     rename = renaming.Renaming(renaming.of_tokens({"order_id": "fee_id"}) | renaming.of_service(recipe, "own"))
-    kept = f"_renamed({source}.models, order, border_id, order_ids).order_by(Ordered)  # from {source} to order"
+    kept = f'_f({source}.models, {{"{source}": order}}, border_id, order_ids).order_by(x)  # from {source} to us'
 
     assert rename(f"from {source}.models import order_id\n{kept}") == f"from own.models import fee_id\n{kept}"
 

@@ -35,7 +35,8 @@ def of_service(recipe: Recipe, name: str) -> dict[str, str]:
         *(rf"(?<={before}){one}(?![a-z])" for before in BEFORE),
         rf"\b{one}(?={'|'.join(AFTER)})",
         rf"(?<=[\"`']){one}(?=\.(?:{modules}|{published})\b)",
-        rf'(?<="){one}(?=")|(?<=^  ){one}(?=:$)|(?<=\A# ){one}$',
+        rf'(?<="){one}(?="(?!:))',  # a whole string, but no key of a dict
+        rf"(?<=^  ){one}(?=:$)|(?<=\A# ){one}$",
         *(rf"(?<={before}){several}\b" for before in BEFORE_PLURAL),
         rf"(?<=/){several}\b(?!\.md)",
     ]
