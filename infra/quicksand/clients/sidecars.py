@@ -70,7 +70,7 @@ async def compare(
         since, pages = min(since, await own.fetchval(NEWEST) or since), None
     elif start:
         since = max(since, UUID(int=int(start.timestamp() * 1000) << 80))
-    missing = {}
+    missing: dict[UUID, asyncpg.Record] = {}
     for subscriber in databases.keys() & {name for names in declared()[sidecar].values() for name in names}:
         async for page in _received(databases[subscriber], sidecar, since, pages):
             events = {event["id"]: event for event in page}
