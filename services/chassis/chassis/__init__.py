@@ -27,6 +27,7 @@ backfill     past events for a subscriber
 compat       what only programs of earlier releases use
 cli          `python -m chassis`: serve, migrate, parked, outbox
 one_off      `python -m chassis`: run-script, run-job
+cron_times   the due times of a cron expression
 durations    `5m` in the options of command lines
 testing      functions for a service's own tests
 fixtures     the pytest plugin with their fixtures

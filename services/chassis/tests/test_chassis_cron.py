@@ -10,7 +10,7 @@ from sqlalchemy import text
 from structlog.testing import capture_logs
 
 from chassis.cron import Cron
-from chassis.cron.schedule import Schedule
+from chassis.cron_times import Schedule
 from chassis.data import Database
 from chassis.data.ids import uuid7
 from chassis.messaging import emit

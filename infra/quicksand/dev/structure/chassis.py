@@ -19,7 +19,7 @@ MAX_NAMES = 24  # in a facade, without the former ones that released programs us
 
 # A package imports from layers below its own only.
 LAYERS = (
-    {"compat", "durations", "telemetry", "values"},
+    {"compat", "cron_times", "durations", "telemetry", "values"},
     {"runtime", "resilience"},
     {"data"},
     {"schema", "reads"},

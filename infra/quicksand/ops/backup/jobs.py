@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
-from chassis.cron.schedule import Schedule
+from chassis.cron_times import Schedule
 from quicksand.base.services import HOSTED
 from quicksand.ops.backup.times import shown
 from quicksand.stack import Stack, StackError

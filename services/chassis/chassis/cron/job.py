@@ -13,7 +13,7 @@ from typing import Literal
 from pydantic import BaseModel
 from sqlalchemy import text
 
-from chassis.cron.schedule import Schedule
+from chassis.cron_times import Schedule
 from chassis.data import Database, Transaction
 from chassis.data.row_security import current_job
 from chassis.messaging.parked.parking import described

@@ -6,7 +6,7 @@ from typing import TypeVar, get_args
 
 from chassis.cron.firing import Firing
 from chassis.cron.job import Job, Missed, Work
-from chassis.cron.schedule import Schedule
+from chassis.cron_times import Schedule
 from chassis.data import Database
 from chassis.runtime import Loop, Shared
 from chassis.timers.part import POLL_SECONDS, TimerPart
