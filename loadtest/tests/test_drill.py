@@ -51,6 +51,7 @@ NOT_FIRED = {
     "ErasurePending",  # takes a day
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
+    "SidecarRestored",  # the shop has no sidecar; tests/sidecar/test_year.py restores one
     "SnapshotHeld",  # takes five minutes; tests/oncall/test_symptoms.py holds a snapshot for one
     "TimersOverdue",  # the shop has no timers; tests/scaffold/test_timers.py lets one fail
     "TokenIssuerDown",  # the default stack has no issuer

@@ -175,7 +175,8 @@ def test_every_drill_has_a_curve_that_prometheus_can_draw(stack: Stack) -> None:
 def test_every_rule_of_verify_has_its_words() -> None:
     def numbers(module: Any) -> set[int]:
         source = "".join(file.read_text() for file in Path(module.__file__).parent.glob("*.py"))
-        return {int(number) for number in re.findall(r"\bResult\(\s*(\d+),", source)}
+        code = re.sub(r"```python.*?```", "", source, flags=re.DOTALL)  # without the docstrings' examples
+        return {int(number) for number in re.findall(r"\bResult\(\s*(\d+),", code)}
 
     assert numbers(checks) == rules.RULES.keys()
     assert numbers(checks) | numbers(invariants) == rules.RULES.keys() | RULES.keys()

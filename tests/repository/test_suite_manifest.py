@@ -29,7 +29,7 @@ def test_ci_takes_at_most_fifty_minutes():
 
 def test_a_release_takes_at_most_five_hours_and_upgrades_from_the_last_one() -> None:
     assert sum(MANIFEST.suites[name].budget_minutes for name in MANIFEST.tier("release")) <= 300
-    assert f"-k {RELEASES[-1].name} " in MANIFEST.suites["test-upgrade-last"].command
+    assert f'-k "{RELEASES[-1].name} or programs" ' in MANIFEST.suites["test-upgrade-last"].command
 
 
 @pytest.mark.parametrize(

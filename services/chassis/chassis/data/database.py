@@ -63,7 +63,7 @@ class Database:
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
-        self._polls = Polls(lambda *statement: self.upkeep.fetch(*statement, reset=False))
+        self._polls = Polls(lambda *statement: Database.fetch(self.upkeep, *statement, reset=False))
         self._is_upkeep = False
         self._serializable = settings.serializable
         self._contended = WeakKeyDictionary[Any, Contended]()  # by task, from a conflict until its retry
@@ -206,7 +206,7 @@ class Database:
         """
         if self._has_listeners():  # the rows may depend on the tenant
             return await self.fetch(statement, parameters)
-        return await self._polls.rows(statement, parameters or {}, ages, partial(self.fetch, reset=False))
+        return await self._polls.rows(statement, parameters or {}, ages, partial(Database.fetch, self, reset=False))
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:
