@@ -320,8 +320,8 @@ async def test_a_mail_that_arrives_between_two_pages_doubles_no_other(
     monkeypatch.setattr(outside, "PAGE", 2)
     with ExitStack() as arrived:
 
-        async def ask(client: aiohttp.ClientSession, method: str, url: str, **query: int) -> Any:
-            page = await http.ask(client, method, url, **query)
+        async def ask(client: aiohttp.ClientSession, method: str, url: str, *body: Any, **query: int) -> Any:
+            page = await http.ask(client, method, url, *body, **query)
             if query.get("start") == 0:
                 arrived.enter_context(mail_copied(world.stack, "late@mail.example", "somebody@mail.example"))
             return page
