@@ -114,7 +114,7 @@ async def verified(session, mailpit, *orders):
         await anext(outside.reply_pages(session, mailpit.url))
     facts = SimpleNamespace(
         has_address=lambda *arguments: Facts.has_address(facts, *arguments),
-        whole=SimpleNamespace(mail_log=None),
+        whole=SimpleNamespace(mail_log=None, keys_since=None),
         orders={order.id: order for order in orders},
         notifications={row.id: row for row in map(notification, orders)},
         mails=await outside.read_mails(session, mailpit.url),
