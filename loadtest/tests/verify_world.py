@@ -102,7 +102,7 @@ def charged_again(stack: Stack, order: UUID) -> Iterator[str]:
 @contextmanager
 def simulator(stack: Stack, name: str, file: str) -> Iterator[sqlite3.Connection]:
     """A simulator's own database, opened behind its back."""
-    db = sqlite3.connect(stack.layout.data(name) / file, timeout=5, isolation_level=None)
+    db = sqlite3.connect(stack.layout.data(name) / file, timeout=5, isolation_level=None, check_same_thread=False)
     try:
         yield db
     finally:
