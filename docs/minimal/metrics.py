@@ -1,4 +1,4 @@
-"""What each service reports at /metrics."""
+"""The metrics that each service serves at /metrics."""
 
 from prometheus_client import Counter, Gauge
 

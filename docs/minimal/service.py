@@ -1,4 +1,4 @@
-"""What the three services share: each creates its tables, consumes its queue, relays its outbox and serves metrics."""
+"""The app factory: each service creates its tables, consumes its queue, relays its outbox and serves metrics."""
 
 import asyncio
 import os

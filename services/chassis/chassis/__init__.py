@@ -1,4 +1,4 @@
-"""What all services share. It imports no service and knows no domain.
+"""The library that all services share. It imports no service and knows no domain.
 
 `chassis.service` puts a service together from parts. A service imports names from these packages, never from the
 modules inside them (`python -m quicksand.dev.structure` shows the packages and what each imports):
@@ -7,7 +7,7 @@ data         transactions, aggregates, state tables, failover of the database
 messaging    events, outbox, inbox, partitions
 effects      calls to the outside world
 http         routes, authentication, idempotency, problem documents
-telemetry    logs, traces, what all metrics share
+telemetry    logs, traces, helpers for metrics
 runtime      settings, loops, HTTP server, health, crash points
 values       normalization of user input, currencies
 schema       the chassis' tables, migrations, maintenance
@@ -24,7 +24,7 @@ resilience   optional: timeouts, retries, circuit breakers, bulkheads
 
 check        preflight checks of a service's servers
 backfill     past events for a subscriber
-compat       what only programs of earlier releases use
+compat       deprecated APIs, for programs of earlier releases
 cli          `python -m chassis`: serve, migrate, parked, outbox
 one_off      `python -m chassis`: run-script, run-job
 cron_times   the due times of a cron expression

@@ -129,7 +129,7 @@ class Mailer:
         raise _error(cause, code, text)
 
     async def _finish(self, client: aiosmtplib.SMTP, recipient: bytes, message: bytes) -> str | None:
-        """Everything after the sender."""
+        """Send the recipient and the content. Returns the reply if it is a permanent rejection."""
         return (
             await self._command(client, "recipient", recipient, (TAKEN, FORWARDED))
             or await self._command(client, "message", b"DATA", (GO_ON,))

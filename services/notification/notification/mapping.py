@@ -1,4 +1,4 @@
-"""Which email each consumed event causes. A kind's templates are `mails/KIND.txt` and `mails/KIND.html`."""
+"""Maps each consumed event to an email. A kind's templates are `mails/KIND.txt` and `mails/KIND.html`."""
 
 from typing import Any, Literal
 

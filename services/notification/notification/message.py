@@ -37,7 +37,7 @@ class Mailbox:
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """From `ann@example.com` or `Ann <ann@example.com>`. Raises `ValueError` that says what to write."""
+        """Parse `ann@example.com` or `Ann <ann@example.com>`. Raises `ValueError` that says what to write."""
         name, address = "", text.strip()
         if named := NAMED.fullmatch(address):
             name, address = named["quoted"] or named["name"] or "", named["address"]
@@ -108,7 +108,7 @@ def write(
     sender: Sender = DEFAULT_SENDER,
     attachments: Sequence[Attachment] = (),
 ) -> bytes:
-    """The message. With `html` it is multipart/alternative. No subject or content can add a header or a part.
+    """Encode the message. With `html` it is multipart/alternative. No subject or content can add a header or a part.
 
     Raises `ValueError` unless `email` is one address in ASCII, and if the attachments are too large.
     """

@@ -67,7 +67,7 @@ class SmtpSettings(TlsSettings):
 
 
 class Settings(ServiceSettings):
-    """Its accounts on the servers, the mail server, and the emails' sender and templates."""
+    """The service's accounts on the servers, the mail server, and the emails' sender and templates."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="notifications", user="notification_app")
     broker: BrokerSettings = BrokerSettings.of(user="notification")

@@ -111,7 +111,7 @@ def _broken(file: object, line: int, reason: object) -> BrokenTemplateError:
 
 
 def _files(directory: Path) -> dict[str, Path]:
-    """By name. Hidden files are an editor's or the operating system's."""
+    """Return the template files by name. Hidden files belong to an editor or the operating system."""
     try:
         visible = (file for file in sorted(directory.iterdir()) if not file.name.startswith("."))
         return {file.name: file for file in visible if file.suffix.lower() in (".txt", ".html", ".htm")}
@@ -123,7 +123,7 @@ def _files(directory: Path) -> dict[str, Path]:
 
 
 def _read(file: Path) -> str:
-    """In UTF-8, or in UTF-16 with a byte order mark, as editors on Windows may save it."""
+    """Read a file in UTF-8, or in UTF-16 with a byte order mark, as editors on Windows may save it."""
     try:
         content = file.read_bytes()
         return content.decode(

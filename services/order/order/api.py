@@ -1,4 +1,4 @@
-"""The order service's HTTP: the caller's orders. Products, timelines and the staff's routes have files of their own."""
+"""The customer's routes: place, read, list and cancel orders. See also `products.py`, `timeline.py` and `staff.py`."""
 
 from collections.abc import Callable, Coroutine
 from datetime import datetime
@@ -36,7 +36,7 @@ MAX_LINES = 50
 MAX_QUANTITY = 1000
 MAX_PAGE = 100
 EXAMPLE: Any = {"items": [{"sku": "concert", "quantity": 2}], "payment_token": "tok_ok", "email": "me@shop.example"}
-ACCEPTED = {  # what FastAPI cannot know of the response
+ACCEPTED = {  # the OpenAPI header and links of the 202 response, which FastAPI cannot infer
     "headers": {"Location": {"description": "The order's path.", "schema": {"type": "string"}}},
     "links": {
         operation: {
@@ -53,10 +53,10 @@ ACCEPTED = {  # what FastAPI cannot know of the response
 
 
 class OrderRoute(ServiceRoute):
-    """Counts the orders that are rejected."""
+    """A route that counts rejected orders."""
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
-        """The endpoint, its transaction included: stock is checked right before the commit."""
+        """Wrap the whole transaction, because stock is checked only after the endpoint has returned."""
         answer = super().get_route_handler()
 
         async def counted(request: Request) -> Response:
@@ -83,14 +83,14 @@ class Line(BaseModel, extra="forbid"):
 
 
 class ExpectedTotal(BaseModel, extra="forbid"):
-    """What the customer has agreed to pay."""
+    """The total that the customer has agreed to pay."""
 
     total_cents: int = Field(ge=1, le=MAX_TOTAL_CENTS, strict=True, description=MINOR_UNIT)
     currency: str = Field(pattern="^[A-Z]{3}$")  # an old product may have one that ISO 4217 no longer lists
 
 
 class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMPLE]}):
-    """What a customer sends to order something."""
+    """A request to place an order."""
 
     items: list[Line] = Field(min_length=1, max_length=MAX_LINES)
     payment_token: Annotated[str, Code("_-", sign_first=True)]
@@ -100,7 +100,7 @@ class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAM
     @field_validator("items")
     @classmethod
     def refuse_duplicates(cls, items: list[Line]) -> list[Line]:
-        """One line per product."""
+        """Allow only one line for each product."""
         skus = [line.sku for line in items]
         if twice := sorted({sku for sku in skus if skus.count(sku) > 1}):
             raise ValueError(f"each product may stand in one line only, not {', '.join(twice)}")
@@ -108,7 +108,7 @@ class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAM
 
     @property
     def wanted(self) -> dict[str, int]:
-        """Quantities by product code."""
+        """The quantities by SKU."""
         return {line.sku: line.quantity for line in self.items}
 
 
@@ -123,7 +123,6 @@ class OrderAccepted(BaseModel):
 
     @classmethod
     def of(cls, order: Order) -> "OrderAccepted":
-        """What the customer is told about an order just placed."""
         return cls.model_validate(order, from_attributes=True)
 
 
@@ -150,7 +149,7 @@ class OrderOut(BaseModel, from_attributes=True):
 
 
 class OrderPage(BaseModel):
-    """Orders, newest first; `cursor` asks for the next page and is absent on the last."""
+    """Orders, newest first; `cursor` requests the next page and is absent on the last."""
 
     orders: list[OrderOut]
     cursor: UUID | None = None
@@ -187,7 +186,7 @@ async def place_order(
 
 @router.get("/{order_id}")
 async def read_order(order_id: OrderId, customer: CallerId, query: CurrentQuery) -> OrderOut:
-    """One order of the caller."""
+    """Read one of the caller's orders."""
     return OrderOut.model_validate(own(await query.get(Order, order_id), order_id, customer))
 
 
@@ -199,7 +198,7 @@ async def list_orders(
     cursor: Annotated[UUID | None, typed(plain)] = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> OrderPage:
-    """The caller's orders, newest first."""
+    """List the caller's orders, newest first."""
     wanted = select(Order).where(Order.customer == customer).order_by(Order.id.desc()).limit(limit + 1)
     if status is not None:
         wanted = wanted.where(Order.status == status)
@@ -220,7 +219,7 @@ async def cancel_order(order_id: OrderId, customer: CallerId, transaction: Curre
 
 
 def own(order: Order | None, order_id: UUID, customer: str) -> Order:
-    """Somebody else's order is as unknown as one that does not exist."""
+    """Return the order if it is this customer's. Another customer's order gets the same 404 as a missing one."""
     if order is None or order.customer != customer:
         raise ProblemError(404, f"there is no order {order_id} of yours")
     return order

@@ -1,4 +1,4 @@
-"""The order service, put together; nothing imports this."""
+"""The order service, composed of its parts. Nothing imports this."""
 
 from chassis.cache import Cache, Redis
 from chassis.data import Every, OnCommit

@@ -1,11 +1,11 @@
-"""Mail addresses: in the one form that every mail server can be asked to deliver to, or refused with the reason.
+"""Validates email addresses by RFC 5321, and normalizes them to a form that every mail server accepts.
 
-A domain may be written in any script (`müller.example`). It is kept in its ASCII form (IDNA 2008: `xn--mller-kva`),
-which is what mail is sent to. The name before the `@` must be ASCII: others need SMTPUTF8 (RFC 6531) on every server on
-the way, which a shop cannot know before it has taken the money.
+A domain may be in any script (`müller.example`), and is stored in ASCII (IDNA 2008: `xn--mller-kva`). The local part,
+before the `@`, must be ASCII. Any other needs SMTPUTF8 (RFC 6531) on every server on the way, which the shop cannot
+check before it charges the customer.
 
-The rest is RFC 5321. It allows a name in quotation marks, which is how mail reaches the addresses that phones' networks
-once gave out against it: `"a..b"@docomo.ne.jp`.
+A quoted local part is accepted, because mobile carriers have issued addresses that are valid only in quotation marks:
+`"a..b"@docomo.ne.jp`.
 """
 
 import re
@@ -24,7 +24,7 @@ _LABEL = r"[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
 _NAME = re.compile(rf"{_LETTER}+(\.{_LETTER}+)*")
 _QUOTED = re.compile(r'"([ !#-\[\]-~]|\\[ -~])+"')
 _DOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
-# Mail programs read it as other text (RFC 2047), though they should not do so in an address.
+# Mail clients decode an encoded word (RFC 2047) even in an address, although they should not.
 _ENCODED_WORD = re.compile(r"=\?[^?]+\?[bq]\?[^?]*\?=", re.IGNORECASE)
 DOCUMENTED = {
     "pattern": f"^{_NAME.pattern}@{_DOMAIN.pattern}$",
@@ -33,7 +33,7 @@ DOCUMENTED = {
 
 
 def deliverable(text: str) -> str:
-    """The address, its domain in ASCII. Raises `ValueError` that says what is wrong with it."""
+    """Return the address with its domain in ASCII. Raises a `ValueError` that explains an invalid one."""
     if not (address := plain(text)):
         raise ValueError("is empty: write a mail address, as in name@shop.example")
     name, at, domain = address.rpartition("@")
@@ -57,7 +57,7 @@ def _refuse_several(name: str, domain: str) -> None:
 
 
 def _name(name: str, domain: str, text: str) -> str:
-    """What stands before the @, without quotation marks that it does not need."""
+    """Return the local part without needless quotation marks. Errors quote a character of `text`, the raw input."""
     if _QUOTED.fullmatch(name):
         name = name[1:-1] if _NAME.fullmatch(name[1:-1]) else name
     elif not _NAME.fullmatch(name):
@@ -85,7 +85,7 @@ def _why_no_name(name: str, domain: str, text: str) -> str:
 
 
 def _domain(domain: str, text: str) -> str:
-    """What stands after the @, in ASCII and without the dot that ends a sentence."""
+    """Return the domain in ASCII, without a trailing dot."""
     if not domain:
         raise ValueError("has nothing after the @")
     if domain.startswith("["):
@@ -100,7 +100,7 @@ def _domain(domain: str, text: str) -> str:
 
 
 def _why_no_domain(domain: str, text: str) -> str:
-    at = max(map(text.rfind, "@\uff20\ufe6b"))
+    at = max(map(text.rfind, "@\uff20\ufe6b"))  # the raw input may have a full-width or small @
     if odd := misfit(text, r"[^\W_]|[.-]", at + 1):
         return f": it has {odd}"
     labels = domain.split(".")

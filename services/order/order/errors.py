@@ -1,4 +1,4 @@
-"""Why an order is rejected."""
+"""The errors that reject a new order. Each becomes a problem document with its `status`."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ REASONS = (
 
 
 class OrderRejectedError(DomainError):
-    """What was asked for cannot be ordered. `reason`, one of `REASONS`, is in the response and in metrics."""
+    """The order is rejected. `reason` is one of `REASONS`, and appears in the response and in metrics."""
 
     status = 422
 

@@ -1,4 +1,7 @@
-"""What happens to orders: what the service publishes, its own copies of what it consumes, and what is no message."""
+"""The events that the order service publishes, its own declarations of those that it consumes, and its contract.
+
+`DeadlinePassed` and `CancelRequested` are inputs of the order's state machine, and are never published.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -46,38 +49,38 @@ class PaymentActionRequired(Event, type="payment.action_required.v1"):
 
 
 class PaymentCaptured(Event, type="payment.captured.v1"):
-    """The customer's money was taken."""
+    """The customer was charged."""
 
 
 class PaymentDeclined(Event, type="payment.declined.v1"):
-    """No money was taken, and none will be."""
+    """The customer was not charged, and will not be."""
 
     reason: str
 
 
 class PaymentVoided(Event, type="payment.voided.v1"):
-    """A charge was called off before it was known to have gone through."""
+    """The charge was cancelled before its outcome was known."""
 
 
 class PaymentRefunded(Event, type="payment.refunded.v1"):
-    """The customer's money was given back."""
+    """The whole charge was refunded."""
 
 
 class NotificationSent(Event, type="notification.sent.v1"):
-    """A mail was handed to the mail server."""
+    """The mail server has accepted an email."""
 
 
 class NotificationFailed(Event, type="notification.failed.v1"):
-    """The mail server refused a mail for good."""
+    """An email has failed permanently."""
 
 
 class DeadlinePassed:
-    """Nobody has paid for the order in time."""
+    """The order was not paid in time."""
 
 
 @dataclass(frozen=True)
 class CancelRequested:
-    """The customer cancels the order, or this member of staff does."""
+    """A request to cancel the order. `staff` is the member of staff who makes it, or `None` for the customer."""
 
     staff: str | None = None
 

@@ -1,4 +1,4 @@
-"""What the order service does about what it hears: one function per event. Its part in the saga, by choreography."""
+"""The order service's part in the choreographed saga: the handlers of the events of payment and notification."""
 
 from chassis.data import Changes
 from chassis.messaging import Consumer, Event, emit

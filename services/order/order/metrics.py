@@ -1,4 +1,4 @@
-"""What the shop counts, told by what was committed."""
+"""The order service's metrics. They count commits, because a handler may run more than once."""
 
 from prometheus_client import Counter, Gauge, Histogram
 from sqlalchemy import text
@@ -11,7 +11,7 @@ from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 from order.models import EndedAfterAction
 
 OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request", "staff_request")
-FIRST_OUTCOME = 2  # an order's version: it was placed, and now it has its outcome; what comes later undoes that
+FIRST_OUTCOME = 2  # the sequence number of the event after `OrderPlaced`; a later one cancels a paid order
 PACE_SECONDS = 2.0
 
 ACCEPTED_TOTAL = Counter("orders_accepted_total", "Orders accepted.")
@@ -52,7 +52,7 @@ WAITING = text("""
 """)
 
 
-# Everything begins at 0.
+# Prometheus sees the first increase only if the series starts at 0.
 metrics.preset(REJECTED_TOTAL, REASONS)
 metrics.preset(COMPLETED_TOTAL, OUTCOMES)
 metrics.preset(DURATION, OUTCOMES)
@@ -61,7 +61,7 @@ metrics.preset(saga.COMPENSATIONS_TOTAL, ("release_stock", "take_back_stock"))
 
 
 def count(changes: Changes) -> None:
-    """A listener of commits: count what this commit has decided."""
+    """A commit listener: count the orders that the commit has placed, confirmed or cancelled."""
     for emission in emitted(changes):
         match emission.event:
             case OrderPlaced():
@@ -86,7 +86,7 @@ def _completed(changes: Changes, emission: Emission, outcome: str) -> None:
 
 
 async def show_waiting(database: Database) -> None:
-    """A sweep: how many orders wait for their outcome, and for how long."""
+    """A periodic job: set the gauges of the pending orders' number and age."""
     [found] = await database.poll(WAITING, ages=lambda rows: any(rows[0]))
     IN_FLIGHT.labels("waiting").set(found.waiting)
     IN_FLIGHT.labels("customer").set(found.customer)

@@ -1,4 +1,4 @@
-"""Products and orders; an order owns its transitions and refuses illegal ones."""
+"""The models of products and orders, and the order's transition table."""
 
 from datetime import datetime, timedelta
 from typing import Literal, get_args
@@ -28,7 +28,7 @@ from order.stock import Item
 
 Status = Literal["pending", "confirmed", "cancelled"]
 
-MAX_TOTAL_CENTS = 10**11  # what a card payment can be expected to carry
+MAX_TOTAL_CENTS = 10**11  # a card payment of more is not expected to succeed
 
 IGNORE = Verdict.IGNORE
 IGNORED = dict.fromkeys((None, *get_args(Status)), IGNORE)
@@ -47,12 +47,12 @@ TRANSITIONS = table(
         NotificationFailed: IGNORED,
     },
 )
-# Where the stock of an order counts.
+# By an order's status, the column of `Stock` in which its units are counted.
 PLACES: dict[str, stock.Place] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
 
 
 class Product(Base):
-    """What is sold. Its price is copied into an order when that is placed. It is withdrawn, never deleted."""
+    """A product on sale. A new order copies its price. It can be withdrawn, and is never deleted."""
 
     __tablename__ = "products"
 
@@ -64,9 +64,10 @@ class Product(Base):
     withdrawn: Mapped[bool] = mapped_column(default=False)
 
 
-# An order that waits for its customer is no backlog, so neither query counts it.
+# The backlog of each partition. An order that waits for its customer is not backlog, here or in the next query.
 PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' AND action IS NULL GROUP BY partition")
-# How many of the last orders that are so old have no outcome. Newest first, so that the ended ones are not read.
+# For load shedding: how many are pending, of the `last` newest orders that are at least `seconds` old. The limit keeps
+# the query from reading the whole history.
 UNFINISHED = text("""
     SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
         SELECT status, action, customer FROM orders
@@ -78,11 +79,14 @@ UNFINISHED = text("""
 
 
 class EndedAfterAction(set[UUID]):
-    """The orders that a transaction has confirmed or cancelled after their customer was asked for an action."""
+    """The orders that a transaction has ended after a wait for 3-D Secure. The saga latency metric omits them."""
 
 
 class Order(StateMachine):
-    """A customer's order: pending until it is paid, cancelled or expired. `action` is what it waits for them to do."""
+    """A customer's order, which is pending until it is paid, cancelled or expired.
+
+    `action` is set while the customer must confirm the payment at the bank (3-D Secure).
+    """
 
     __tablename__ = "orders"
     transitions = TRANSITIONS
@@ -113,9 +117,10 @@ class Order(StateMachine):
         expected: tuple[int, str] | None = None,
         max_unpaid_units: int = 0,
     ) -> "Order":
-        """Reserve stock at today's prices. Raises `OrderRejectedError`, here or before the commit.
+        """Create an order at the current prices, and reserve its stock.
 
-        `expected` is a precondition: the total and the currency that the customer has agreed to.
+        `expected` is the total and currency that the customer has agreed to. `max_unpaid_units` is the customer's
+        quota, or 0 for none. Raises `OrderRejectedError`; for stock and quota, the commit raises it.
         """
         products = await changes.find(Product, wanted)
         if unknown := sorted(wanted.keys() - products.keys()):
@@ -156,7 +161,7 @@ class Order(StateMachine):
         return changes.create(order)
 
     def apply(self, event: object, changes: Changes) -> bool:
-        """Move by the table, and the stock with the order."""
+        """Make the transition, and move the order's stock accordingly."""
         before = self.status
         if not super().apply(event, changes):
             return False
@@ -179,7 +184,7 @@ class Order(StateMachine):
 
 
 def _reason(event: object) -> str | None:
-    """Why this event cancels an order."""
+    """Return the cancellation reason for this event, or `None` if it does not cancel."""
     match event:
         case PaymentDeclined(reason="provider_unavailable" | "expired" as reason):
             return reason

@@ -1,4 +1,4 @@
-"""Products over HTTP: what is sold, and, as a resource of its own, how many there are now."""
+"""The routes of products. Stock is a separate resource, so that a product can be cached while its stock changes."""
 
 from operator import not_
 from typing import Annotated, Any
@@ -27,7 +27,7 @@ MAX_PAGE = 100
 MAX_STOCK = 1_000_000_000
 MAX_PRICE_CENTS = 100_000_000
 EXAMPLE: Any = {"name": "Concert", "price_cents": 4500, "stocked": 100}
-EDGE_SECONDS = 5  # a page of a product may be this old, to whoever has not just changed it
+EDGE_SECONDS = 5  # the TTL in the edge's cache; a client that has just changed a product still reads its change
 
 SKU = Annotated[str, Code("._-")]
 SKUInPath = Annotated[SKU, Path(examples=["concert"])]
@@ -64,7 +64,7 @@ PUT_STOCK = text("""
 
 
 def product_name(text: str) -> str:
-    """The name without blanks around it. Raises `ValueError` if it has a control character."""
+    """Return the name without surrounding whitespace. Raises `ValueError` if it has a control character."""
     if odd := misfit(text, PRINTABLE):
         raise ValueError(f"has {odd}: a name is one line of text")
     return line(text)
@@ -90,7 +90,7 @@ class ProductOut(BaseModel, from_attributes=True):
 
 
 class ProductPage(BaseModel):
-    """Products by SKU; `cursor` asks for the next page and is absent on the last."""
+    """Products by SKU; `cursor` requests the next page and is absent on the last."""
 
     products: list[ProductOut]
     cursor: str | None = None
@@ -107,13 +107,13 @@ class StockOut(BaseModel, from_attributes=True):
 
 
 async def load_product(query: CurrentQuery, sku: str) -> Row | None:
-    """The product as it is cached."""
+    """Load a product's cache entry: its version and its JSON."""
     product = await query.get(Product, sku)
     return Row(product.version, ProductOut.model_validate(product).model_dump_json().encode()) if product else None
 
 
 async def load_skus(query: CurrentQuery) -> list[str]:
-    """Every product's code."""
+    """Load all SKUs, for the cache's Bloom filter."""
     return list(await query.scalars(select(Product.sku)))
 
 
@@ -164,7 +164,7 @@ async def list_products(
 async def read_product(
     sku: SKUInPath, request: Request, reading: CurrentReading, products: Annotated[CacheReader, cached(PRODUCTS)]
 ) -> Response:
-    """One product."""
+    """Read a product."""
     body = await products.read(reading, sku)
     if body is None:
         raise ProblemError(404, f"there is no product {sku}")
@@ -174,7 +174,7 @@ async def read_product(
 @router.get("/{sku}/stock")
 @anonymous
 async def read_stock(sku: SKUInPath, query: FreshQuery, response: Response) -> StockOut:
-    """A product's current stock, not cached."""
+    """Read a product's current stock. It is never cached."""
     response.headers["Cache-Control"] = "no-store"
     stock = await query.get(Stock, sku)
     if stock is None:

@@ -24,7 +24,7 @@ ADD_PRODUCT = text("""
 
 
 class SampleProducts(Part):
-    """Adds the missing ones before the service is ready, in development only. An existing product is never changed."""
+    """Adds the missing sample products at startup, in development only. An existing product is never changed."""
 
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database)

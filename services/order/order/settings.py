@@ -1,4 +1,4 @@
-"""What the order service is told."""
+"""The order service's settings."""
 
 from pydantic import Field
 
@@ -10,7 +10,7 @@ from chassis.service import ServiceSettings
 
 
 class Settings(ServiceSettings):
-    """Its own names on the servers, where its neighbours answer, and how long an order waits for its payment."""
+    """The service's accounts on the servers, the URLs of the other services, and the limits of pending orders."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="orders", user="order_app")
     broker: BrokerSettings = BrokerSettings.of(user="order")

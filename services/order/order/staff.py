@@ -22,7 +22,7 @@ router = APIRouter(prefix="/orders/staff", route_class=ServiceRoute, dependencie
 
 
 class OrderSearch(BaseModel, extra="forbid", json_schema_extra={"examples": [{"email": "me@shop.example"}]}):
-    """A whole email address, in upper or lower case."""
+    """A search by the whole email address. Case is ignored."""
 
     email: Email
     cursor: UUID | None = None
@@ -38,7 +38,7 @@ class StaffOrder(OrderOut):
 
 
 class StaffOrderPage(BaseModel):
-    """Orders, newest first; `cursor` asks for the next page and is absent on the last."""
+    """Orders, newest first; `cursor` requests the next page and is absent on the last."""
 
     orders: list[StaffOrder]
     cursor: UUID | None = None
@@ -46,7 +46,7 @@ class StaffOrderPage(BaseModel):
 
 @router.post("/search")
 async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) -> StaffOrderPage:
-    """The orders with an email address. This query is a POST, because URLs reach access logs and traces."""
+    """Find orders by email address. This query is a POST, because URLs reach access logs and traces."""
     wanted = select(Order).where(func.lower(Order.email) == body.email.lower())
     if body.cursor is not None:
         wanted = wanted.where(Order.id < body.cursor)
@@ -60,7 +60,7 @@ async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) 
 
 @router.get("/{order_id:uuid}")
 async def read_any_order(staff: AdminId, order_id: UUID, query: CurrentQuery) -> StaffOrder:
-    """An order of any customer."""
+    """Read an order of any customer."""
     order = _found(await query.get(Order, order_id), order_id)
     get_logger().info("staff read an order", staff=staff, subject=order_id)
     return StaffOrder.model_validate(order)

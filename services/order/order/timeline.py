@@ -1,7 +1,7 @@
-"""`GET /orders/{id}/timeline`: everything about an order, from every service at once, as far as it came in time.
+"""`GET /orders/{id}/timeline`: an order with its payment and emails, queried from the services concurrently.
 
-A scatter-gather that degrades instead of failing: `harvest` says how much of the whole it is, `missing` what is not
-there (Fox and Brewer, *Harvest, Yield, and Scalable Tolerant Systems*, 1999).
+This scatter-gather degrades instead of failing. `harvest` is the share of the services that responded in time, and
+`missing` names the others (Fox and Brewer, *Harvest, Yield, and Scalable Tolerant Systems*, 1999).
 """
 
 import asyncio
@@ -33,7 +33,7 @@ class Timeline(BaseModel):
 
 
 class Peers(AsyncExitStack):
-    """The services beside this one, by the part of a timeline that each knows."""
+    """The HTTP clients of payment and notification, by the part of a timeline that each provides."""
 
     def __init__(self, payment_url: str, notification_url: str) -> None:
         super().__init__()
@@ -56,7 +56,7 @@ async def read_timeline(
     reading: CurrentReading,
     peers: Annotated[Peers, provided(Peers)],
 ) -> Timeline:
-    """One of the caller's orders, with its payment and emails."""
+    """Read one of the caller's orders, with its payment and emails."""
     questions = {
         part: asyncio.create_task(_ask(peer, f"/{part}?order_id={order_id}", part, request))
         for part, peer in peers.by_part.items()
@@ -75,7 +75,7 @@ async def read_timeline(
 
 
 async def _ask(peer: Peer, path: str, part: str, request: Request) -> list[dict[str, Any]] | None:
-    """One service's part, or nothing."""
+    """Return a service's part of the timeline, or `None` if the request fails. Count the result."""
     found: list[dict[str, Any]] | None = None
     try:
         found = (await peer.get(path, request))[part]

@@ -6,7 +6,7 @@ from payment.settings import Settings
 
 
 def chosen_gateway(settings: Settings, connections: int) -> Gateway:
-    """A new client of the configured provider, for that many concurrent calls."""
+    """Return a new client of the configured provider. `connections` limits those to the simulator."""
     match settings.provider:
         case "simulator":
             return Provider(settings.provider_url, connections)

@@ -1,4 +1,4 @@
-"""What each consumed event means for a payment. Only this file and `events.py` know the shop."""
+"""Maps each consumed event to a request for a payment. Only this file and `events.py` know the shop."""
 
 from chassis.data import ParkError
 from chassis.messaging import Event

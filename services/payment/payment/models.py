@@ -116,7 +116,7 @@ class Payment(StateMachine):
 
     @property
     def waiting_for(self) -> WaitingFor | None:
-        """What the provider must report before the payment can go on."""
+        """The result that the payment awaits from the provider: the customer's confirmation, or a refund."""
         return "refund" if self.refunding_cents else WAITING.get(self.status)
 
     @property

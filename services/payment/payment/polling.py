@@ -7,7 +7,7 @@ from chassis.data import Changes, ParkError
 from chassis.timers import Timer, schedule
 from payment.models import Payment
 
-# Of the interval. A customer who is present waits for minutes; an absent one, or a refund, may take days.
+# How often the poll interval doubles. A present customer takes minutes; an absent one, or a refund, may take days.
 FEW_DOUBLINGS, MANY_DOUBLINGS = 2, 10
 MAX_WAIT = timedelta(days=14)  # a refund can be pending for ever, as while the merchant's balance is too low
 
@@ -20,7 +20,7 @@ class Poll(Timer, kind="poll"):
 
 @dataclass(frozen=True)
 class Waiting:
-    """How long a customer may take to confirm a payment, and the time until the first poll."""
+    """The polling policy: the customer's time to confirm a payment, and the time until the first poll."""
 
     action_ttl_seconds: float = 600
     poll_seconds: float = 5
@@ -28,11 +28,11 @@ class Waiting:
     off_session_ttl_seconds: float = 3 * 24 * 3600
 
     def ttl_seconds(self, payment: Payment) -> float:
-        """How long the payment's customer may take to confirm it."""
+        """Return the time that the customer has to confirm this payment."""
         return self.off_session_ttl_seconds if payment.off_session else self.action_ttl_seconds
 
     def has_expired(self, payment: Payment, polls: int) -> bool:
-        """Whether to stop waiting for the customer's confirmation, after so many polls."""
+        """Whether to stop waiting for the customer's confirmation, after this number of polls."""
         if not (self.void_unconfirmed and payment.waiting_for == "customer"):
             return False
         waited, _ = self._backoff(payment, polls)

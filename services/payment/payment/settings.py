@@ -15,7 +15,7 @@ from chassis.service import ServiceSettings
 from chassis.webhooks import WebhookSettings
 from payment.polling import Waiting
 
-STRIPE_TIMEOUT_SECONDS = 5  # the least: a confirmation waits for the card's bank, which can take seconds
+STRIPE_TIMEOUT_SECONDS = 5  # the minimum: a confirmation waits for the card's bank, which can take seconds
 
 
 class StripeSettings(SettingsGroup):

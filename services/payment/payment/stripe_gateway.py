@@ -356,7 +356,7 @@ async def _post_once(
 
 
 def _is_younger(key: UUID, seconds: float) -> bool:
-    """By the time in a UUIDv7. Any other id has no age, and a time far in the future tells nothing."""
+    """Whether the key is a UUIDv7 of the last `seconds`. A time far in the future is not trusted."""
     return key.version == 7 and abs(datetime.now(UTC).timestamp() - (key.int >> 80) / 1000) < seconds
 
 
@@ -365,7 +365,7 @@ def _is_off_session(intent: PaymentIntent) -> bool:
 
 
 def _codes(error: object) -> list[str | None]:
-    """Of a card error, the more specific one first."""
+    """Return the codes of a card error, the more specific one first."""
     return [getattr(error, name, None) for name in ("decline_code", "code")]
 
 
@@ -391,7 +391,7 @@ def _translated() -> Iterator[None]:
 
 
 def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
-    """A succeeded intent. Refunds count by their sum, because a person can refund a part in Stripe's Dashboard."""
+    """The charge of a succeeded intent. Refunds are summed, because a person can refund a part in the Dashboard."""
     failed = sum(refund.status in FAILED and not _part_id(refund) for refund in refunds)
     sums: Counter[str | None] = Counter()
     for refund in refunds:

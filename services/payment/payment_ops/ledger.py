@@ -33,7 +33,7 @@ class Difference(NamedTuple):
 
 
 class Ledger:
-    """What the provider has captured and not refunded, by key and currency."""
+    """The amounts that the provider has captured and not refunded, by key and currency."""
 
     def __init__(self, entries: Iterable[Document] = ()) -> None:
         self.kept = Counter[tuple[str, str]]()
@@ -52,7 +52,7 @@ class Ledger:
                 self.kept[entry["key"], entry["currency"].upper()] += sign * entry["amount_cents"]
 
     async def differences(self, database: Connection, subjects: list[UUID] | None = None) -> list[Difference]:
-        """While a charge or a refund is in flight, the provider may keep the amount before it or after it."""
+        """Compare with the payments. While a charge or refund is in flight, the amounts before and after it match."""
         payments = {(key, currency): rest for key, currency, *rest in await database.fetch(PAYMENTS, subjects)}
         found = []
         for key, currency in payments.keys() | self.kept.keys():

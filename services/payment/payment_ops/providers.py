@@ -1,4 +1,4 @@
-"""Where a payment's money can be: at the simulator, or at Stripe. A stack that has switched has payments at both."""
+"""One client for the ledgers of the simulator and of Stripe. A stack that has switched has payments at both."""
 
 from collections import defaultdict
 from collections.abc import AsyncIterator, Mapping
@@ -15,7 +15,10 @@ PAGE = 10_000
 
 
 class Providers:
-    """Read the ledger first: it tells which subjects were paid at Stripe. The methods raise `StackError`."""
+    """Reads and refunds charges at either provider. The methods raise `StackError`.
+
+    Call `ledger_pages` before `is_kept` and `refund`: it finds out which subjects were paid at Stripe.
+    """
 
     def __init__(self, client: aiohttp.ClientSession, simulator_url: str, stripe: StripeAccount | None) -> None:
         if not (simulator_url or stripe):

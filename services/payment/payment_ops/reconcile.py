@@ -64,7 +64,7 @@ async def _repair(difference: Difference, databases: Node, providers: Providers,
 
 
 def _advice(difference: Difference) -> str:
-    """For a payment that is not unpaid. A restore may have lost its refund."""
+    """Return the remedy for a payment that the database shows as paid. A restore may have lost its refund."""
     if difference.kept_cents > difference.due_cents:
         return "correct it at the provider"
     if difference.kept_cents:
@@ -73,7 +73,7 @@ def _advice(difference: Difference) -> str:
 
 
 async def _is_requested(key: UUID, databases: Node) -> bool:
-    """Whether a restore has not lost the request: its event may be in flight or parked, or its payment deleted."""
+    """Whether the charge's request still exists. Its event may be in flight or parked, or its payment deleted."""
     types = [event.type for event in CHARGED_ON]
     published = [await database.fetchval(REQUESTED, key, types) for database in databases.values()]
     return any(published) or bool(await databases["payment"].fetchval(STORED, key))

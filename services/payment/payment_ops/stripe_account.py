@@ -34,7 +34,7 @@ Document = dict[str, Any]
 
 @dataclass(frozen=True)
 class StripeAccount:
-    """Its methods wait for Stripe's rate limit, and raise `StackError`."""
+    """A client of one Stripe account. Its methods wait for Stripe's rate limit, and raise `StackError`."""
 
     url: str
     key: str = field(repr=False)
@@ -72,7 +72,7 @@ class StripeAccount:
             query["starting_after"] = page["data"][-1]["id"]
 
     async def entries(self, client: aiohttp.ClientSession, intent_id: str) -> list[Document]:
-        """Those of one intent."""
+        """The ledger entries of one intent."""
         return list(_entries(await self._intent(client, intent_id)))
 
     async def keeps(self, client: aiohttp.ClientSession, intent_id: str) -> bool:
@@ -136,7 +136,10 @@ async def account_of(
 
 
 def _entries(intent: Document) -> Iterator[Document]:
-    """`open`: the customer can still pay. An intent that was never confirmed has no entry: nobody has its secret."""
+    """Yield an intent's ledger entries. The kind `open` means that the customer can still pay.
+
+    An intent that was never confirmed has no entry, because its client secret was never handed out.
+    """
     subject, currency = intent["metadata"].get(SUBJECT), intent["currency"].upper()
     if not subject or intent["status"] == "requires_confirmation":
         return

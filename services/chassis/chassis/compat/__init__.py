@@ -1,1 +1,1 @@
-"""What only programs of earlier releases use. Each use warns, and names its successor."""
+"""Deprecated APIs that keep programs of earlier releases working. Each use warns, and names its replacement."""

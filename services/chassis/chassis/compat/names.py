@@ -1,4 +1,4 @@
-"""Warnings for names that have a successor."""
+"""Deprecation warnings for renamed functions, classes and methods."""
 
 import warnings
 from collections.abc import Callable, Mapping
@@ -6,12 +6,12 @@ from typing import Any
 
 
 def deprecated(old: str, new: str, *, depth: int = 1) -> None:
-    """Warn whoever called the calling function; with `depth`, whoever called that many functions further out."""
+    """Warn that `old` is deprecated. The warning points `depth` frames above the function that calls this one."""
     warnings.warn(f"{old} is deprecated: use {new}", DeprecationWarning, stacklevel=depth + 2)
 
 
 def former_names(module: str, names: Mapping[str, tuple[Any, str]]) -> Callable[[str], Any]:
-    """A module's `__getattr__` for names that it had. Each has what it stands for, and the successor."""
+    """Return a module's `__getattr__`. `names` maps each deprecated name to its object and its replacement's name."""
 
     def find(name: str) -> Any:
         if name not in names:

@@ -1,6 +1,6 @@
-"""In released programs, a transaction and a query were an `AsyncSession`.
+"""Lets programs of earlier releases use a transaction or a query as the `AsyncSession` that it was for them.
 
-So functions that were released call their argument `session`: it may have been passed by name.
+For the same reason, released functions still call their argument `session`: callers may pass it by keyword.
 """
 
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ RowT = TypeVar("RowT")
 
 
 class FormerChanges:
-    """A base class of `Changes`."""
+    """A base class of `Changes`, with its deprecated method and a hint for code that expects a session."""
 
     async def locked_or_new(self: Any, model: type[RowT], id_: UUID, **fields: Any) -> RowT:
         """Deprecated: use `locked_or_draft`."""
@@ -72,7 +72,7 @@ def _of_transaction(name: str) -> property:
 
 
 def _of_query(query: Any, name: str) -> Any:
-    """An attribute of a query's session. Raises `AttributeError` for what writes."""
+    """Return an attribute of a query's session. Raises `AttributeError` for a method that writes."""
     session = vars(query).get("_session")
     if name in WRITING or not hasattr(session, name):
         raise AttributeError(

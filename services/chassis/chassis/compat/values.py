@@ -1,4 +1,4 @@
-"""Released versions stored a value of the wrong type in a locked or created row, if its text fitted the column."""
+"""Converts a locked or created row's values of the wrong type, which earlier releases stored if their text fitted."""
 
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -15,7 +15,7 @@ PARSED = (BigInteger, Boolean, Date, DateTime, Integer, SmallInteger)
 
 
 def coerce_values(row: Any) -> None:
-    """Convert such values, which the driver would reject: a UUID or a URL for text, a string for a number or a time."""
+    """Convert the values that the driver would reject: a UUID or a URL for text, a string for a number or a time."""
     values, columns = vars(row), row.__mapper__.columns
     for name, value in values.items():
         if value is not None and name in columns and not isinstance(value, SQLColumnExpression):

@@ -59,7 +59,7 @@ class Transaction(Changes, FormerSession):
         self._commits = commits
         self._ending = False
         self.is_atomic = False  # whether `commit` is left to the boundary
-        self._commit_asked = False  # since then
+        self._commit_asked = False  # whether the handler has called `commit` inside `atomic`
         self.has_committed = self.is_final = False  # the final commit is that of the boundary
         self.contended: Contended = {}
         self.spare_engine: AsyncEngine | None = None
@@ -81,7 +81,7 @@ class Transaction(Changes, FormerSession):
         return await rows.find(await self.reader(model, wanted), model, wanted)
 
     async def reader(self, model: type[Base], keys: Collection[Any]) -> Access:
-        """The access for a statement that reads these rows. It sees all changes of them."""
+        """Return the connection for a statement that reads these rows. It sees all their pending changes."""
         self._require_open()
         if self._follows_hooks:  # their writes are still missing
             self.rows.require_alone(lasting=False)
@@ -128,7 +128,7 @@ class Transaction(Changes, FormerSession):
         self._undo.append(partial(setattr, self, "covers_all_tenants", self.covers_all_tenants))
         self.covers_all_tenants = True
 
-    # The rest is for the boundaries, which run handlers and commit.
+    # The rest is for the transaction boundaries: the routes, consumers and runners that call handlers and commit.
 
     @asynccontextmanager
     async def atomic(self, *, may_roll_back: bool = False) -> AsyncIterator[None]:
@@ -147,12 +147,12 @@ class Transaction(Changes, FormerSession):
         await self._flush()
 
     async def end_handler(self) -> None:
-        """Another handler of the batch follows."""
+        """End one handler of a batch, before the next one runs."""
         self._is_batch, self._follows_hooks = True, self._has_hooks
         await self.rows.end_handler()
 
     def savepoint(self) -> Callable[[], None]:
-        """The session begins a savepoint. Returns the function that undoes what is deferred from now on."""
+        """Record that the session begins a savepoint. Returns the function that undoes the work deferred after it."""
         length = len(self._undo)
 
         def roll_back() -> None:
@@ -165,7 +165,7 @@ class Transaction(Changes, FormerSession):
         return roll_back
 
     def rolled_back(self) -> None:
-        """The database has rolled the transaction back. Forget what was to be written at its end."""
+        """Discard the pending writes, because the database has rolled the transaction back."""
         self.rollbacks += 1
         self.rows.rolled_back()
         self._begin()
@@ -176,7 +176,7 @@ class Transaction(Changes, FormerSession):
 
     @property
     def is_ending(self) -> bool:
-        """Whether what is written now is written by `commit`."""
+        """Whether `commit` is writing the changes."""
         return self._ending
 
     async def _flush(self) -> None:

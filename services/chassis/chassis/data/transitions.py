@@ -1,8 +1,8 @@
 """State machines as literal tables: an entry for every pair of a state and an event.
 
 An event is anything that happens to a row: a message, a deadline, a command, the outcome of a call. Its class is the
-key in the table. The entry is the next state, or one of two verdicts. A missing pair is a bug in the table; the
-services' tests check all pairs.
+key in the table. The entry is the next state, or a `Verdict`. A state that an event's row omits means `Verdict.PARK`.
+Only an event class without a row is a bug: applying it raises `KeyError`.
 """
 
 from collections.abc import Mapping
@@ -65,8 +65,9 @@ class StateMachine(Aggregate):
     def apply(self, event: object, session: Changes) -> bool:
         """Apply the table's entry for this event. Returns `True` if the entry is a state, and `False` if it is ignored.
 
-        `event` is any object whose class is in the table: an event, a timer, a command or an outcome. The first
-        transition of a new row, such as one of `Changes.locked_or_draft`, saves it.
+        `event` is any object whose class is in the table: an event, a timer, a command or an outcome. `session` is the
+        handler's `Changes`. Pass it by position, because overrides usually name it `changes`. The first transition of a
+        new row, such as one of `Changes.locked_or_draft`, saves it.
 
         Raises `ParkError` if the event is illegal in this state, with the event's `reason` if it has one. Raises
         `KeyError` if the table lacks the event's class.

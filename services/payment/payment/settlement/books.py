@@ -27,7 +27,7 @@ KINDS = ("capture", "refund")
 
 ALONE = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
-# A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund is of the rest.
+# A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund covers the remaining amount.
 REST = """payments.amount_cents - (
     SELECT CAST(coalesce(sum(amount_cents), 0) AS bigint) FROM partial_refunds
     WHERE payment_id = payments.id AND status = 'succeeded')"""
@@ -56,13 +56,13 @@ ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")  # other keys are 
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
 CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
-# Of the provider's charges:
+# Statuses of the provider's charges.
 GIVEN_BACK = ("voided", "refunded")
 TAKEN = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)
 
 
 class Settlement(Base):
-    """What one UTC day's comparison with the provider's ledger found; replaced when the day is settled again."""
+    """The result of one UTC day's comparison with the provider's ledger. Settling the day again replaces it."""
 
     __tablename__ = "settlements"
 
@@ -195,7 +195,7 @@ async def _booked(connection: AsyncConnection, since: datetime, until: datetime)
 
 
 async def _there(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
-    """What the provider has captured or refunded, on whatever day."""
+    """Return the amount that the provider has captured or refunded for this payment, on any day."""
     charge = await ledger.look_up(payment.id, payment.provider_id)
     if charge is None:
         return None

@@ -1,4 +1,4 @@
-"""Each day is settled once, by one instance, a while after the day's end. Days that were missed are settled first."""
+"""The periodic job that settles each day once, on one instance, soon after its end. Missed days come first."""
 
 from datetime import UTC, datetime, time, timedelta
 
