@@ -1,7 +1,7 @@
-"""Where everything is: what the environment says, and for the rest the stack that runs under the name in STACK.
+"""Finds a stack's addresses and passwords: in the environment first, then from the running stack named in STACK.
 
-The variables have the names that `quicksand env` prints, so that any other kind of stack only has to
-set them. On servers of the user's own, the services' settings say where the databases and the broker are.
+The variables are those that `quicksand env` prints, so setting them describes any other kind of stack. With external
+servers (OWN_SERVERS), the addresses of the databases and the broker come from the services' settings.
 """
 
 import dataclasses
@@ -31,18 +31,18 @@ VARIABLES = {
     "amqp": "AMQP_ADDRESS",
     "postgres_primary": "POSTGRES_PRIMARY",
     "postgres_replica": "POSTGRES_REPLICA",
-    "pushgateway": "PUSHGATEWAY_URL",  # where the result is told, if anywhere
+    "pushgateway": "PUSHGATEWAY_URL",  # optional: where `verify` pushes its result
 }
 SIMULATED = {name: simulator.http.variable for name, simulator in SIMULATORS.items()}
-SECRETS = {"verifier_password": "verifier", "monitor_password": "monitor"}  # each field and whose password it is
+SECRETS = {"verifier_password": "verifier", "monitor_password": "monitor"}  # field of `Addresses` -> user
 
 
 @dataclass(frozen=True)
 class Addresses:
-    """URLs, `host:port` pairs and the two passwords that `verify` needs.
+    """A stack's URLs and `host:port` pairs, and the passwords of the observer: the accounts of `verify` and `doctor`.
 
-    Which of the two Postgres nodes is the primary is asked of the nodes, not believed: they may have changed places.
-    With `own`, that has the nodes, and a URL that nobody has named is empty.
+    After a failover, `postgres_primary` may be the standby, so clients ask each node for its role. `own` is set for
+    external servers. It then has the Postgres nodes, and a URL that is not configured is empty.
     """
 
     edge: str
@@ -60,11 +60,11 @@ class Addresses:
     sidecar_roles: Mapping[str, str] = dataclasses.field(default_factory=dict)
 
     def role_of(self, service: str) -> str:
-        """The database role as which the service runs."""
+        """Return the database role that the service logs in with."""
         return self.sidecar_roles.get(service) or (self.own.roles[service] if self.own else f"{service}_app")
 
     def external_database(self, service: str) -> "DatabaseSettings | None":
-        """How the observer connects, unless the database is on the stack's Postgres."""
+        """Return the observer's settings for the service's database, or `None` if it is on the stack's Postgres."""
         return self.sidecars.get(service) or (self.own.databases[service] if self.own else None)
 
     @property
@@ -73,14 +73,14 @@ class Addresses:
 
     @property
     def advice(self) -> str:
-        """For a server that cannot be used."""
+        """The hint to append to an error about an unusable server."""
         return "see quicksand check" if self.own else "see quicksand status"
 
     @classmethod
     def load(cls, stack: str | None = None, given: Mapping[str, str] = os.environ) -> Self:
-        """Everything: of the stack that is named here, or else from the environment first.
+        """Load the addresses of the named stack. Without a name, the variables in `given` take precedence.
 
-        Raises `StackError` where neither the environment nor a running stack knows.
+        Raises `StackError` if neither the environment nor a running stack provides them.
         """
         if stack is not None:
             given = {}
@@ -95,7 +95,7 @@ class Addresses:
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
             its = _named(running.addresses, SIMULATED)
             simulators = dict.fromkeys(SIMULATED, "") | its | simulators
-            # Another URL in the environment is that of the replacement.
+            # If the environment has another URL for a simulator, that is the URL of its replacement.
             replaced |= {name for name in simulated.replaced(running.environments) if simulators[name] == its.get(name)}
             if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
                 raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
@@ -104,7 +104,7 @@ class Addresses:
 
     @classmethod
     def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
-        from quicksand.clients.servers import Servers  # noqa: PLC0415  see there
+        from quicksand.clients.servers import Servers  # noqa: PLC0415  slow to import
 
         told = own_servers.variables(given=given)
         if not told.get("EDGE_URL"):
@@ -128,14 +128,14 @@ class Addresses:
 def _with_sidecars(found: AddressesT, given: Mapping[str, str], settings: Settings) -> AddressesT:
     if not SIDECARS:
         return found
-    from quicksand.clients.servers import sidecar_databases, sidecar_variables  # noqa: PLC0415  see there
+    from quicksand.clients.servers import sidecar_databases, sidecar_variables  # noqa: PLC0415  slow to import
 
     roles = {name: sidecar_variables(name, given, settings)["QS_DATABASE_USER"] for name in SIDECARS}
     return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings), sidecar_roles=roles)
 
 
 def _of_sidecars(stack: Stack) -> Settings:
-    """What the sidecars run with, where that differs from their manifests, except files that only containers have."""
+    """Return the sidecars' settings that differ from their manifests, except paths that exist only in containers."""
     if not SIDECARS or stack.runtime not in {"compose", "kubernetes"}:
         return stack.settings if SIDECARS else {}
     found, environments = {}, stack.environments
@@ -151,7 +151,7 @@ def _of_sidecars(stack: Stack) -> Settings:
 
 
 def _published(stack: str | None) -> dict[str, str]:
-    """What a stack on this machine has published, if one runs. A broker of its own is not the user's."""
+    """Return the variables of the stack on this host, if one runs. The URL of its bundled broker is left out."""
     with suppress(StackError):
         running = runtimes.running(stack)
         replaced = {simulated.variable(name): "true" for name in simulated.replaced(running.environments)}
@@ -173,7 +173,7 @@ def _named(given: Mapping[str, str], variables: Mapping[str, str] = VARIABLES) -
 
 
 def _secrets(given: Mapping[str, str]) -> dict[str, str]:
-    """From VERIFIER_PASSWORD and MONITOR_PASSWORD, or from files of the fields' names in QS_SECRETS_DIR."""
+    """Read VERIFIER_PASSWORD and MONITOR_PASSWORD, or else the files of these names (lower case) in QS_SECRETS_DIR."""
     found = {}
     for field in SECRETS:
         file = Path(given.get("QS_SECRETS_DIR", "/run/secrets"), field)

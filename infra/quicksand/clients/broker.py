@@ -1,9 +1,8 @@
-"""Who hears what, and how much is in the queues, read as `monitor`, who may read no message.
+"""Reads the declared subscriptions and RabbitMQ's queue depths, as the user `monitor`, which cannot read messages.
 
-Two sources for the queues, because neither is enough. A passive declaration over AMQP counts what is ready now, if the
-queue's leader answers (`count`), but not what a consumer holds unacknowledged. The management API counts both, but from
-statistics that are up to `STATISTICS_AGE_SECONDS` old (RabbitMQ's defaults: collected every 5 s; our broker counts
-quorum queues every 2 s).
+Queue depths need two sources. A passive declaration over AMQP (`count`) counts the messages that are ready now, but not
+those that a consumer holds unacknowledged. The management API counts both, but its statistics are up to
+`STATISTICS_AGE_SECONDS` old: RabbitMQ collects them every 5 s, and our broker counts quorum queues every 2 s.
 """
 
 import asyncio
@@ -30,9 +29,9 @@ from quicksand.topology.management import READ_BACKOFF_SECONDS
 USER = "monitor"
 STATISTICS_AGE_SECONDS = 6.0
 COLUMNS = "vhost,name,state,messages_unacknowledged"
-LEADER_SECONDS = 0.25  # the time that the broker gives a quorum queue's leader to count
-ANSWER_SECONDS = 30.0  # the time for all leaders to answer: a busy machine or an election delays them
-UNREACHABLE = {"down", "minority"}  # states of a queue whose leader cannot be asked
+LEADER_SECONDS = 0.25  # the broker's timeout for a quorum queue's leader to report its depth
+ANSWER_SECONDS = 30.0  # timeout for counting all queues: a busy host or an election delays their leaders
+UNREACHABLE = {"down", "minority"}  # states of a queue whose leader is unreachable
 EXCHANGE = "events"
 BACKFILL = ".#"  # a queue's binding for events republished to it alone
 
@@ -40,7 +39,7 @@ Subscribers = Mapping[str, Mapping[str, Collection[str]]]
 
 
 def declared(among: Mapping[str, Service] = SERVICES) -> Subscribers:
-    """Publishing service -> event type -> the services that listen to it.
+    """Return the subscriptions: publishing service -> event type -> subscribing services.
 
     From the generated definitions.json, because the live broker may have lost a binding. By default, external services
     are left out, because they have no outbox and no inbox to compare.
@@ -57,15 +56,15 @@ def declared(among: Mapping[str, Service] = SERVICES) -> Subscribers:
 
 
 def declared_queues() -> list[tuple[str, str]]:
-    """Each subscriber's queue of the definitions, after its vhost."""
+    """Return the vhost and name of each subscriber's queue in definitions.json."""
     return [(row["vhost"], row["name"]) for row in read_definitions()["queues"] if not is_marker(row["name"])]
 
 
 class Broker:
-    """`connections` are by the broker's names of the vhosts.
+    """Counts the messages and consumers of the queues. `connections` has one AMQP connection for each vhost.
 
-    Without a `url`, `queues` are counted instead of those that the management API lists, and nothing is known to be
-    unacknowledged.
+    `url` is that of the management API. Without it, only the given `queues` are counted, and the number of
+    unacknowledged messages is reported as 0.
     """
 
     def __init__(
@@ -82,16 +81,16 @@ class Broker:
         self._channels: dict[str, AbstractChannel] = {}
 
     async def unacknowledged(self) -> int:
-        """How many messages consumers held, at most `STATISTICS_AGE_SECONDS` ago."""
+        """Return the number of unacknowledged messages. It is up to `STATISTICS_AGE_SECONDS` old."""
         return sum(row.get("messages_unacknowledged", 0) for row in await self._queues())
 
     async def held(self) -> set[str]:
-        """The queues that had such messages, as `vhost/queue`. Without the management API, any queue may have."""
+        """Return the queues with unacknowledged messages, as `vhost/queue`. Without the management API, return all."""
         rows = await self._queues()
         return {f"{row['vhost']}/{row['name']}" for row in rows if not self._url or row.get("messages_unacknowledged")}
 
     async def ready(self) -> dict[str, int]:
-        """How many messages wait for a consumer now, by `vhost/queue`, where there are any.
+        """Return the number of messages that wait for a consumer now, by `vhost/queue`. Empty queues are left out.
 
         Raises `StackError` if a queue cannot be counted for `ANSWER_SECONDS`.
         """
@@ -106,7 +105,7 @@ class Broker:
             await asyncio.sleep(LEADER_SECONDS)
 
     async def consumed(self) -> set[str]:
-        """The queues that have a consumer now, as `vhost/queue`."""
+        """Return the queues that have a consumer now, as `vhost/queue`."""
         counts = {f"{row['vhost']}/{row['name']}": await self._count(row) for row in await self._queues()}
         return {queue for queue, found in counts.items() if found and found.consumers}
 
@@ -116,7 +115,7 @@ class Broker:
         return [row for row in await self._listed() if row["vhost"] in self._connections and not is_marker(row["name"])]
 
     async def _listed(self) -> Any:
-        """All queues. A 500 is retried, as by `Management.get`."""
+        """List all queues through the management API. A 500 is retried, as in `Management.get`."""
         read = partial(ask, self._management, "GET", f"{self._url}/api/queues", columns=COLUMNS)
         for seconds in READ_BACKOFF_SECONDS:
             with suppress(CrashedError):
@@ -125,7 +124,7 @@ class Broker:
         return await read()
 
     async def _ready(self, row: Mapping[str, Any]) -> int | None:
-        """How many messages wait, or `None` if the queue's leader does not answer."""
+        """Return the queue's number of ready messages, or `None` if its leader does not respond."""
         found = await self._count(row)
         return None if found is None else found.ready
 
@@ -137,7 +136,7 @@ class Broker:
                 channel = self._channels[vhost] = await self._connections[vhost].channel()
             found = await count(channel, queue)
         except ChannelNotFoundEntity:
-            del self._channels[vhost]  # the broker closes a channel that asks for what is not there
+            del self._channels[vhost]  # the broker closes a channel that declares a missing queue
             return Count(0, 0)
         except (AMQPError, OSError, RuntimeError) as error:
             raise StackError(f"queue {vhost}/{queue} cannot be read: {error}; see quicksand status") from None
@@ -145,17 +144,17 @@ class Broker:
 
 
 class Count(NamedTuple):
-    """What is in a queue: messages that wait for a consumer, and active consumers."""
+    """A queue's number of ready messages and of active consumers."""
 
     ready: int
     consumers: int
 
 
 async def count(channel: AbstractChannel, queue: str) -> Count | None:
-    """Ask the leader of a quorum queue what is in it. Returns `None` if it may not have answered.
+    """Count a quorum queue's ready messages and consumers. Return `None` if its leader may not have responded.
 
-    For a leader that does not answer in `LEADER_SECONDS` the broker says: no message and no consumer. So this is only
-    believed if it came sooner.
+    If the leader does not respond within `LEADER_SECONDS`, the broker reports zero for both. So two zeros are trusted
+    only if they arrive sooner.
     """
     asked = time.monotonic()
     said = (await channel.declare_queue(queue, passive=True)).declaration_result
@@ -165,7 +164,7 @@ async def count(channel: AbstractChannel, queue: str) -> Count | None:
 
 @asynccontextmanager
 async def connect(addresses: Addresses) -> AsyncIterator[Broker]:
-    """Connections to the management API and to every vhost. Raises `StackError`."""
+    """Connect to the management API and to every vhost. Raises `StackError`."""
     host, _, port = addresses.amqp.rpartition(":")
     if not host or not port.isdigit():
         raise StackError(f"'{addresses.amqp}' is no address of a broker: write it as host:port")
@@ -180,7 +179,7 @@ async def connect(addresses: Addresses) -> AsyncIterator[Broker]:
             tls = own.broker.tls_context() if own else None
             url = make_url(**login, virtualhost=vhost, ssl=tls is not None)
             connection = aio_pika.Connection(url, ssl_context=tls, client_properties={"connection_name": "verify"})
-            stack.push_async_callback(connection.close)  # first: the client itself does not close one that is refused
+            stack.push_async_callback(connection.close)  # first, as aio-pika does not close a rejected connection
             try:
                 with own.broker.explaining_tls("it") if own else nullcontext():
                     await connection.connect(timeout=5)

@@ -1,6 +1,6 @@
-"""An HTTP client of the edge that records its history: for demos, the control room, set-ups and tests.
+"""An HTTP client of the edge that records its history, for demos, the control room, set-ups and tests.
 
-Load comes from cheaper clients, because it shares the host with what it measures.
+Load tests use a cheaper client, because they share the host with the system that they measure.
 """
 
 import asyncio
@@ -21,26 +21,26 @@ from quicksand.clients.tokens import Tokens
 
 KEY = "Idempotency-Key"
 PROBLEM = "application/problem+json"
-UNANSWERED = (aiohttp.ClientError, OSError)  # a time limit, too
+UNANSWERED = (aiohttp.ClientError, OSError)  # includes timeouts
 
 Headers = Mapping[str, str | None]
 
 
 @dataclass(frozen=True)
 class Answer:
-    """What came back."""
+    """An HTTP response."""
 
     status: int
     headers: Mapping[str, str]
     text: str
 
     def json(self) -> Any:
-        """The body, parsed. Raises `ValueError`."""
+        """Parse the body. Raises `ValueError`."""
         return json.loads(self.text)
 
     @property
     def document(self) -> Any:
-        """The same; `None` where it is no JSON."""
+        """The parsed body, or `None` if it is not JSON."""
         try:
             return self.json()
         except ValueError:
@@ -48,7 +48,7 @@ class Answer:
 
     @property
     def is_problem(self) -> bool:
-        """Whether it is a problem document that carries its own status and says something."""
+        """Whether the body is a problem document (RFC 9457) with the response's status, a title and a detail."""
         if self.headers.get("Content-Type", "").partition(";")[0] != PROBLEM:
             return False
         document = self.json()
@@ -56,10 +56,10 @@ class Answer:
 
 
 class Client:
-    """Asks once, and returns any answer. Raises one of `UNANSWERED` where there is none.
+    """Sends requests without retries, and returns a response of any status. Raises one of `UNANSWERED` without one.
 
-    It reads with the latest consistency token that it was given, so it sees its own writes, unless it is `forgetful`.
-    Each exchange goes to the `recorder`, for `verify`.
+    Reads carry the latest consistency token received, so the client sees its own writes; `forgetful` turns that off.
+    Each request and its response go to the `recorder`, for `verify`.
     """
 
     def __init__(
@@ -80,7 +80,7 @@ class Client:
 
     @contextmanager
     def at(self, url: str) -> Iterator[None]:
-        """Inside, everything is asked at this address."""
+        """Send the block's requests to another base URL."""
         self._url, before = url, self._url
         try:
             yield
@@ -96,7 +96,7 @@ class Client:
         body: object = None,
         headers: Headers | None = None,
     ) -> Answer:
-        """Any request; a body that is neither bytes nor made of parts is sent as JSON, a header `None` not at all."""
+        """Send a request. A body other than bytes or an async iterator is sent as JSON. A `None` header is omitted."""
         given = headers or {}
         content = body if isinstance(body, bytes | AsyncIterator | None) else json.dumps(body).encode()
         fields = {
@@ -111,7 +111,7 @@ class Client:
         )
         try:
             answer = await self._send(method, path, fields, content)
-        except (*UNANSWERED, asyncio.CancelledError):  # the last: whoever asked has waited long enough
+        except (*UNANSWERED, asyncio.CancelledError):  # a cancellation is the caller's timeout
             self._record(asked(time.time(), "timeout"))
             raise
         self._record(asked(time.time(), answer.status, answer.document, headers=answer.headers))
@@ -120,7 +120,7 @@ class Client:
     async def _send(
         self, method: str, path: str, fields: Headers, content: bytes | AsyncIterator[Any] | None
     ) -> Answer:
-        """The path goes out as it is, and a redirect comes back as one."""
+        """Send the path without escaping it, and follow no redirect."""
         url = URL(self._url + path, encoded=True)
         data = io.BytesIO(content) if isinstance(content, bytes) else content
         headers = {name: value for name, value in fields.items() if value is not None}
@@ -132,7 +132,7 @@ class Client:
             self._recorder.add(exchange.line)
 
     def _remembered(self, answer: Answer) -> Answer:
-        """Keeps the token of the latest position: answers may overtake each other."""
+        """Keep the consistency token with the highest WAL position, because responses may arrive out of order."""
         if not self._forgetful:
             known = [token for token in (self.token, answer.headers.get(TOKEN)) if token is not None]
             self.token = max(known, key=_position, default=None)
@@ -140,5 +140,5 @@ class Client:
 
 
 def _position(token: str) -> list[int]:
-    """Timeline and byte count; nothing of a word that is no token."""
+    """Return a consistency token's timeline and WAL offset; an empty list for a text without them."""
     return [int(part, 16) for part in token.split("-")[1:]]

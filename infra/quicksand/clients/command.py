@@ -1,4 +1,4 @@
-"""What the command lines have in common: a mistake is one sentence, and exit status 2."""
+"""Helpers for commands that query a stack: error reporting, and a type for arguments."""
 
 import argparse
 import signal
@@ -18,11 +18,11 @@ __all__ = ["CANNOT", "Parser", "positive", "sentences"]
 
 @contextmanager
 def sentences() -> Iterator[None]:
-    """Inside, what cannot be done is one sentence and exit status 2. SIGTERM and SIGHUP act as Ctrl-C does."""
+    """Print an expected error in the block as one line, and exit with status 2. SIGTERM and SIGHUP act as Ctrl-C."""
     before = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
     if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:  # `nohup` ignores it
         before[signal.SIGHUP] = signal.signal(signal.SIGHUP, _hang_up)
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # which a script's background job has ignored until now
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a script's background job starts with it ignored
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     try:
         with output.may_close():
@@ -50,7 +50,7 @@ def _hang_up(number: int, _: object) -> None:
 
 
 def positive(text: str) -> float:
-    """A number above 0."""
+    """Parse a command-line argument that must be a finite number above 0."""
     try:
         value = float(text)
     except ValueError:

@@ -1,4 +1,4 @@
-"""The databases on both nodes, read as `verifier`, who may only look."""
+"""Connections to the services' databases on the primary and the standby, as the read-only role `verifier`."""
 
 import asyncio
 import time
@@ -19,14 +19,14 @@ from quicksand.clients.addresses import Addresses
 
 DATABASES = {name: service.database for name, service in SERVICES.items()}
 ROLE = "verifier"
-# Larger joins spill to the server's disk. The snapshots are idle while the outside world is read.
+# With this `work_mem`, large joins spill to disk. Snapshots stay idle while external systems are read.
 SETTINGS = {"application_name": "verify", "work_mem": "8MB", "idle_in_transaction_session_timeout": "0"}
 CONNECT_TIMEOUT_SECONDS = 5.0
-FAILOVER_SECONDS = 10.0  # HAProxy needs some seconds to see who leads now
+FAILOVER_SECONDS = 10.0  # HAProxy needs some seconds to detect a new primary
 RETRY_SECONDS = 0.5
-# Meanwhile, it accepts connections and ends them, or passes them to the old primary, which is shutting down.
+# During a failover, HAProxy closes new connections, or passes them to the old primary, which is shutting down.
 ENDED = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotConnectNowError)
-IS_WEBHOOK = "source ^@ 'webhook:'"  # a row of the inbox that is no event, so that no outbox has it
+IS_WEBHOOK = "source ^@ 'webhook:'"  # a webhook's row in the inbox, which has no counterpart in an outbox
 INBOX_EVENTS = f"(SELECT * FROM inbox WHERE NOT {IS_WEBHOOK}) AS inbox"  # noqa: S608  a constant
 JOINING = timedelta(minutes=5)  # from a new service's bindings to its first migration, on a slow host
 # Only a UUIDv7 has a time. An external service may send other ids.
@@ -58,7 +58,7 @@ PARKED_ROWS = """(
                         regexp_replace(reason, '^retrying: ', '') AS reason FROM (SELECT stored.*) AS own) AS found
 ) AS parked"""
 
-KEPT_DAYS = 6  # services drop published events after seven days: one day less, because midnight may pass meanwhile
+KEPT_DAYS = 6  # services drop published events after seven days; one less, because midnight may pass during a check
 TODAY = "SELECT current_date"
 HAS_TIMERS = """
     SELECT count(*) = 2 FROM pg_attribute  -- a service may have another table of this name
@@ -68,7 +68,7 @@ HAS_TIMERS = """
 
 @dataclass(frozen=True)
 class Databases:
-    """On servers of the user's own `replica` may lack databases, and `others` are the nodes that are not read."""
+    """Connections by role. With external servers, `replica` may lack services, and `others` lists the unread nodes."""
 
     primary: Node
     replica: Node
@@ -76,14 +76,14 @@ class Databases:
 
 
 class _SwitchingError(StackError):
-    """The servers do not agree yet on who leads."""
+    """A failover seems to be in progress, so connecting is worth a retry."""
 
 
 @asynccontextmanager
 async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
-    """Both nodes, by the role each one has now.
+    """Connect to each database on the primary and on the standby, whichever node has which role now.
 
-    Waits for a failover that is under way. Raises `StackError` where a node is missing.
+    Waits for a failover in progress. Raises `StackError` if a node is unreachable.
     """
     deadline = time.monotonic() + FAILOVER_SECONDS
     while True:
@@ -123,7 +123,7 @@ async def _pair(stack: AsyncExitStack, addresses: Addresses, services: list[str]
 
 
 async def _any(stack: AsyncExitStack, addresses: Addresses, services: Iterable[str]) -> Databases:
-    """Of any number of nodes, the first primary and the first replica. Each service may have nodes of its own."""
+    """Connect to external databases. Of each service's nodes, the first primary and the first standby are used."""
     primary: Node = {}
     replica: Node = {}
     others = []
@@ -138,7 +138,7 @@ async def _any(stack: AsyncExitStack, addresses: Addresses, services: Iterable[s
 
 
 def nodes_of(addresses: Addresses, service: str) -> list[str]:
-    """Where a service's database is, as `host:port`."""
+    """Return the `host:port` of each node that has the service's database."""
     if external := addresses.external_database(service):
         return [f"{host}:{port}" for host, port in external.nodes]
     return [addresses.postgres_primary, addresses.postgres_replica]
@@ -150,7 +150,6 @@ def has_several_clusters(addresses: Addresses) -> bool:
 
 
 def name_of(addresses: Addresses, service: str) -> str:
-    """What its database is called."""
     return external.name if (external := addresses.external_database(service)) else DATABASES[service]
 
 
@@ -161,7 +160,7 @@ def is_replica(connection: Connection) -> bool:
 async def log_in(
     addresses: Addresses, address: str, service: str, settings: Mapping[str, str], command_seconds: float | None = None
 ) -> Connection:
-    """A connection to a service's database on this node. Raises what the driver does, or the chassis' `TlsError`."""
+    """Connect to the service's database at `address`. Raises asyncpg's errors, or the chassis' `TlsError`."""
     host, _, port = address.rpartition(":")
     own = addresses.external_database(service)
     with own.explaining_tls(f"database {address}") if own else nullcontext():
@@ -174,10 +173,10 @@ async def log_in(
             timeout=CONNECT_TIMEOUT_SECONDS,
             command_timeout=command_seconds,
             ssl=(own.tls_context() if own else None) or False,
-            target_session_attrs=SessionAttribute.any,  # whatever PGTARGETSESSIONATTRS says in the caller's shell
+            target_session_attrs=SessionAttribute.any,  # overrides PGTARGETSESSIONATTRS in the caller's shell
             server_settings={} if own else dict(settings),
         )
-    if own:  # a pooler refuses most settings as start-up parameters
+    if own:  # a pooler rejects most settings as start-up parameters
         statements = "; ".join(f"SET {name} = '{value}'" for name, value in settings.items())
         try:
             await connection.execute(statements, timeout=CONNECT_TIMEOUT_SECONDS)
@@ -205,33 +204,33 @@ async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, servi
 
 
 def snapshot(connection: Connection) -> Transaction:
-    """Every query inside sees the same moment."""
+    """Return a read-only transaction in which all queries see the same snapshot."""
     return connection.transaction(isolation="repeatable_read", readonly=True)
 
 
 async def kept_since(node: Node) -> UUID:
-    """The least event id from which on every outbox and inbox must still have every row; older ones may be dropped."""
+    """Return the lowest event id that every outbox and inbox still retains. Older events may have been dropped."""
     dates = await from_each(node, TODAY)  # separate servers may be in different time zones
     today = max((row[0] for [row] in dates.values()), default=datetime.now(UTC).date())
     return floor(today - timedelta(days=KEPT_DAYS))
 
 
 def floor(day: date) -> UUID:
-    """The least UUIDv7 of a day."""
+    """Return the lowest UUIDv7 of a day."""
     return first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
 
 
 def first_id(moment: datetime) -> UUID:
-    """The least UUIDv7 of a moment."""
+    """Return the lowest UUIDv7 of a moment."""
     return UUID(int=int(moment.timestamp() * 1000) << 80)
 
 
 async def joined(node: Node) -> dict[str, UUID]:
-    """The least event id that is due to each service: one that was added later does not wait for earlier events.
+    """Return the lowest event id that each service must receive. A service added later gets no earlier events.
 
-    That is the time of its first migration. After a backfill or a conversion, it is the oldest event in its inbox.
-    Events of the last `JOINING` before the migration do not prove either: the service's queues were bound meanwhile,
-    one after the other, so that each began with another event.
+    That id is the time of its first migration. After a backfill or a conversion, it is the oldest event in its inbox.
+    An event from the last `JOINING` before the migration is no sign of a backfill: the service's queues were bound one
+    by one in that time, so each began with another event.
     """
     found = {}
     for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
@@ -241,11 +240,11 @@ async def joined(node: Node) -> dict[str, UUID]:
 
 
 async def with_timers(node: Node) -> Node:
-    """The databases that have the table `timers`: only a service that uses timers has it."""
+    """Return the connections whose database has the table `timers`. Only a service that uses timers has it."""
     return {service: node[service] for service, [row] in (await from_each(node, HAS_TIMERS)).items() if row[0]}
 
 
 async def from_each(node: Node, query: str, *arguments: object) -> dict[str, list[asyncpg.Record]]:
-    """The same question to each of a node's databases."""
+    """Run the query in all databases concurrently, and return the rows by service."""
     answers = await asyncio.gather(*(connection.fetch(query, *arguments) for connection in node.values()))
     return dict(zip(node, answers, strict=True))

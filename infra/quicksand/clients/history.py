@@ -41,8 +41,6 @@ def succeeded(status: Status) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Line:
-    """A line of the history."""
-
     kind: str
 
 
@@ -57,7 +55,7 @@ class Fault(Line):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Request(Line):
-    """What the lines of all requests have."""
+    """The fields that all requests share."""
 
     sent: float
     at: float
@@ -106,12 +104,12 @@ class Exchange:
 
     @property
     def line(self) -> Line | None:
-        """Its line in this project's history; `None` if the project records none for it."""
+        """This exchange as a line of the project's history; `None` if the project does not record it."""
         return _format().line(self)
 
 
 def default_line(exchange: Exchange) -> Command | Query:
-    """The line of an exchange in a project that has no module `history`."""
+    """Convert an exchange to a line. This is the default for a project without a module `history`."""
     path, sent, at, status = exchange.path.partition("?")[0], exchange.sent, exchange.at, exchange.status
     if exchange.method in READING:
         return Query(sent=sent, at=at, status=status, path=path)
@@ -136,7 +134,7 @@ class _Format(NamedTuple):
 
 @cache
 def _format() -> _Format:
-    """Loaded at first use, because the project's module imports this one."""
+    """Load the project's history format, only at first use, because the project's module imports this one."""
     own = PROJECT.module("history")
     try:
         line, kinds = (own.line, own.LINES) if own else (default_line, ())
@@ -150,17 +148,16 @@ def _format() -> _Format:
 
 
 def dump(line: Line) -> bytes:
-    """The line as JSON, without a line end."""
     return _format().adapter.dump_json(line, exclude_none=True)
 
 
 def parse(line: str | bytes) -> Line:
-    """The reverse of `dump`. Raises pydantic's `ValidationError`."""
+    """Parse a line that `dump` wrote. Raises pydantic's `ValidationError`."""
     return _format().adapter.validate_json(line)
 
 
 def stream(file: Path) -> Iterator[Line]:
-    """The lines of a file, one at a time. Raises `StackError` naming the line that is wrong."""
+    """Yield the parsed lines of a history file. Raises `StackError` with the number of an invalid line."""
     try:
         yield from (_line(file, number, line) for number, line in text.lines(file))
     except OSError as error:
@@ -194,6 +191,6 @@ class Recorder:
 
 
 def record_fault(file: Path, name: str) -> None:
-    """Note in a history that a fault is injected now."""
+    """Append to a history file that a fault is injected now."""
     with Recorder(file) as recorder:
         recorder.add(Fault(at=time.time(), name=name))

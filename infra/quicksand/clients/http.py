@@ -1,4 +1,4 @@
-"""Requests to the management API and to simulators: JSON, or an error message."""
+"""JSON requests to RabbitMQ's management API and to the simulators. Every failure is a `StackError`."""
 
 import ssl
 from collections.abc import AsyncIterator, Sequence
@@ -20,7 +20,7 @@ async def session(
     *,
     middlewares: Sequence[aiohttp.ClientMiddlewareType] = (),
 ) -> AsyncIterator[aiohttp.ClientSession]:
-    """A client, with basic authentication if a user is named. Without `tls` it trusts whom the system does."""
+    """Open a session, with basic authentication if `user` is given. Without `tls`, the system's CAs are trusted."""
     headers = {"Authorization": aiohttp.encode_basic_auth(user, password)} if user else {}
     timeout = aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)
     connector = aiohttp.TCPConnector(ssl=tls or True)
@@ -31,15 +31,15 @@ async def session(
 
 
 class NotThereError(StackError):
-    """The server answers, and has no such thing (404)."""
+    """The server responded 404."""
 
 
 class CrashedError(StackError):
-    """The server has failed while it handled the request (500)."""
+    """The server responded 500."""
 
 
 async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object = None, **query: str | int) -> Any:
-    """The document that is answered. Raises `StackError` naming what does not answer, or how."""
+    """Send a request, and return the response's JSON. Raises `StackError` unless the response has status 200."""
     try:
         async with client.request(method, url, json=body, params=query) as answer:
             if answer.status != 200:

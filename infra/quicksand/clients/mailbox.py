@@ -11,7 +11,7 @@ AT_A_TIME = 1_000  # the simulator's limit
 
 
 async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]) -> list[dict[str, Any]]:
-    """The emails whose Message-ID has one of `ids` before its `@`, as the server lists them. Raises `StackError`.
+    """Return the emails whose Message-ID has one of `ids` before its `@`, in the server's format. Raises `StackError`.
 
     The copies of one email come newest first. Only the simulator adds each one's `Source`.
     """

@@ -1,4 +1,4 @@
-"""The services' databases on the node that leads, read as `verifier`. Unlike `verify`, this needs no second node."""
+"""Connections to the services' databases on the primary, as `verifier`. Unlike `verify`, this needs no standby."""
 
 import asyncio
 from collections.abc import AsyncIterator, Mapping
@@ -12,7 +12,7 @@ from quicksand.clients.database import DATABASES, Connection, Node, has_several_
 
 ANSWER_SECONDS = 5.0
 FAILURES = (OSError, ValueError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
-# What is read may be locked: that is often the very trouble that somebody is looking for.
+# A lock may be the very problem that is being diagnosed, so a query must not wait long for one.
 SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 
 
@@ -20,7 +20,7 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 async def primary(
     addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
 ) -> AsyncIterator[Node]:
-    """A connection to each service's primary. Raises `StackError` with its nodes' responses if a service has none."""
+    """Connect to each service's primary. Raises `StackError` with each node's error if a service has none."""
     async with reachable(addresses, settings, seconds) as (node, errors):
         if errors:
             raise errors[0]
@@ -31,7 +31,7 @@ async def primary(
 async def reachable(
     addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
 ) -> AsyncIterator[tuple[Node, list[StackError]]]:
-    """A connection to each primary that can be read, and one error for each cluster where that failed.
+    """Yield a connection to each reachable primary, and one error for each cluster that has none.
 
     `seconds` is the timeout of a statement.
     """

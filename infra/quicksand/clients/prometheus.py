@@ -1,4 +1,4 @@
-"""Asking Prometheus. Every method raises `StackError` where it does not answer, or refuses."""
+"""A client of Prometheus' query API. Every method raises `StackError` if Prometheus is down or rejects the query."""
 
 import json
 import math
@@ -13,12 +13,12 @@ from quicksand.base.errors import StackError
 
 TIMEOUT_SECONDS = 30
 SCRAPE_SECONDS = 5
-RATE_SECONDS = 4 * SCRAPE_SECONDS  # what Grafana makes of $__rate_interval at this step
+RATE_SECONDS = 4 * SCRAPE_SECONDS  # Grafana's $__rate_interval for this scrape interval
 
 
 @dataclass(frozen=True)
 class Series:
-    """One line: its labels, and times (Unix seconds) with values."""
+    """A time series: its labels, and its samples' Unix times and values."""
 
     labels: dict[str, str]
     times: list[float]
@@ -42,11 +42,11 @@ class Prometheus:
         self._url = url.rstrip("/")
 
     def over(self, expr: str, window: Window) -> list[Series]:
-        """The expression's values over the window; NaN where it has none, so that gaps are seen."""
+        """Run a range query. A step without a sample is NaN, so that gaps are visible."""
         return [_series(one["metric"], one["values"], window) for one in self.rows(substitute(expr), window)]
 
     def rows(self, expr: str, window: Window) -> list[dict[str, Any]]:
-        """The same as Prometheus answers it: each line's labels (`metric`), and `values` by time."""
+        """Run a range query, and return Prometheus' raw result: each series' labels (`metric`) and `values`."""
         parameters = {"start": window.start, "end": window.end, "step": window.step}
         found: list[dict[str, Any]] = self._get("query_range", query=expr, **parameters)["result"]
         return found
@@ -56,7 +56,7 @@ class Prometheus:
         return [Series(one["metric"], [time], [float(one["value"][1])]) for one in found["result"]]
 
     def alerts(self) -> list[dict[str, Any]]:
-        """Those that are pending or firing now."""
+        """Return the pending and the firing alerts."""
         found: list[dict[str, Any]] = self._get("alerts")["alerts"]
         return found
 
@@ -78,7 +78,7 @@ class Prometheus:
 
 
 def substitute(expr: str) -> str:
-    """The expression without Grafana's variables: every service and instance, and the usual rate interval.
+    """Replace Grafana's variables in a query: all services and instances, and the default rate interval.
 
     `$namespace` matches QUICKSAND_NAMESPACE and series without the label; every series if that is not set.
     """

@@ -1,4 +1,4 @@
-"""Retries for the idempotent requests of tools that work beside a load, or against a rate limit."""
+"""Retries for the idempotent requests of tools that run during a load test, or against a rate limit."""
 
 import asyncio
 import random
@@ -14,7 +14,7 @@ MAX_BACKOFF_SECONDS = 4.0
 
 
 def delay(status: int, headers: Mapping[str, str], retries: int) -> float | None:
-    """Seconds until the next attempt after so many retries; `None` unless this response sheds load."""
+    """Return the backoff in seconds after `retries` earlier retries; `None` unless the response sheds load."""
     after = headers.get("Retry-After", "")
     if not (status == 429 or (status == 503 and after)):
         return None

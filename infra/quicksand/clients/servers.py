@@ -1,6 +1,7 @@
-"""Servers of the user's own: the services' settings, with the observer in the place of each service.
+"""Connection settings for external servers: the services' own settings, with the observer's user and password.
 
-Only such servers need this module. It imports the chassis, which takes a second and needs Linux.
+The observer is the read-only accounts of `verify` and `doctor`. This module is imported only on demand, because it
+imports the chassis, which takes a second and needs Linux.
 """
 
 import ssl
@@ -24,7 +25,7 @@ GroupT = TypeVar("GroupT", bound=SettingsGroup)
 
 @dataclass(frozen=True)
 class Servers:
-    """How the observer connects. `databases`, and `roles` that the services use there, are by service."""
+    """The observer's settings for external servers. `databases` and the services' own `roles` are by service."""
 
     databases: Mapping[str, DatabaseSettings]
     roles: Mapping[str, str]
@@ -33,7 +34,7 @@ class Servers:
 
     @classmethod
     def load(cls, given: Mapping[str, str], verifier_password: str, monitor_password: str, prometheus: str) -> Self:
-        """Raises `StackError` that names each wrong setting."""
+        """Read the settings from the environment `given`. Raises `StackError` that names each wrong one."""
         told = {service: own_servers.variables(service, given) for service in SERVICES}
         databases = {
             service: _group(
@@ -54,18 +55,18 @@ class Servers:
 
     @property
     def vhosts(self) -> dict[str, str]:
-        """The broker's name for each of ours."""
+        """The name that each declared vhost has on this broker."""
         return {service.vhost: self.broker.name_of(service.vhost) for service in DECLARED.values()}
 
     def management_tls(self, url: str) -> ssl.SSLContext | None:
-        """The management API is trusted as the broker is, and gets the same client certificate."""
+        """Return the TLS context for the management API. It has the broker's CA and client certificate."""
         return self.broker.tls_context() if url.startswith("https://") else None
 
 
 def sidecar_databases(
     given: Mapping[str, str], verifier_password: str, settings: Mapping[str, Mapping[str, str]]
 ) -> dict[str, DatabaseSettings]:
-    """How the observer reaches each sidecar's schema. `settings` are the running stack's. Raises `StackError`."""
+    """Return the observer's settings for each sidecar. `settings` are the running stack's. Raises `StackError`."""
     found = {}
     for name in SIDECARS:
         variables = sidecar_variables(name, given, settings)
@@ -75,7 +76,7 @@ def sidecar_databases(
 
 
 def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str, Mapping[str, str]]) -> dict[str, str]:
-    """A sidecar's `QS_DATABASE_*` in this environment, with the address by which this process reaches its server."""
+    """Return a sidecar's `QS_DATABASE_*` variables, with the address by which this process reaches its server."""
     sidecar = SIDECARS[name]
     variables = {"QS_DATABASE_NAME": sidecar.database, "QS_DATABASE_USER": f"{name}_app"}
     variables |= sidecar.database_variables(given.get(IN_CONTAINER, "native"))

@@ -1,4 +1,4 @@
-"""Finds the events that subscribers have handled, and that a sidecar lacks: its database has gone back in time.
+"""Detects that a sidecar's database was restored to an earlier state: it lacks events that subscribers have handled.
 
 The result is valid under load, because each inbox is read before the outbox. So it must not run in older snapshots.
 """
@@ -23,7 +23,7 @@ RECEIVED = """
     SELECT id, type, subject FROM inbox WHERE source IN ($1, 'late:' || $1) AND id >= $2 AND id < $3
     ORDER BY id DESC LIMIT $4
 """
-# An event's id begins with the millisecond of its commit. One that waits again is not lost.
+# An event's id begins with the millisecond of its commit. An event that is back in `chassis_intake` is not lost.
 COMMITTED = "lpad(to_hex(floor(extract(epoch FROM committed_at) * 1000)::bigint), 12, '0')"
 ID_TIME = "left(replace(event.id::text, '-', ''), 12)"
 MISSING = f"""
@@ -31,7 +31,7 @@ MISSING = f"""
     WHERE NOT EXISTS (SELECT FROM outbox WHERE outbox.id = event.id OFFSET 0)
       AND NOT EXISTS (SELECT FROM chassis_intake WHERE subject = event.subject AND {COMMITTED} = {ID_TIME})
 """  # noqa: S608  constants
-# The subjects whose first event, as the sidecar knows them now, is later than a lost one.
+# The subjects whose first event in the sidecar is newer than a lost one: the application may have reused their key.
 REUSED = f"""
     WITH event (id, subject) AS (SELECT * FROM unnest($1::uuid[], $2::uuid[]))
     SELECT subject, entity, key FROM event JOIN chassis_subjects AS known ON known.id = subject
@@ -46,7 +46,7 @@ REUSED = f"""
 
 @dataclass(frozen=True)
 class Comparison:
-    """`lost` are the events that were lost since the last `chassis_resume()`, oldest first.
+    """The result of `compare`. `lost` has the events lost since the last `chassis_resume()`, oldest first.
 
     `reused` has the `subject`, `entity` and `key` of each row that may have got the key of a lost one, also earlier.
     """

@@ -56,14 +56,14 @@ def main() -> None:
     with sentences(), tempfile.TemporaryDirectory(prefix="quicksand-demo-") as directory:
         told = Path(directory) / "told.jsonl"
         play = _script(name, told)
-        if name or not os.environ.get("EDGE_URL"):  # with addresses, the stack is somebody else's to start
+        if name or not os.environ.get("EDGE_URL"):  # a stack that is given by its addresses is not started
             with status_line() as report:
                 starting.unless_running(name, report)
         sys.exit(asyncio.run(_demonstrate(name, play, told)))
 
 
 def _script(name: str | None, told: Path) -> Play:
-    """The project's demo, or else one saga of its load script. Raises `StackError` if it has neither."""
+    """Return the project's demo, or else one that plays a saga of its load script. Raises `StackError` without both."""
     if not SERVICES:
         raise StackError("this project has no service yet: add one with quicksand new-service NAME")
     if module := PROJECT.module("demo"):
@@ -71,12 +71,12 @@ def _script(name: str | None, told: Path) -> Play:
         if play is None or not inspect.iscoroutinefunction(play):
             raise DeclarationError(f"{FOLDER}/demo needs a function: async def play(demo: Demo)")
         return play
-    script()  # so that a missing or wrong one is reported before a stack is started
+    script()  # reports a missing or invalid load script before a stack is started
     return partial(_one_saga, name, told)
 
 
 async def _one_saga(name: str | None, told: Path, demo: Demo) -> None:
-    """Play sagas of the load script until one has the successful end: it may also play those that should fail."""
+    """Play sagas of the load script until one succeeds. The script may also start sagas that are meant to fail."""
     print(f"One saga of the load script; {FOLDER}/demo.py can play others")
     probe, wanted, shown = Probe(Target.find(name), told), script().successful_ends, set[UUID]()
     for _ in range(MAX_SAGAS):
@@ -96,7 +96,7 @@ async def _one_saga(name: str | None, told: Path, demo: Demo) -> None:
 
 
 def _has_succeeded(chain: Chain) -> bool:
-    """As in a load test, the first of the script's `ENDS` counts."""
+    """Whether the chain's first event from the script's `ENDS` is a successful one, as a load test decides it."""
     ends = [step.type for step in chain.steps if is_outcome(step.type, script().ends)]
     return bool(ends) and is_outcome(ends[0], script().successful_ends)
 
@@ -114,7 +114,7 @@ async def _demonstrate(name: str | None, play: Play, told: Path) -> int:
     print("quicksand verify")
     report = await checks.run(addresses, history.stream(told))
     print("\n".join(line for line in report.lines if not line.startswith("ok ")))
-    if addresses.edge.startswith(f"http://{HOST}:"):  # a container knows the edge by a name that no browser does
+    if addresses.edge.startswith(f"http://{HOST}:"):  # inside a container, the edge has a name that no browser resolves
         down = f"quicksand down --stack {name}" if name else "quicksand down"
         print(f"\nThe stack keeps running; stop it with: {down}")
         pages = _pages(name, addresses.edge)
@@ -124,9 +124,9 @@ async def _demonstrate(name: str | None, play: Play, told: Path) -> int:
 
 
 def _pages(name: str | None, edge: str) -> dict[str, str]:
-    """What to open next, by URL: the front ends, and the control room and the dashboards where the stack has them."""
+    """Return a description by URL of each page to open next: the front ends, the control room and the dashboards."""
     pages = {edge + one.path: one.description for one in FRONTENDS.values()}
-    with suppress(StackError):  # only its addresses are known
+    with suppress(StackError):  # a remote stack, of which only the addresses are known
         stack = runtimes.running(name)
         if has_room := ROOM in stack.names():
             pages[edge] = "the control room: inject a fault"

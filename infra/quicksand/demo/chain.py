@@ -1,4 +1,4 @@
-"""A subject's chain of events, read from all outboxes and inboxes as `verifier`."""
+"""Reads the chain of events of one saga from all outboxes and inboxes, for the demo to print."""
 
 import asyncio
 import json
@@ -32,7 +32,7 @@ ASKED = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = $2"
 
 @dataclass(frozen=True)
 class Step:
-    """An event: when it was written, what it said, and when each subscriber had handled it."""
+    """One event of a chain. `at` is when it was written, and `handled` has when each subscriber handled it."""
 
     at: datetime
     publisher: str
@@ -60,7 +60,7 @@ class Chain:
 
     @property
     def outcome(self) -> str:
-        """The end without its prefix, as in `cancelled (expired)`."""
+        """The last event's type without its prefix, and its detail, as in `cancelled (expired)`."""
         return self.end.type.partition(".")[2] + (f" ({self.end.detail})" if self.end.detail else "")
 
     def __str__(self) -> str:
@@ -75,7 +75,7 @@ class Chains:
         self._subscribers = subscribers
 
     async def asked_for(self, subject: UUID, service: str, kind: str) -> None:
-        """Wait until this call to the outside world was asked for."""
+        """Wait until the service has requested an effect of this kind for the subject."""
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while not await self._node[service].fetchval(ASKED, subject, kind):
             if time.monotonic() > deadline:
@@ -85,7 +85,7 @@ class Chains:
             await asyncio.sleep(POLL_SECONDS)
 
     async def subjects(self, ids: Iterable[str]) -> list[UUID]:
-        """Those of these ids that are the subject of an event, each once."""
+        """Return those `ids` that are the subject of an event, without duplicates."""
         found = []
         for id_ in dict.fromkeys(ids):
             with suppress(ValueError):  # no UUID
@@ -94,7 +94,7 @@ class Chains:
         return found
 
     async def complete(self, subject: UUID) -> Chain:
-        """Wait until nothing more will happen to the subject.
+        """Wait until all events and effects of the subject are handled, and return its chain.
 
         Raises `StackError` if one of its events or effects is parked, or if something is missing for too long.
         """
@@ -112,10 +112,10 @@ class Chains:
             await asyncio.sleep(POLL_SECONDS)
 
     async def _read(self, subject: UUID) -> tuple[list[Step], list[str]]:
-        """The events so far, and what is missing.
+        """Return the subject's events so far, and a description of each thing that is still pending.
 
-        Inboxes first, outboxes last: if every event that is found last had been handled at first, and no work was
-        unfinished in between, nothing is left that could lead to another one.
+        The inboxes are read first and the outboxes last. If every event found last was already handled at first, and no
+        work was unfinished in between, no further event can follow.
         """
         inboxes = await from_each(self._node, HANDLED, subject)
         unfinished = await from_each(self._node, UNFINISHED, subject)

@@ -1,4 +1,4 @@
-"""What a project's demo works with."""
+"""`Demo`, the interface through which a project's demo uses the running stack."""
 
 import time
 from collections.abc import Iterator, Mapping
@@ -78,7 +78,7 @@ class Demo:
 
 
 def breakable_stack(addresses: Addresses, name: str) -> Stack | None:
-    """The stack on this host, if these are its addresses and its instances can be frozen and added."""
+    """Return the stack on this host if it has these addresses and the demo can inject faults into it; else `None`."""
     try:
         stack = runtimes.running(name)
         if stack.runtime in {"swarm", "kubernetes"} or not stack.components():

@@ -1,4 +1,4 @@
-"""The stack's start on a terminal: one line that changes, in place of a line for each step."""
+"""Shows the progress of a stack's start on a terminal, in one line that is overwritten."""
 
 import shutil
 import sys
@@ -14,7 +14,7 @@ CLEAR = "\r\x1b[K"
 
 @contextmanager
 def status_line() -> Iterator[Report]:
-    """Gives a reporter. A message of one indented line is a step, which the next message overwrites on a terminal."""
+    """Yield a function that prints a message. An indented one-line message is a step, which the next one overwrites."""
     if not sys.stdout.isatty():
         yield partial(print, flush=True)
         return

@@ -1,7 +1,6 @@
-"""What programs that come and go tell Prometheus: a load generator, `verify`, and whoever breaks something on purpose.
+"""Prometheus metrics of the short-lived tools: the load generator, `verify`, `doctor`, drills and injected faults.
 
-A load generator is asked (`serve`), as it runs for as long as a question needs an answer. The others leave their last
-word at the Pushgateway.
+Prometheus scrapes a load generator while it runs (`LoadMeter.serve`). The others push their results to the Pushgateway.
 """
 
 from quicksand.metrics.faults import fault

@@ -1,4 +1,4 @@
-"""The last step that `autoscale` has taken for a service."""
+"""The metrics of the last scaling step that `autoscale` took for a service."""
 
 import time
 

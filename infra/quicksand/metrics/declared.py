@@ -1,4 +1,4 @@
-"""The metrics: ours as the processes declare them, asked of the collectors themselves, and those of the servers."""
+"""The catalogue of all metrics. Ours are read from their collectors, and the servers' from foreign.yml."""
 
 import importlib
 from collections.abc import Iterable
@@ -36,7 +36,7 @@ FOREIGN = [
 
 
 def declared() -> list[Metric]:
-    """All of ours, by source and name. What several sources have is the first one's."""
+    """Return all our metrics, sorted by source and name. A metric with several sources is listed under the first."""
     collectors = [
         *(("every service", _of_module(module)) for module in SHARED),
         *((module.partition(".")[0], _of_module(module)) for module in OWN),

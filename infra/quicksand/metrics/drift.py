@@ -1,4 +1,4 @@
-"""How the broker differed from its declaration when it was last compared."""
+"""The metrics of the last comparison of the broker with its topology definition."""
 
 import time
 

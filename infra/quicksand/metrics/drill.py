@@ -1,4 +1,4 @@
-"""How a drill goes: its phase while it runs, and what was measured in it, left there until it runs again."""
+"""The metrics of a drill: its phase and its measurements. They stay at the Pushgateway until the drill runs again."""
 
 from collections.abc import Mapping
 from typing import Literal
@@ -9,12 +9,12 @@ from quicksand.metrics.gateway import push
 
 Phase = Literal["over", "broken", "recovering", "alerts ending"]
 PHASES: tuple[Phase, ...] = ("over", "broken", "recovering", "alerts ending")
-# The drill whose fault is at work, whoever has started it. A drill that was killed leaves its phase behind.
+# Selects the drill whose fault is active. The phase alone is not enough: a killed drill leaves it behind.
 AT_WORK = "drill_phase == 1 and on () faults_active == 1"
 
 
 def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None) -> CollectorRegistry:
-    """The metrics of one drill. `seconds` by what was seen then; `passed` once that is known."""
+    """Build a drill's metrics. `seconds` has the time to each observation; `passed` is `None` until the drill ends."""
     own = CollectorRegistry()
     help_text = "Phase of a drill: 0 over, 1 broken, 2 recovering, 3 waiting for its alerts to end."
     Gauge("drill_phase", help_text, registry=own).set(PHASES.index(phase))
@@ -28,5 +28,5 @@ def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None)
 
 
 def show(gateway: str, drill: str, metrics: CollectorRegistry) -> bool:
-    """Leave it at the Pushgateway. Returns whether it arrived."""
+    """Push a drill's metrics to the Pushgateway. Return whether that succeeded."""
     return push(gateway, metrics, job="drills", drill=drill)

@@ -1,6 +1,6 @@
-"""Faults that somebody causes from outside, shown behind every panel for as long as they last.
+"""Publishes injected faults as the metric `faults_active`, which the dashboards show as a band behind every panel.
 
-What is over is taken back, not set to 0: a drill of last week leaves no line in today's dashboards.
+An ended fault is deleted and not set to 0, so that old drills leave no series in the dashboards.
 """
 
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ JOB = "drill"
 
 @contextmanager
 def fault(gateway: str, name: str, target: str) -> Iterator[bool]:
-    """Inside, the fault is at work: fault("http://..", "freeze", "redis"). Gives whether anybody was told."""
+    """Mark a fault as active for the block, as in `fault(url, "freeze", "redis")`. Yield whether the push succeeded."""
     told = begin(gateway, name, target)
     try:
         yield told
@@ -24,7 +24,7 @@ def fault(gateway: str, name: str, target: str) -> Iterator[bool]:
 
 
 def begin(gateway: str, name: str, target: str) -> bool:
-    """The fault is at work from now on. Returns whether that arrived."""
+    """Mark a fault as active. Return whether the push succeeded."""
     own = CollectorRegistry()
     help_text = "1 while an injected fault is active."
     Gauge("faults_active", help_text, ("fault", "target"), registry=own).labels(name, target).set(1)
@@ -32,11 +32,11 @@ def begin(gateway: str, name: str, target: str) -> bool:
 
 
 def end(gateway: str, name: str, target: str) -> bool:
-    """It is over, if it ever was. Returns whether that arrived."""
+    """Delete a fault's metric, if there is one. Return whether the request succeeded."""
     return forget(gateway, job=JOB, drill=f"{name} {target}")
 
 
 def end_all(gateway: str) -> bool:
-    """Every one is over. Returns whether that arrived."""
+    """Delete the metrics of all faults. Return whether every request succeeded."""
     found = groups(gateway, JOB)
     return found is not None and all(forget(gateway, job=JOB, drill=group["drill"]) for group in found)

@@ -1,4 +1,4 @@
-# Metrics of the servers that panels and rules read. They are their makers'; what they mean to us is said here.
+# The third-party metrics that panels and rules read, by exporter, each with its meaning in this stack.
 Prometheus:
   up: 1 where the last scrape of a target succeeded.
   ALERTS: 1 for every alert that is pending or firing.

@@ -1,4 +1,4 @@
-"""The way to the Pushgateway: plain text over HTTP. Nobody's work fails because it cannot be told."""
+"""A client of the Pushgateway. An unreachable gateway raises no error, so that it never fails the caller's work."""
 
 import json
 from typing import Any
@@ -12,23 +12,23 @@ TIMEOUT_SECONDS = 2
 
 
 def push(gateway: str, registry: CollectorRegistry, **group: str) -> bool:
-    """Replace what this group (`job` first) said before. Returns whether it arrived."""
+    """Replace the metrics of a group, given by its labels with `job` first. Return whether that succeeded."""
     return _ask(f"{gateway}{_path(group)}", "PUT", generate_latest(registry)) is not None
 
 
 def forget(gateway: str, **group: str) -> bool:
-    """Take back what this group said, if it said anything. Returns whether that arrived."""
+    """Delete the metrics of a group, if it has any. Return whether that succeeded."""
     return _ask(f"{gateway}{_path(group)}", "DELETE") is not None
 
 
 def groups(gateway: str, job: str) -> list[dict[str, str]] | None:
-    """Who has left something there for this job; `None` where nobody answers."""
+    """Return the labels of each group of this job; `None` if the gateway does not respond."""
     said = stored(gateway, job)
     return None if said is None else [one["labels"] for one in said]
 
 
 def stored(gateway: str, job: str) -> list[dict[str, Any]] | None:
-    """The groups of this job, each with its `labels` and its metrics by name; `None` where nobody answers."""
+    """Return this job's groups, each with its `labels` and its metrics by name; `None` if there is no response."""
     answer = _ask(f"{gateway}/api/v1/metrics", "GET")
     if answer is None:
         return None

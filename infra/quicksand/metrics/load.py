@@ -1,7 +1,7 @@
-"""A load generator's own numbers, as a customer sees them.
+"""The client-side metrics of a load generator.
 
-A request's time begins when it was due, not when it was sent: a generator that waits for a slow server would else leave
-out the very requests that the server made wait (Tene, *How NOT to Measure Latency*, 2015).
+Latency counts from a request's scheduled time, not from when it was sent. That avoids coordinated omission, which would
+hide the requests that a slow server delayed (Tene, *How NOT to Measure Latency*, 2015).
 """
 
 from collections.abc import Collection, Iterator
@@ -15,15 +15,15 @@ from quicksand.base.project import PROJECT
 Result = Literal["ok", "rejected", "refused", "failed", "timeout"]
 RESULTS: tuple[Result, ...] = ("ok", "rejected", "refused", "failed", "timeout")
 PLACE = f"POST /{PROJECT.subjects}"  # the request that starts a saga, unless the load script names another
-BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)  # the services' own, to compare
+BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)  # as in the services, to compare
 
 
 class LoadMeter:
-    """One generator's metrics, in a registry of their own."""
+    """One load generator's metrics, in a separate registry. `starts` are the routes that start a saga."""
 
     def __init__(self, starts: Collection[str] = (PLACE,)) -> None:
         self._starts = starts
-        disable_created_metrics()  # type: ignore[no-untyped-call]  # the library's own
+        disable_created_metrics()  # type: ignore[no-untyped-call]  # the library has no annotation
         registry = self.registry = CollectorRegistry()
         self._offered = Counter("loadtest_requests_offered_total", "Scheduled requests.", registry=registry)
         self._dropped = Counter(
@@ -52,7 +52,7 @@ class LoadMeter:
 
     @contextmanager
     def serve(self, port: int, host: str = "127.0.0.1") -> Iterator[None]:
-        """Inside, Prometheus can ask."""
+        """Serve the metrics to Prometheus during the block."""
         server, thread = start_http_server(port, host, self.registry)
         try:
             yield
@@ -62,24 +62,24 @@ class LoadMeter:
             thread.join()
 
     def due(self) -> None:
-        """A request is due, and sent."""
+        """Count a scheduled request that is sent."""
         self._offered.inc()
         self._active.inc()
 
     def drop(self) -> None:
-        """A request is due, and not sent."""
+        """Count a scheduled request that is not sent, because the generator is saturated."""
         self._offered.inc()
         self._dropped.inc()
 
     def done(self, request: str, result: Result, seconds: float) -> None:
-        """It has its answer, so long after it was due. `request`: its method and route."""
+        """Count a finished request. `request` is its method and route, and `seconds` count from its scheduled time."""
         self._active.dec()
         self._answers.labels(result).inc()
         self._duration.labels("yes" if request in self._starts else "no").observe(seconds)
 
 
 def result_of(status: int | None) -> Result:
-    """What an HTTP status, or its absence, counts as."""
+    """Return the label `result` for an HTTP status. `None` stands for no response."""
     if status is None:
         return "timeout"
     if status in (429, 503):

@@ -1,11 +1,11 @@
-"""One entry of the metrics' catalogue. Importing this module imports no service."""
+"""`Metric`, one entry of the metrics' catalogue. Importing this module imports no service."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
 class Metric:
-    """`name` is what Prometheus stores; `source` who exports it. Only a histogram has `buckets`, without +Inf."""
+    """`name` is as Prometheus stores it, and `source` is the exporter. Only a histogram has `buckets`, without +Inf."""
 
     name: str
     kind: str

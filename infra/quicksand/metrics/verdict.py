@@ -1,4 +1,4 @@
-"""What the last `verify` found: one number for each invariant, and when that was."""
+"""The result of the last `verify` at the Pushgateway: the number of violations of each invariant, and the time."""
 
 import time
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ Marks = dict[int, dict[str, float]]
 
 
 class Verdict(NamedTuple):
-    """By invariant: the number of violations, and what a live run must check again to clear them."""
+    """A run's result by invariant. `marks` say what a live run must check again: see `verify.carryover`."""
 
     violations: dict[int, int]
     marks: Marks
@@ -42,12 +42,12 @@ def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None 
 
 
 def tell(gateway: str, violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> bool:
-    """Leave it at the Pushgateway. Returns whether it arrived."""
+    """Push a run's result to the Pushgateway. Return whether that succeeded."""
     return push(gateway, registry(violations, seconds, marks), job="verify")
 
 
 def last(gateway: str) -> Verdict | None:
-    """What the last run has left at the Pushgateway; `None` if that does not respond."""
+    """Read the last run's result from the Pushgateway; `None` if the gateway does not respond."""
     if (groups := stored(gateway, "verify")) is None:
         return None
     verdict = Verdict({}, {})

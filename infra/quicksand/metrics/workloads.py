@@ -1,4 +1,4 @@
-"""The state of the Deployments and StatefulSets on Kubernetes."""
+"""The metrics of the Deployments and StatefulSets on Kubernetes."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from prometheus_client import CollectorRegistry, Gauge
 
 @dataclass(frozen=True)
 class Workload:
-    """`in_transition` has each of its pods by name, and whether that is starting or terminating."""
+    """A Deployment or StatefulSet. `in_transition` says by pod name whether it is starting or terminating."""
 
     name: str
     wanted: int
@@ -18,7 +18,6 @@ class Workload:
 
 
 def registry(workloads: Iterable[Workload]) -> CollectorRegistry:
-    """The gauges of these workloads."""
     own = CollectorRegistry()
 
     def gauge(name: str, meaning: str, *labels: str) -> Gauge:

@@ -1,4 +1,4 @@
-"""Everything that is generated from what is declared here."""
+"""The files that `quicksand generate` derives from the declared dashboards, SLOs, alerts and runbooks."""
 
 from quicksand.metrics.declared import declared
 from quicksand.observe import alerts, runbooks, slos
@@ -9,13 +9,13 @@ PATTERNS = ["grafana/dashboards/*.json"]
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository. Raises `StackError` for a wrong declaration."""
+    """Return each file's text by its path in the repository. Raises `StackError` for a wrong declaration."""
     slos.check(slos.OBJECTIVES, declared())
     return rendered()
 
 
 def rendered() -> dict[str, str]:
-    """As `files`, without the check that imports the services."""
+    """Return the same files as `files`, without checking the SLOs, which imports the services."""
     return {
         "infra/prometheus/rules/runbooks.html": runbooks.page(),
         "infra/prometheus/rules/services.yml": alerts.services_file(),

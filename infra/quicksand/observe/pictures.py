@@ -1,6 +1,6 @@
-"""`quicksand dashboards grafana`: the dashboards as Grafana's own components draw them, in a headless browser.
+"""`quicksand dashboards grafana`: take screenshots of the dashboards, with Grafana's components in a headless browser.
 
-This is how the pictures in docs/dashboards are made. The page that draws them is grafana/pictures.
+The pictures in docs/dashboards are made this way. The page that draws them is grafana/pictures.
 """
 
 import json
@@ -32,7 +32,7 @@ LOADERS = [f"--loader:.{kind}=dataurl" for kind in ("ttf", "woff", "woff2")]
 
 
 def main() -> None:
-    """Exit status 2 where a picture could not be drawn."""
+    """Run the command. Exits 2 if a picture could not be drawn."""
     names = [board["uid"] for board in boards()]
     parser = Parser(prog="quicksand dashboards grafana", description=__doc__)
     parser.add_argument("boards", nargs="*", metavar="board", help=f"one or more of {', '.join(names)} (all)")
@@ -57,7 +57,7 @@ def main() -> None:
 
 
 def collapsed(board: dict[str, Any]) -> dict[str, Any]:
-    """The dashboard with only the headings of its rows, one below the other."""
+    """Return the dashboard with its rows collapsed to their headings."""
     rows = [entry for entry in board["panels"] if entry["type"] == "row"]
     headings = [
         row | {"panels": [], "gridPos": row["gridPos"] | {"y": rows[0]["gridPos"]["y"] + number}}
@@ -67,7 +67,7 @@ def collapsed(board: dict[str, Any]) -> dict[str, Any]:
 
 
 def draw(chosen: list[dict[str, Any]], prometheus: Prometheus, window: Window, out: Path) -> None:
-    """A PNG for each dashboard. Raises `StackError` where a program that draws them is missing, or fails."""
+    """Write a PNG for each dashboard. Raises `StackError` if esbuild or the browser is missing, or fails."""
     out.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory() as directory:
         page = Path(directory)
@@ -82,7 +82,7 @@ def draw(chosen: list[dict[str, Any]], prometheus: Prometheus, window: Window, o
 
 
 def _recorded(board: dict[str, Any], prometheus: Prometheus, window: Window) -> dict[str, Any]:
-    """The dashboard with what Prometheus answers to its queries, and the faults of that time."""
+    """Return the page's data: the dashboard with the results of its queries, and the faults in the window."""
     for panel in grafana.panels(board):
         for target in panel["targets"]:
             expr = target["expr"]
@@ -94,7 +94,7 @@ def _recorded(board: dict[str, Any], prometheus: Prometheus, window: Window) -> 
 
 
 def _line(series: Series) -> dict[str, Any]:
-    """As JavaScript counts time, in milliseconds; and without NaN, which JSON does not have."""
+    """Convert a series for JavaScript: times in milliseconds, and null for NaN, which JSON lacks."""
     values = [value if math.isfinite(value) else None for value in series.values]
     return {"labels": series.labels, "times": [1000 * time for time in series.times], "values": values}
 
@@ -106,7 +106,7 @@ def _photograph(page: Path, height: int) -> bytes:
     picture = page / "board.png"
     options = ["--headless", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-background-networking"]
     if os.geteuid() == 0:
-        options.append("--no-sandbox")  # root may have none
+        options.append("--no-sandbox")  # Chromium's sandbox does not work for root
     options += [f"--user-data-dir={page / 'browser'}", f"--window-size={WIDTH},{height}", "--virtual-time-budget=5000"]
     options += ["--enable-logging=stderr", f"--screenshot={picture}"]
     if "Uncaught" in (said := _run(browser, *options, (page / "index.html").as_uri())):
@@ -115,7 +115,7 @@ def _photograph(page: Path, height: int) -> bytes:
 
 
 def _run(program: str | Path, *words: str | Path) -> str:
-    """What it said of errors."""
+    """Run a program, and return its standard error. Raises `StackError` if it fails."""
     name = Path(program).name
     try:
         done = subprocess.run([program, *words], check=True, capture_output=True, text=True, timeout=PATIENCE_SECONDS)  # noqa: S603  ours

@@ -1,4 +1,4 @@
-"""All runbooks as one page, so that an alert's link leads to something that runs wherever Prometheus does."""
+"""Renders all runbooks as one HTML page. Prometheus serves it, so an alert's link works wherever Prometheus runs."""
 
 import re
 from html import escape
@@ -37,7 +37,7 @@ Ignore it only during a drill or a load test.
 
 
 def texts() -> dict[str, str]:
-    """By name: those of the built-in alerts, and all of the project's, which take precedence."""
+    """Return each runbook's Markdown by name. The project's runbooks take precedence over the built-in ones."""
     built_in = ALERT.findall((KIT / "infra" / "prometheus" / "rules" / "alerts.yml").read_text())
     files = [
         *(BUILT_IN / f"{name}.md" for name in ("README", slos.AVAILABILITY.alert, *built_in)),
@@ -51,7 +51,7 @@ def texts() -> dict[str, str]:
 
 
 def page() -> str:
-    """Their text as it is written. Another runbook's name, and a Markdown link to it, lead to its section."""
+    """Render the page. The Markdown stays as it is, except for headings and for references to other runbooks."""
     written = texts()
     names = "|".join(re.escape(name) for name in written if name != "README")
     references = re.compile(rf"{LINK}|\b(?P<alert>{names})\b")

@@ -1,8 +1,8 @@
 """Service level objectives: recording rules under Sloth's names, and burn-rate alerts over several windows.
 
-After Beyer et al., *The Site Reliability Workbook* (2018), chapter 5. An alert needs a long window, so that it is worth
-waking somebody for, and a short one, so that it ends when the fault does. The *lab* set has windows of minutes: an
-exercise of a quarter of an hour can make it fire, and nobody should be paged by it.
+After Beyer et al., *The Site Reliability Workbook* (2018), chapter 5. An alert needs a long window, so that it is
+significant, and a short one, so that it ends when the fault does. The *lab* set has windows of minutes, so that a
+15-minute drill can fire it. It never pages.
 """
 
 import json
@@ -61,12 +61,11 @@ class Objective:
 
     @property
     def labels(self) -> dict[str, str]:
-        """Sloth's."""
+        """The labels of its recorded series, named as in Sloth."""
         return {"sloth_service": SYSTEM, "sloth_slo": self.name, "sloth_id": f"{SYSTEM}-{self.name}"}
 
     @property
     def selector(self) -> str:
-        """The PromQL selector of its recorded series."""
         return f'{{sloth_id="{self.labels["sloth_id"]}"}}'
 
     @property
@@ -108,13 +107,12 @@ class Declared(BaseModel):
 
 
 def selector(labels: Mapping[str, str]) -> str:
-    """In PromQL; empty without labels."""
+    """Return the PromQL selector of these labels; "" without labels."""
     return f"{{{','.join(f'{name}={json.dumps(value)}' for name, value in labels.items())}}}" if labels else ""
 
 
-# Only the edge knows what clients get: a service that is down counts nothing, and what the edge rejects never reaches
-# one. HAProxy counts for all routes together, so they all are in this SLO. `other` are clients that left before the
-# response.
+# Availability is measured at the edge: a service that is down counts nothing, and does not see what the edge rejects.
+# HAProxy counts all routes together, so they all are in this SLO. `other` are clients that left before the response.
 AVAILABILITY = Objective(
     name="availability",
     words="requests get a non-5xx response at the edge",
@@ -125,7 +123,7 @@ AVAILABILITY = Objective(
 
 
 def read(files: Iterable[Path]) -> tuple[Objective, ...]:
-    """Availability, and the SLOs of those files that exist. Raises `StackError` naming the file and the field."""
+    """Return the availability SLO and those in the existing files. Raises `StackError` naming a wrong field."""
     objectives = [AVAILABILITY]
     for file in filter(Path.is_file, files):
         entries = declarations.validated(list[Declared], declarations.load(file) or [], file)
@@ -139,16 +137,17 @@ OBJECTIVES = read(CHECKOUT / "services" / service / "slos.yml" for service in SE
 REQUEST_LATENCY = next((slo for slo in OBJECTIVES if slo.histogram == REQUESTS), None)
 
 SHORT_WINDOWS, LONG_WINDOWS = ("1m", "5m", "30m", "1h"), ("2h", "6h", "1d", "3d")
-# A rule reads every sample of its window, so these would cost the more the longer a stack runs. They change slowly.
+# A rule reads every sample of its window, so long windows are expensive. They change slowly, and are evaluated less
+# often.
 LONG_INTERVAL_SECONDS = 30
 MINUTES = {"m": 1, "h": 60, "d": 24 * 60}
-# How fast the budget burns, the short and the long window. At 1 it is used up exactly in the period; at 13.44 8 % of a
-# week's are gone in an hour.
+# Each entry has a burn rate, a short window and a long one. A rate of 1 uses up the error budget exactly in the period;
+# 13.44 uses 8 % of a week's budget in an hour.
 Burns = tuple[tuple[float, str, str], ...]
 FAST: Burns = ((13.44, "5m", "1h"), (3.5, "30m", "6h"))
 SLOW: Burns = ((1.4, "2h", "1d"), (0.98, "6h", "3d"))
 LAB: Burns = ((13.44, "1m", "5m"),)
-# The files of alerts: the labels of each objective's, and the rates at which they fire.
+# By rule file: the labels of each alert that every SLO gets, and the burn rates at which it fires.
 ALERTS: dict[str, list[tuple[dict[str, str], Burns]]] = {
     "burn-rates": [({"severity": "page"}, FAST), ({"severity": "ticket"}, SLOW)],
     "lab": [({"severity": "ticket", "set": "lab"}, LAB)],
@@ -162,7 +161,7 @@ CROWDED = (
 
 
 def check(objectives: Iterable[Objective], metrics: Iterable[Metric]) -> None:
-    """Raises `StackError` for a latency SLO that selects no series of its histogram, and so could never be missed.
+    """Raise `StackError` for a latency SLO that selects no series of its histogram, and so could never be missed.
 
     A histogram that is not among the `metrics` may be another program's, and is not checked.
     """
@@ -181,7 +180,7 @@ def check(objectives: Iterable[Objective], metrics: Iterable[Metric]) -> None:
 
 
 def files() -> dict[str, str]:
-    """The text of each file of rules."""
+    """Return the text of each rule file, by name."""
     groups = {"slos": [group for slo in OBJECTIVES for group in _recorded(slo)]}
     for name, kinds in ALERTS.items():
         groups[name] = [_alerting(name, labels, burns) for labels, burns in kinds]
@@ -189,7 +188,7 @@ def files() -> dict[str, str]:
 
 
 def _alerting(name: str, labels: dict[str, str], burns: Burns) -> dict[str, object]:
-    """A group with one alert for each SLO. If it has only long windows, it is evaluated as seldom as they are."""
+    """Build a group with one alert for each SLO. With only long windows, it is evaluated as seldom as they are."""
     rules = [_alert(slo, labels, burns) for slo in OBJECTIVES]
     if all(short in LONG_WINDOWS for _, short, _ in burns):
         return {"name": f"{name}-long", "interval": f"{LONG_INTERVAL_SECONDS}s", "rules": rules}
@@ -197,7 +196,6 @@ def _alerting(name: str, labels: dict[str, str], burns: Burns) -> dict[str, obje
 
 
 def _recorded(slo: Objective) -> list[dict[str, object]]:
-    """The groups of an SLO's recording rules."""
     short, long = [*_errors(slo, SHORT_WINDOWS), *_metadata(slo)], [*_errors(slo, LONG_WINDOWS), *_period(slo)]
     return [
         {"name": f"slo-{slo.name}", "rules": short},
@@ -208,7 +206,7 @@ def _recorded(slo: Objective) -> list[dict[str, object]]:
 def _errors(slo: Objective, windows: tuple[str, ...]) -> list[dict[str, object]]:
     rules: list[dict[str, object]] = []
     for window in windows:
-        # Nothing asked, nothing failed: without this an idle hour would be a gap, and a gap ends an alert.
+        # No requests count as no errors. Otherwise an idle hour would be a gap, and a gap ends an alert.
         ratio = f"({slo.bad}) / ({slo.all} > 0) or vector(0)".replace("WINDOW", window)
         labels = {**slo.labels, "sloth_window": window}
         rules.append({"record": f"slo:sli_error:ratio_rate{window}", "expr": ratio, "labels": labels})
@@ -243,7 +241,7 @@ def _burn_rate(slo: Objective, errors: str) -> str:
 
 
 def _known_share(window: str, selector: str) -> str:
-    """Of how much of this window Prometheus has figures, from 0 to 1."""
+    """Return the PromQL for the share of this window that Prometheus has data for, from 0 to 1."""
     minutes = int(window[:-1]) * MINUTES[window[-1]]
     return f"max(count_over_time(slo:objective:ratio{selector}[{window}:1m])) / {minutes}"
 
@@ -255,7 +253,7 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
         return f"max(slo:sli_error:ratio_rate{window}{slo.selector})"
 
     def burning(factor: float, short: str, long: str) -> str:
-        # Time without figures has used no budget. Else ten slow requests of a new stack would count as three bad days.
+        # Time without data has used no budget. Else ten slow requests of a new stack would count as three bad days.
         spent = errors(long) if burns is LAB else f"{errors(long)} * {_known_share(long, slo.selector)}"
         return f"({errors(short)} > {factor:g} * {budget} and {spent} > {factor:g} * {budget})"
 

@@ -24,7 +24,7 @@ from quicksand.observe.boards.palette import ALARMING, colour
 from quicksand.observe.preview import words
 
 REFRESH_SECONDS = 2.0
-AT_ONCE = 8  # questions to Prometheus
+AT_ONCE = 8  # concurrent queries to Prometheus
 TITLE_CHARACTERS = 40
 CLEAR = "\x1b[H\x1b[J"
 
@@ -36,7 +36,7 @@ class Value(NamedTuple):
 
 
 def lines(boards: Sequence[Board], prometheus: Prometheus) -> Iterator[str]:
-    """A heading for each dashboard, and a line for each panel. Raises `StackError` where Prometheus does not answer."""
+    """Yield a heading for each dashboard, and a line for each panel. Raises `StackError` if a query fails."""
     now = time.time()
     with ThreadPoolExecutor(AT_ONCE) as pool:
         for board in boards:
@@ -45,12 +45,12 @@ def lines(boards: Sequence[Board], prometheus: Prometheus) -> Iterator[str]:
 
 
 def _has_values(panel: Panel) -> bool:
-    """A heatmap of a histogram's buckets has none that a line could show."""
+    """Whether the panel's values fit on a line. The buckets of a histogram's heatmap do not."""
     return not any(legend == "{{le}}" for legend in panel.expressions)
 
 
 def _line(prometheus: Prometheus, now: float, panel: Panel) -> str:
-    """Alarming values first, then the largest ones. Calm zeros are counted, not named."""
+    """Format a panel's values: alarming ones first, then the largest. Zeros that are not alarming are summarised."""
     values = [
         _value(panel, _name(panel, legend, series.labels), series.values[0])
         for legend, expr in panel.expressions.items()

@@ -24,7 +24,7 @@ from quicksand.stack import Stack
 PSQL_FLAGS = "-[aAbeEHnqStwxXz01]*"  # short options without a value, as before the `c` of `-Atc`
 PSQL_COMMAND = re.compile(rf"{PSQL_FLAGS}[cl]|--command|--list")
 PSQL_INPUT = re.compile(rf"^({PSQL_FLAGS}f|--file)|(?i:stdin)|\\(i|!|password|prompt)")
-# With exactly so many arguments, rabbitmqctl reads the missing one. It would count `--quiet` among them.
+# Given exactly this many arguments, rabbitmqctl reads the missing one from stdin. `--quiet` would count as one.
 RABBITMQ_INPUT = {
     "eval": 0,
     "hash_password": 0,
@@ -36,7 +36,7 @@ RABBITMQ_INPUT = {
 
 
 def may_read(server: str, words: Sequence[str]) -> bool:
-    """False if the arguments are a complete command.
+    """Whether the client may read standard input. False if the arguments are a complete command.
 
     `docker exec` and `kubectl exec` drain their input even then, which would end a script's `while read` loop.
     """
@@ -52,7 +52,7 @@ def may_read(server: str, words: Sequence[str]) -> bool:
 
 
 def run(stack: Stack, server: str, words: Sequence[str]) -> bool:
-    """Run the client on this process' streams. Returns whether it succeeded. Raises `StackError`."""
+    """Run the client on this process' streams, and return whether it succeeded. Raises `StackError`."""
     reads, terminal = may_read(server, words), os.isatty(0) and os.isatty(1)
     options = [] if reads else {"redis": [], "rabbitmq": ["--quiet"]}.get(server, ["--pset=pager=off"])
     client = stack.client(server, *options, *words, terminal=terminal)

@@ -1,4 +1,4 @@
-"""`parked` and `outbox`: the chassis' own commands, with the settings that the service has in the running stack."""
+"""`quicksand parked` and `outbox`: run the chassis' commands with a service's settings in the running stack."""
 
 import argparse
 import os
@@ -28,8 +28,8 @@ def main() -> None:
 def run_as(service: str, module: str, *command: str, more_variables: Callable[[], dict[str, str]] = dict) -> None:
     """Run a module with this process' arguments and the service's settings, on any runtime.
 
-    `command` is what precedes these arguments in the container `tools`. Raises `SystemExit` if it ran in a container.
-    `more_variables` is called where `output_as` works.
+    `command` precedes these arguments in the container `tools`. `more_variables` returns further environment variables,
+    and may use `output_as`. Raises `SystemExit` if the module ran in a container.
     """
     typed = [*command, *sys.argv[1:]]
     with sentences():
@@ -54,7 +54,7 @@ def run_as(service: str, module: str, *command: str, more_variables: Callable[[]
 
 
 def output_as(service: str, *module_and_arguments: str) -> str:
-    """What a module prints with the service's settings: natively, on Swarm, or in `tools`. Raises `StackError`."""
+    """Return a module's output with the service's settings: natively, on Swarm or in `tools`. Raises `StackError`."""
     if os.environ.get("RUNTIME") == "remote":
         variables = _remote_variables(service)
     elif isinstance(stack := runtimes.running(), ContainerStack):
@@ -77,14 +77,14 @@ def _remote_variables(service: str) -> dict[str, str]:
 
 
 def _exec(stack: ContainerStack, service: str, *options: str) -> list[str]:
-    """Docker's arguments for `python -m` in a ready instance."""
+    """Return Docker's arguments for running `python -m` in a ready instance."""
     if not (ready := [one for one in stack.containers.values() if one.service == service and one.ready]):
         raise StackError(f"no instance of {service} is ready: see quicksand status")
     return [*ready[0].engine, "exec", *options, ready[0].id, "python", "-m"]
 
 
 def _arguments() -> argparse.Namespace:
-    """Read here, too: the help and a mistake need no stack."""
+    """Parse the arguments before the chassis does, so that `--help` and usage errors need no stack."""
     parser = Parser(prog="python -m quicksand.ops.as_service", description=__doc__)
     cli.add_commands(parser.add_subparsers(required=True))
     return parser.parse_args()

@@ -1,4 +1,4 @@
-"""How an external service connects to a stack: docs/reference/external-services.md."""
+"""The environment with which an external service connects to a stack: docs/reference/external-services.md."""
 
 from quicksand.base.services import Service
 from quicksand.stack import Stack, StackError
@@ -8,7 +8,7 @@ from quicksand.topology.partitions import as_grown
 
 
 def variables(stack: Stack, service: Service) -> dict[str, str]:
-    """Its account, its vhost, and its queues of today's partitions. Raises `StackError`."""
+    """Return the variables with the service's broker account, vhost and current queues. Raises `StackError`."""
     addresses = stack.addresses
     management = Management(addresses["MANAGEMENT_URL"], "monitor", stack.secret("monitor"))
     try:

@@ -1,7 +1,7 @@
-"""What is broken on purpose from the command line is told to Prometheus, and is a band behind every panel.
+"""The commands that inject a fault. Each fault is pushed to Prometheus, and shown as a band behind every panel.
 
-freeze, stop, lose          last until resume, start, restart or kill
-kill, restart, failover     last until the component serves again, and for a scrape at least
+`freeze`, `stop` and `lose` are shown until `resume`, `start`, `restart` or `kill`. `kill`, `restart` and `failover` are
+shown until the component is ready again, and for at least one scrape.
 """
 
 import sys
@@ -20,7 +20,7 @@ COMMANDS = {
     "stop": "stop a component gracefully; it stays down until start",
 }
 LASTING = ("freeze", "stop", "lose")
-SHOWN_SECONDS = 6  # Prometheus asks every five: what is shorter might never be seen
+SHOWN_SECONDS = 6  # Prometheus scrapes every 5 s, and might miss a shorter fault
 
 
 def perform(stack: Stack, command: str, component: str) -> None:
@@ -49,7 +49,7 @@ def perform(stack: Stack, command: str, component: str) -> None:
 
 
 def forget(name: str) -> None:
-    """Whatever was at work in this stack is over: it goes down, or comes up anew. Nothing, where it does not run."""
+    """Delete the metrics of a stack's active faults, before `up` or `down`. Do nothing if the stack is not running."""
     from quicksand.metrics import faults  # noqa: PLC0415  likewise
 
     try:
@@ -61,9 +61,9 @@ def forget(name: str) -> None:
 def _over(gateway: str, component: str) -> bool:
     from quicksand.metrics import faults  # noqa: PLC0415  likewise
 
-    return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  each of them, whatever the first one says
+    return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  no short circuit: each one must be ended
 
 
 def _gateway(stack: Stack) -> str:
-    """Its address; nothing, where the stack has none."""
+    """Return the Pushgateway's URL, or "" if the stack has none."""
     return stack.url("pushgateway") if "pushgateway" in stack.published else ""

@@ -1,6 +1,6 @@
-"""quicksand bench idle: the CPU time and the disk writes of a running stack that nobody uses.
+"""`quicksand bench idle`: measure the CPU time and the disk writes of a running stack without load.
 
-It reads /proc and sends no request, so that measuring wakes nobody. Under Compose the Docker engine is counted, too,
+It reads /proc and sends no request, so that measuring causes no work. Under Compose the Docker engine is counted, too,
 with the health checks that it starts and with its work for any other containers.
 """
 
@@ -26,7 +26,7 @@ Used = dict[str, tuple[float, float]]  # CPU seconds and bytes written, by compo
 
 
 def processes(stack: Stack) -> dict[str, set[int]]:
-    """The processes of each component, and of what runs them. Raises `StackError` if they are not on this host."""
+    """Return the PIDs of each component and of their supervisor. Raises `StackError` if they are on another host."""
     pids, parent = {one.name: one.pid for one in stack.components() if one.pid}, parents()
     engine = [pid for pid in parent if _name(pid) in ENGINE] if stack.runtime == "compose" else []
     starters = {parent.get(pid, 0) for pid in pids.values()}  # supervisord, or each container's shim
@@ -40,12 +40,12 @@ def processes(stack: Stack) -> dict[str, set[int]]:
 
 
 def sample(stack: Stack) -> Used:
-    """What each component has used so far."""
+    """Return each component's usage since its start."""
     return {name: usage.of(pids) for name, pids in processes(stack).items()}
 
 
 def rates(before: Used, after: Used, seconds: float) -> Used:
-    """Cores, and bytes a second. Raises `StackError` if a component has stopped or started meanwhile."""
+    """Return each component's CPU cores and written bytes/s. Raises `StackError` if one has stopped or started."""
     changed: Collection[str] = before.keys() ^ after.keys() or [name for name in after if after[name] < before[name]]
     if changed:
         raise StackError(f"{', '.join(sorted(changed))} stopped or started during the measurement: measure again")
@@ -56,7 +56,7 @@ def rates(before: Used, after: Used, seconds: float) -> Used:
 
 
 def table(found: Mapping[str, tuple[float, float]]) -> Iterator[str]:
-    """The lines, the largest user of CPU first."""
+    """Yield the lines of the table, sorted by CPU use."""
     total = sum(cores for cores, _ in found.values()), sum(written for _, written in found.values())
     yield LINE.format("", "CPU, % of a core", "writes, MB/hour")
     for name, (cores, written) in (*sorted(found.items(), key=lambda row: row[1], reverse=True), ("total", total)):

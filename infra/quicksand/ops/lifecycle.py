@@ -1,4 +1,4 @@
-"""The commands that start, stop and break a stack, on any runtime. `--help` lists them."""
+"""The commands that start, stop and inspect a stack, or inject a fault, on any runtime. `--help` lists them."""
 
 import argparse
 import json
@@ -26,15 +26,15 @@ from quicksand.stack import Component, Stack, StackError, remembered, rotation
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
 
-ALL = "all"  # kinds of secrets
+ALL = "all"  # stands for every kind of secret in `rotate`
 
 _say = partial(print, flush=True)
 
 
 def main() -> None:
-    """Run one command; a mistake of the user's is one sentence and exit status 1."""
+    """Run one command. Exits 1 with a one-line message if it fails."""
     arguments = _parser().parse_args()
-    for name in ("runtime", "confirm"):  # those who act on them read the environment
+    for name in ("runtime", "confirm"):  # the runtimes read these options from the environment
         if value := getattr(arguments, name, None):
             os.environ[name.upper()] = value
     _export_cluster(arguments)
@@ -48,7 +48,7 @@ def main() -> None:
 
 
 def _export_cluster(arguments: argparse.Namespace) -> None:
-    """Any of these options chooses Kubernetes."""
+    """Pass the Kubernetes options on through the environment. Any of them selects that runtime."""
     values = os.pathsep.join(getattr(arguments, "values", []))
     given = {target.CONTEXT: getattr(arguments, "context", ""), target.NAMESPACE: getattr(arguments, "namespace", "")}
     for variable, value in (
@@ -140,7 +140,7 @@ def _down(arguments: argparse.Namespace) -> None:
 
 
 def _refuse_foreign_data(stack: Stack) -> None:
-    """A stack that is stopped may be another clone's, too."""
+    """Raise `StackError` if the stack's data belongs to another clone. That can also be true of a stopped stack."""
     try:
         owner = stack.checkout
     except StackError:

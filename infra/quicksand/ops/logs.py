@@ -1,4 +1,4 @@
-"""Prints logs for people: a service's JSON line as one line of text, followed by its traceback."""
+"""Formats logs for reading: a service's JSON line becomes one line of text, followed by its traceback."""
 
 import json
 import os
@@ -12,7 +12,7 @@ CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a logged 
 
 
 def as_text(line: str) -> str:
-    """The line in readable form, after the prefix that its runtime has added. Any other line is returned as it is."""
+    """Format a JSON log line as text, and keep the prefix that its runtime added. Return any other line unchanged."""
     prefix, brace, rest = line.partition("{")
     try:
         fields = json.loads(brace + rest)

@@ -1,4 +1,4 @@
-"""`run-script` and `run-job`: the chassis' commands, with the code and the settings of a running instance."""
+"""`quicksand run-script` and `run-job`: run a script or a job with the code and settings of a running instance."""
 
 import argparse
 import os
@@ -44,7 +44,7 @@ def _forwarded(arguments: argparse.Namespace) -> list[str]:
 
 
 def python_in(stack: Stack, service: str, *words: str) -> Client:
-    """Python with these arguments in a ready instance; natively, beside it. Raises `StackError`."""
+    """Return the command that runs Python in a ready instance, or natively with its settings. Raises `StackError`."""
     if isinstance(stack, KubernetesStack):
         for pod in stack.release().pods_of(service):
             if pod.ready:
@@ -60,7 +60,7 @@ def python_in(stack: Stack, service: str, *words: str) -> Client:
 
 
 def attached(client: Client, files: bytes) -> int:
-    """Send the files, and return the exit status. A signal closes the pipe, which interrupts the command."""
+    """Run the client, pipe `files` to it, and return its exit status. A signal closes the pipe, which interrupts it."""
     # In its own session the client outlives Ctrl-C, and shows how the command has ended.
     command, variables = client.command, client.environment
     with subprocess.Popen(command, env=variables, stdin=subprocess.PIPE, start_new_session=True) as process:  # noqa: S603  no shell

@@ -29,7 +29,7 @@ from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import Management
 from quicksand.topology.partitions import as_grown, extended
 
-# A lone replica writes no heartbeats. It is alive if the broker has its consumer: $1 are the consumed partitions.
+# A single instance writes no heartbeats. It is alive if the broker has its consumer: $1 has the consumed partitions.
 HOLDERS = """
     SELECT number, active, CASE WHEN expires_at > now() OR number = ANY($1::int[]) THEN holder END AS holder
     FROM partitions LEFT JOIN members ON name = holder ORDER BY number
@@ -45,7 +45,7 @@ Holders = dict[str, list[tuple[int, bool, str | None]]]  # by service: number, w
 
 
 def table(holders: Holders, ready: Mapping[str, int], pending: Mapping[str, Mapping[int, int]]) -> Iterator[str]:
-    """The lines. `ready` has the messages by `vhost/queue`; `pending` the sagas by service and partition, if known."""
+    """Yield the table's lines. `ready` has messages by `vhost/queue`, and `pending` sagas by service and partition."""
     last = f" pending {PROJECT.subjects}" if pending else ""
     yield LINE.format("service", "partition", "state", "consumed by", "waiting", last)
     for service, rows in holders.items():
@@ -65,7 +65,7 @@ async def run(stack: str | None) -> int:
 
 
 async def _holders(databases: Node, consumed: set[str]) -> Holders:
-    """Of the services that subscribe to something. Of an external one only the broker knows that it consumes."""
+    """Return each subscriber's partitions with their consumers. For an external service, only the broker knows them."""
     subscribers = {queue.partition(".")[0] for _, queue in broker.declared_queues()}
     found: Holders = {}
     for service, connection in databases.items():
@@ -92,7 +92,7 @@ async def _pending(databases: Node) -> dict[str, dict[int, int]]:
 
 
 def change(name: str | None, count: int) -> None:
-    """Let new subjects use the first `count` partitions. It can be repeated when it was broken off.
+    """Let new subjects use the first `count` partitions. An interrupted change can be repeated.
 
     New partitions are used once all of them have a consumer. A subject stays in the partition that it was given, and a
     partition that gets no more subjects keeps its queues and its consumer: events of its subjects may be republished.
@@ -113,7 +113,7 @@ def change(name: str | None, count: int) -> None:
 
 
 async def _in_sidecars(stack: Stack, statement: str) -> None:
-    """As each sidecar's own role: the stack has no administrator on that server."""
+    """Run the statement in each sidecar's database, as its own role: the stack has no administrator on that server."""
     addresses, logins = Addresses.load(stack.name), {}
     for name, settings in addresses.sidecars.items():
         password = SecretStr(stack.secret(f"{name}_app"))
@@ -124,7 +124,7 @@ async def _in_sidecars(stack: Stack, statement: str) -> None:
 
 
 def _declare(management: Management, count: int) -> set[str]:
-    """Declare what is missing. Returns the names of all subscribers' queues."""
+    """Declare the missing partitions on the broker, and return the names of all subscribers' queues."""
     declared = read_definitions()
     if apply.bound_already(declared, management.get("definitions")) != declared:
         # The services that run would park the events of such a binding.

@@ -22,7 +22,7 @@ from quicksand.stack import remembered
 
 
 def declared(name: str, runtime: str) -> dict[str, str]:
-    """The sidecar's settings that may differ between environments, from its manifest and its class `Settings`."""
+    """Return the sidecar's settings that may differ between environments, from its manifest and its `Settings`."""
     fields = importlib.import_module(f"{name}.settings").Settings.model_fields
     database, role = fields["database"].default, fields["application_role"]
     defaults: dict[str, str] = {
@@ -39,7 +39,7 @@ def declared(name: str, runtime: str) -> dict[str, str]:
 
 
 def script(name: str, secrets: Path, variables: Mapping[str, str], stack: str = "", *, take_over: bool = False) -> str:
-    """`variables` are the sidecar's in this environment, and `stack` is the name of its stack."""
+    """Return the psql script. `variables` are the sidecar's environment, and `stack` is the name of its stack."""
     variables = {**declared(name, "native"), **variables}
     settings = DatabaseSettings(
         hosts=variables["QS_DATABASE_HOSTS"],
@@ -55,14 +55,14 @@ def script(name: str, secrets: Path, variables: Mapping[str, str], stack: str = 
 
 
 def refuse_public_password(password: str, hosts: str) -> None:
-    """Raises `StackError` unless the server is on this host: every clone could log in, and take the events."""
+    """Raise `StackError` if a remote server would get a development password: any clone could log in with it."""
     is_local = all(node.strip().rpartition(":")[0] in HOSTS.values() for node in hosts.split(","))
     if password.startswith("dev-only-") and not is_local:
         raise StackError(f"{hosts} would get the repository's public passwords: set SECRETS, see quicksand secrets")
 
 
 def _secrets(runtime: str, name: str) -> Path:
-    """A native stack would generate its passwords only at its first start, which needs the roles."""
+    """Return the directory of the stack's secrets. A native stack's are generated now: its start needs the roles."""
     if runtime == "kubernetes" and os.environ.get("SECRETS"):  # for an installation with Helm, no cluster is named
         return preflight.secrets_directory().resolve()
     if runtime in {"compose", "kubernetes"}:

@@ -1,4 +1,4 @@
-"""Starting a stack from the command line: `up`, and `demo` where none runs."""
+"""Starts a stack for `quicksand up`, and for commands such as `demo` that need a running one."""
 
 import os
 import shlex
@@ -71,7 +71,7 @@ def _start(
             if not stack.up(replicas=replicas, settings=settings):
                 report(f"'{stack.name}' is up already, nothing to do")
         except BaseException:
-            # A part of it may have started. One that ran before may be another clone's, or on other ports.
+            # Remember a partly started stack. One that ran before may belong to another clone, or use other ports.
             if not was_running and _runs(stack):
                 remembered.started(name, runtime, base_port)
             raise
@@ -82,7 +82,7 @@ def _start(
 
 
 def unless_running(name: str | None, report: Report = _say) -> None:
-    """As `up` without options and addresses, also after a start that was interrupted. Raises `StackError`.
+    """Start the stack with default options, unless it runs. This completes an interrupted start. Raises `StackError`.
 
     A stack whose edge and services run keeps its replicas, settings and faults.
     """
@@ -102,7 +102,7 @@ def unless_running(name: str | None, report: Report = _say) -> None:
 
 
 def interrupted(name: str | None) -> str:
-    """Advice after Ctrl-C. The clone may not remember this stack yet, so the command names all that was given."""
+    """Return the advice to print after Ctrl-C. It names the stack in full, as the clone may not remember it yet."""
     name = name or os.environ.get("STACK")
     given = [f"{each}={os.environ[each]}" for each in (target.CONTEXT, target.NAMESPACE) if os.environ.get(each)]
     command = shlex.join([*given, "quicksand", "down", *(["--stack", name] if name else [])])
@@ -110,7 +110,7 @@ def interrupted(name: str | None) -> str:
 
 
 def with_new_services(name: str | None) -> Stack:
-    """The running stack; after `up`, if a service was added since it was started. Raises `StackError`."""
+    """Return the running stack. If a service was added since its start, run `up` first. Raises `StackError`."""
     stack = running(name)
     if not (new := _without_database(stack)):
         return stack
@@ -124,7 +124,7 @@ def with_new_services(name: str | None) -> Stack:
 
 
 def _refuse_foreign() -> None:
-    """Compose would apply this clone's code and migrations to the other one's data."""
+    """Raise `ForeignError` if another clone runs the stack: Compose would apply this clone's migrations to its data."""
     try:
         running()
     except ForeignError:
@@ -134,7 +134,7 @@ def _refuse_foreign() -> None:
 
 
 def _without_database(stack: Stack) -> list[str]:
-    """None, if that cannot be asked: the primary is down, or the stack was started elsewhere."""
+    """Return the services without a database; none if the primary is down, or the stack was started elsewhere."""
     with suppress(StackError):
         if stack.runtime in PLACES:
             databases = stack.sql("SELECT datname FROM pg_database").splitlines()
@@ -143,12 +143,12 @@ def _without_database(stack: Stack) -> list[str]:
 
 
 def _runs(stack: Stack) -> bool:
-    with suppress(StackError):  # a cluster that cannot be asked; `up` says so
+    with suppress(StackError):  # the cluster is unreachable, which `up` reports
         return stack.running
     return False
 
 
 def _was_started(stack: Stack) -> bool:
-    if stack.runtime not in PLACES:  # `up` does not start these unless it is told to
+    if stack.runtime not in PLACES:  # these are only started by an explicit `up`
         return True
     return {"edge", *SERVICES} <= {split_instance(each.name)[0] for each in stack.components() if each.pid}

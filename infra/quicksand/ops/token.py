@@ -1,4 +1,4 @@
-"""`quicksand token me --scope admin`: a bearer token, for curl and the like."""
+"""`quicksand token me --scope admin`: print a bearer token, for curl or another HTTP client."""
 
 import json
 import sys
@@ -39,7 +39,7 @@ def main() -> None:
 
 
 def claim(argument: str) -> tuple[str, object]:
-    """The name and value of `NAME=TEXT` or `NAME:=JSON`, which is HTTPie's notation."""
+    """Parse `NAME=TEXT` or `NAME:=JSON`, which is HTTPie's notation, into a name and a value."""
     name, equals, value = argument.partition("=")
     if not (equals and name.removesuffix(":")):
         raise ArgumentTypeError(f"'{argument}' is no claim: write NAME=VALUE, as in org=acme")

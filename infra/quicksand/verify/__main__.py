@@ -1,4 +1,4 @@
-"""The command line: exit status 0 when every invariant holds, 1 when one does not, 2 when they could not be checked."""
+"""`quicksand verify`. Exits 0 if every invariant holds, 1 if one is violated, and 2 if they could not be checked."""
 
 import argparse
 import asyncio
@@ -56,7 +56,7 @@ async def _check(arguments: argparse.Namespace) -> Report:
 
 
 def _id(typed: str) -> str:
-    """A UUID as it is stored, in lower case. An event's id may have any other form."""
+    """Convert a UUID to lower case, as it is stored. Any other event id is returned unchanged."""
     return typed.lower() if UUIDS.fullmatch(typed.lower()) else typed
 
 

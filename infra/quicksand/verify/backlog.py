@@ -1,4 +1,4 @@
-"""Tells an event in flight from a lost one, in a system that is not quiescent."""
+"""Distinguishes an event in flight from a lost one, in a system that is not quiescent."""
 
 from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
@@ -11,17 +11,17 @@ LATER = "SELECT id FROM outbox WHERE subject BETWEEN $1 AND $2 AND (published_at
 
 
 def subscribers_of(queues: Iterable[str]) -> set[str]:
-    """The services that consume these queues, which are named `vhost/queue`."""
+    """Return the services that consume these queues, which are named `vhost/queue`."""
     return {queue.rpartition("/")[2].partition(".")[0] for queue in queues if not queue.endswith(".dead")}
 
 
 @dataclass(frozen=True)
 class Backlog:
-    """A `drained` service has handled all that had reached its queues at `times`, by each publisher's clock."""
+    """The `drained` services have handled every event published before `times`, which has each publisher's clock."""
 
     times: Mapping[str, datetime]
     drained: Set[str]
 
     async def later(self, primary: Node, subjects: Slice) -> set[object]:
-        """The ids of the events that had not been published by then."""
+        """Return the ids of these subjects' events that were not yet published at `times`."""
         return {row[0] for name, at in self.times.items() for row in await primary[name].fetch(LATER, *subjects, at)}

@@ -1,11 +1,11 @@
-"""The limits of the liveness invariant."""
+"""The thresholds of the liveness invariant: the options `--max-unasked` and `--max-gap-seconds` of `verify`."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
 class Bounds:
-    """`None`: the value is only reported. Which sagas ended badly, only the project's invariants know."""
+    """Limits on unexpected cancellations (applied by the project's invariants) and on downtime. `None` is no limit."""
 
     max_unasked: int | None = None
     max_gap_seconds: float | None = None

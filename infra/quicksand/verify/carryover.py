@@ -1,4 +1,8 @@
-"""What a live run leaves at the Pushgateway: its own violations, and the earlier ones that it has not checked again."""
+"""Carries violations over from one live run to the next, so that an alert lasts until its cause is checked again.
+
+Each violation is stored at the Pushgateway with marks. A mark says what to check again, and its value is the start of
+the window that had the violation.
+"""
 
 import math
 import time
@@ -13,38 +17,38 @@ from quicksand.verify.own import FIRST_NUMBER
 from quicksand.verify.report import Result
 from quicksand.verify.window import Window, named
 
-# Beside a subject's id, a mark is one of these. Its value is the start of the window that had the violation.
-OF_NO_SUBJECT = "none"  # found by a check that runs once, and so is run again from that time on
-UNNAMED = "all"  # only a window from that time on checks it again; with 0, only a complete run
-RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # with room for the start of the command
+# A mark is a subject's id, or one of these two.
+OF_NO_SUBJECT = "none"  # a violation without a subject: its check is repeated from the mark's time on
+UNNAMED = "all"  # unnamed subjects: only a window from the mark's time on clears it; with 0, only a complete run
+RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # the minute allows for the command's start-up
 MOST_WIDENING_SECONDS = 3600
 MOST_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
 OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
 
 
 def subjects(earlier: Verdict) -> set[UUID]:
-    """The subjects to check again, however old."""
+    """Return the subjects of earlier violations. They are checked again, however old they are."""
     return {UUID(mark) for marks in earlier.marks.values() for mark in marks.keys() - {OF_NO_SUBJECT, UNNAMED}}
 
 
 def start(earlier: Verdict, wanted: float) -> float:
-    """Where the window begins, as a Unix time: earlier than `wanted` to check the violators that were too many to name.
+    """Return the window's start as a Unix time: `wanted`, or earlier if there were too many violators to mark each.
 
-    That longer run waits until the named ones are repaired, and cannot reach beyond the events' retention.
+    The window is extended only once the marked subjects are repaired, and never beyond the events' retention.
     """
     unnamed = (marks[UNNAMED] for marks in earlier.marks.values() if marks.keys() - {OF_NO_SUBJECT} == {UNNAMED})
     return min([wanted, *(at for at in unnamed if at >= time.time() - RETENTION.total_seconds())])
 
 
 def since(earlier: Verdict, start: float) -> float:
-    """From when on to check what belongs to no subject, as a Unix time. A lasting violation adds only so much work."""
+    """Return the Unix time from which to run the checks without a subject. It is at most an hour before `start`."""
     marked = (marks.get(OF_NO_SUBJECT, start) for marks in earlier.marks.values())
     return min([start, *(at for at in marked if at >= start - MOST_WIDENING_SECONDS)])
 
 
 @dataclass(frozen=True)
 class Carryover:
-    """The `results` of a `window` that began at the Unix time `start`, and the verdict before it."""
+    """Merges the `earlier` result with the `results` of a `window` that began at the Unix time `start`."""
 
     earlier: Verdict
     results: dict[int, Result]
@@ -63,7 +67,7 @@ class Carryover:
 
     @property
     def sentences(self) -> Iterator[str]:
-        """For each earlier violation that stays, what checks it again."""
+        """A message for each earlier violation that was not checked again. It says which run would check it."""
         for number in self.earlier.violations:
             if kept := self._unchecked(number):
                 age_seconds = self.window.now.timestamp() - min(kept.values())

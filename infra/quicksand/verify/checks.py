@@ -1,4 +1,4 @@
-"""One run: wait for quiescence, read everything, check it all; again if something changed meanwhile."""
+"""A complete run of `verify`: wait for quiescence, check all invariants, and retry if the system changed meanwhile."""
 
 import time
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator
@@ -24,7 +24,7 @@ from quicksand.verify.row_security import see_all_rows
 from quicksand.verify.snapshot import Snapshot, taken
 from quicksand.verify.wording import BUILT_IN
 
-READINGS = 3  # without a timeout, a system that changes is read at least so often
+READINGS = 3  # without a timeout, a changing system is read at least this many times
 
 
 async def run(
@@ -35,10 +35,10 @@ async def run(
     explained: Collection[str] = (),
     bounds: Bounds = COUNTED,
 ) -> Report:
-    """Check everything, and leave the result for the dashboards. Raises `StackError` if it cannot check.
+    """Check all invariants, and push the result to the Pushgateway. Raises `StackError` if they cannot be checked.
 
-    `record` is the client history; `explained` has the ids of what is as it is on purpose. Without
-    `wait_seconds`, it waits while the backlog shrinks. After `wait_seconds`, a change ends it.
+    `record` is the client history, and `explained` has the ids of `--explained`. Without `wait_seconds`, it waits for
+    quiescence as long as the backlog shrinks. Once `wait_seconds` have passed, a change no longer causes a retry.
     """
     started = time.monotonic()
     async with AsyncExitStack() as stack:
@@ -72,7 +72,7 @@ async def run(
                 if rest.ok and (left or (wait_seconds is None and reading < READINGS)):
                     say("the system changed during the check: checking again")
                     continue
-                if all(result.ok for result in results if result.number in (7, 10)):  # no need to read them again
+                if all(result.ok for result in results if result.number in (7, 10)):  # rereading would not help
                     raise _undecided(sample.waiting_for if not rest.ok else "the system changed during the check")
             of_sidecars = await sidecars.check_sidecars(databases.primary)
             async with take_snapshot(backlog=waiting or await observe()) as snapshot:
@@ -86,7 +86,7 @@ async def run(
 
 
 async def concluded(results: list[Result], seconds: float, unseen: Iterable[str], addresses: Addresses) -> Report:
-    """The report of these results, with whether the system serves now."""
+    """Build the report of these results, and add whether the services are available now."""
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
     report = Report(sorted(results, key=lambda result: result.number), seconds, unseen=tuple(unseen))
@@ -99,7 +99,7 @@ def say_unpublished(gateway: str) -> None:
 
 
 async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
-    """The project's results come first: an invariant has the name, wording and remark of its first result."""
+    """Yield all results. The project's come first: an invariant takes its name, wording and remark from its first."""
     if check := project.invariants().check:
         async for result in project.results("check", check, snapshot):
             yield result
@@ -118,7 +118,7 @@ async def _read_events(snapshot: Snapshot) -> None:
 
 
 async def _check_in_flight(snapshot: Snapshot, sample: Sample, of_sidecars: Result) -> list[Result]:
-    """The invariants that hold at every moment. Raises `StackError` unless one is violated."""
+    """Check the invariants that hold without quiescence. Raises `StackError` (undecided) unless one is violated."""
     await _read_events(snapshot)
     sequence, deliveries = await messages.check_sequence(snapshot), snapshot.deliveries.losses
     deliveries.include(await messages.check_duplicates(snapshot))
@@ -136,7 +136,7 @@ def _undecided(work: str) -> StackError:
 
 
 async def added_up(parts: AsyncIterator[Result]) -> list[Result]:
-    """Between two slices only counts and findings are kept."""
+    """Merge the partial results of each invariant. Only counts and findings stay in memory between two slices."""
     results: dict[int, Result] = {}
     async for part in parts:
         if results.setdefault(part.number, part) is not part:
@@ -147,7 +147,7 @@ async def added_up(parts: AsyncIterator[Result]) -> list[Result]:
 
 
 def _unseen(addresses: Addresses, databases: database.Databases) -> Iterator[str]:
-    """What could not be looked at."""
+    """Yield a message for each thing that could not be checked."""
     if alone := [service for service in databases.primary if service not in databases.replica]:
         yield f"no replica was compared for {', '.join(alone)}, because QS_DATABASE_HOSTS names none"
     if databases.others:

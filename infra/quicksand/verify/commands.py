@@ -1,4 +1,4 @@
-"""The commands in the client history: each acknowledged one exists, and clients were served all the time.
+"""Invariants 1 and 11, from the client history: no acknowledged command is lost, and clients were always served.
 
 A service stores a command's idempotency key and response in the command's own transaction. So the key is the evidence.
 """
@@ -25,14 +25,14 @@ AT_A_TIME = 1_000  # commands
 KEY_REUSED = 422  # the key belongs to another command
 
 ROUTES = "SELECT DISTINCT route FROM idempotency WHERE $1::timestamptz IS NULL OR created_at >= $1"
-# A lateral join reads the primary key, whatever the statistics say.
+# The lateral join makes Postgres use the primary key, whatever the statistics say.
 STORED = """
     SELECT caller, route, key, status, body
     FROM unnest($1::text[], $2::text[], $3::text[]) AS wanted (caller, route, key), LATERAL (
         SELECT status, body FROM idempotency
         WHERE (caller, route, key) = (wanted.caller, wanted.route, wanted.key) LIMIT 1) AS stored
 """
-# This one scans the table. After a line break, a stored key names its tenant.
+# This query scans the table. A stored key may end with a line break and its tenant.
 OF_ANY_CALLER = """
     SELECT caller, route, split_part(key, chr(10), 1) AS key, status, body FROM idempotency
     WHERE split_part(key, chr(10), 1) IN (SELECT unnest($1::text[]))
@@ -48,7 +48,7 @@ class Identity(NamedTuple):
 
 
 async def check_commands(snapshot: Snapshot, since: datetime | None = None) -> Result:
-    """1. What was acknowledged is committed with that response, and what was rejected is not committed."""
+    """Invariant 1: an acknowledged command is committed with that response, and a rejected one is not committed."""
     if not snapshot.history.commands:
         return _unchecked(1, "commands", snapshot)
     counts = ("acknowledged", "rejected", "without a response", "of those committed", "not comparable")
@@ -64,7 +64,7 @@ async def check_commands(snapshot: Snapshot, since: datetime | None = None) -> R
 
 
 def check_liveness(snapshot: Snapshot) -> Result:
-    """11. The longest time in which clients sent commands and none was accepted."""
+    """Invariant 11: measure the longest time in which clients sent commands and none was accepted."""
     if not snapshot.history.commands:
         return _unchecked(11, "liveness", snapshot)
     seconds, limit = snapshot.history.waits.gap(ACCEPTED), snapshot.bounds.max_gap_seconds
@@ -81,7 +81,7 @@ def _unchecked(number: int, name: str, snapshot: Snapshot) -> Result:
 
 
 async def _routes(snapshot: Snapshot, since: datetime | None) -> dict[str, re.Pattern[str]]:
-    """The routes that store keys. The API's description has those, too, of which every key may have been lost."""
+    """Return a pattern for each route that stores keys. The OpenAPI file adds the routes that have lost every key."""
     routes = {row["route"] for rows in (await from_each(snapshot.databases, ROUTES, since)).values() for row in rows}
     paths = json.loads(text.read(OPENAPI)).get("paths", {}) if OPENAPI.exists() else {}
     for path, operations in paths.items():
@@ -93,7 +93,7 @@ async def _routes(snapshot: Snapshot, since: datetime | None) -> dict[str, re.Pa
 
 
 def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Iterator[tuple[Identity, list[Command]]]:
-    """The commands whose key must still be stored if they were committed."""
+    """Yield the commands whose key must still be stored if they were committed, each with its attempts."""
     since = (snapshot.now - timedelta(days=KEPT_DAYS)).timestamp()
     for keyed in snapshot.history.attempts():
         by_route: dict[str | None, list[Command]] = {}
@@ -109,7 +109,7 @@ def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Itera
 
 
 async def _responses(snapshot: Snapshot, commands: dict[Identity, list[Command]]) -> dict[Identity, Responses]:
-    """The stored responses of these commands.
+    """Return the stored responses of these commands.
 
     A service's own authentication may store a key under a principal or tenant that the client does not know. So an
     acknowledged response is also searched under other callers, unless they have sent the same key themselves.

@@ -26,7 +26,7 @@ class Event(NamedTuple):
     subject: UUID
 
     def __str__(self) -> str:
-        """As a finding names it."""
+        """Describe the event for a finding."""
         return f"{self.type} {self.id} of {PROJECT.subject} {self.subject}"
 
 
@@ -44,8 +44,8 @@ class Events(NamedTuple):
 class Deliveries:
     """Compares outboxes with inboxes, slice by slice.
 
-    `parked` has the ids of each service's parked events. `joined` is the least event id that is due to each service:
-    one that was added later has not lost the events before it.
+    `parked` has the ids of each service's parked events. `joined` has the lowest event id that each service must
+    receive: a service that was added later has not lost the events before it.
     """
 
     def __init__(self, subscribers: Subscribers, parked: Mapping[str, Set[UUID]], joined: Mapping[str, UUID]) -> None:
@@ -53,13 +53,13 @@ class Deliveries:
         self._subscribers = subscribers
         self._parked = parked
         self._without_outbox = {type_ for service in EXTERNAL.values() for type_ in service.publishes}
-        self._without_outbox.update(*(subscribers[name] for name in SIDECARS))  # `sidecars` compares theirs
+        self._without_outbox.update(*(subscribers[name] for name in SIDECARS))  # `verify.sidecars` checks these
         self.handled = 0
         self.queued = 0  # of the deliveries in flight, those that may be in a queue
         self.result = Result(10, "deliveries", {"events": 0, "deliveries due": 0, "lost": 0})
 
     def add(self, events: Events, drained: Set[str] | None = None, later: Set[object] = frozenset()) -> None:
-        """Without quiescence, only a `drained` service can have lost an event, and none whose id is in `later`."""
+        """Compare one slice. Without quiescence, only `drained` services can have lost events, and none in `later`."""
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
         missing = []

@@ -1,4 +1,4 @@
-"""The longest time in which clients waited and none was served. The waits are sorted on disk."""
+"""Measures the longest gap in which clients waited and none was served. The waits are sorted on disk."""
 
 import sqlite3
 from collections.abc import Iterable, Iterator
@@ -9,7 +9,7 @@ from quicksand.verify.spool import scratch
 
 SHED = (429, 503)
 RETRY_SECONDS = 5.0  # a client that is shed retries by then
-BEGINS, ENDS = 0, 1  # in this order, where both are at the same time
+BEGINS, ENDS = 0, 1  # at equal times, a beginning sorts before an end
 
 WAITS = "CREATE TABLE waits (what TEXT, begins REAL, ends REAL, good INTEGER)"
 MOMENTS = f"""
@@ -19,22 +19,22 @@ MOMENTS = f"""
 
 
 def served(status: Status) -> bool:
-    """Whether a request was accepted, or rejected for a fault of its own."""
+    """Whether a request was accepted, or rejected as a client error. Shed load does not count as served."""
     return not unknown(status) and status not in SHED
 
 
 class Waits:
-    """Waits by what they are for. They may be added in any order."""
+    """The intervals in which clients waited, grouped by `what` they waited for. They may be added in any order."""
 
     def __init__(self, database: sqlite3.Connection) -> None:
         self._database = database
 
     def add(self, what: str, waits: Iterable[tuple[float, float, bool]]) -> None:
-        """Each is the UNIX time of its beginning and of its end, and whether it ended well."""
+        """Add intervals: the Unix times of the start and the end, and whether the client was served."""
         self._database.executemany("INSERT INTO waits VALUES (?, ?, ?, ?)", ((what, *wait) for wait in waits))
 
     def gap(self, what: str, retry_seconds: float = RETRY_SECONDS) -> float:
-        """In seconds. After a bad end the gap goes on if the next wait begins within `retry_seconds`."""
+        """Return the longest gap in seconds. A failure's gap continues if a wait begins within `retry_seconds`."""
         longest, waiting, since, last, stuck = 0.0, 0, 0.0, 0.0, False
         for at, moment, good in self._database.execute(MOMENTS, {"what": what}):
             if moment == BEGINS:
@@ -51,6 +51,5 @@ class Waits:
 
 @contextmanager
 def waiting() -> Iterator[Waits]:
-    """No waits yet. Raises `StackError` as `scratch` does."""
     with scratch(WAITS) as database:
         yield Waits(database)

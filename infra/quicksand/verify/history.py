@@ -1,4 +1,4 @@
-"""The client history on disk."""
+"""Copies the client history into temporary SQLite databases, so that `verify` needs no memory for it."""
 
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -12,12 +12,12 @@ from quicksand.verify.spool import Spool, scratch, spooling
 
 AT_A_TIME = 1_000  # lines
 COMMANDS = "CREATE TABLE commands (identity TEXT, line BLOB)"
-ACCEPTED = "accepted"  # what a command waits for
+ACCEPTED = "accepted"  # the group in `Waits` of the commands
 
 
 @dataclass
 class History:
-    """`spool` has what the project's `store` has put there. `commands` counts the lines of the kind `Command`."""
+    """The client history. The project's `store` fills `spool`. `commands` is the number of `Command` lines."""
 
     spool: Spool
     waits: Waits
@@ -38,7 +38,7 @@ class History:
         return found.fetchone() is not None
 
     def attempts(self) -> Iterator[list[Command]]:
-        """The commands under each caller's idempotency key."""
+        """Yield the commands in groups, one for each caller and idempotency key."""
         rows = self._database.execute("SELECT identity, line FROM commands ORDER BY identity, rowid")
         for _, group in groupby(rows, key=lambda row: row[0]):
             yield [line for _, text in group if isinstance(line := parse(text), Command)]
@@ -46,7 +46,7 @@ class History:
 
 @contextmanager
 def history(lines: Iterable[Line], store: Callable[[Sequence[Line], Spool], None]) -> Iterator[History]:
-    """These lines, which are iterated once. `store` gets each batch of them, too."""
+    """Copy the lines to disk in one pass, and yield the history. `store` is called with each batch of lines."""
     with spooling() as spool, waiting() as waits, scratch(COMMANDS) as database:
         stored, remaining = History(spool, waits, database), iter(lines)
         while batch := list(islice(remaining, AT_A_TIME)):

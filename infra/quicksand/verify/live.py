@@ -1,4 +1,4 @@
-"""One live run: check the sagas of a window that have come to rest, and count those in flight."""
+"""`verify --live`: under load, check the quiescent sagas of a time window, and count those in flight."""
 
 import asyncio
 import time
@@ -28,7 +28,7 @@ STATEMENT_SECONDS = 30
 SETTINGS = {
     "application_name": "verify",
     "statement_timeout": f"{STATEMENT_SECONDS}s",
-    "idle_in_transaction_session_timeout": "2min",  # no snapshot outlives an external system that does not respond
+    "idle_in_transaction_session_timeout": "2min",  # ends a snapshot if an external system hangs
     "max_parallel_workers_per_gather": "0",
     "jit": "off",
     # `$1 IS NULL OR id = ANY($1)` must use the index, also while the statistics say that the table is empty.
@@ -55,7 +55,7 @@ async def run(
     explained: Collection[str] = (),
     bounds: Bounds = COUNTED,
 ) -> Report:
-    """Check the subjects with an event `since` then, and all unfinished ones. Raises `StackError` if it cannot check.
+    """Check the subjects with an event after `since`, and all unfinished ones. Raises `StackError` if it cannot.
 
     It first waits for those sagas: for `wait_seconds`, or with `None` while their number shrinks. Work that has waited
     for `overdue_seconds` is stuck. The rest is as in `checks.run`.
@@ -143,7 +143,7 @@ async def _check_subjects(services: Checks, outside: dict[str, object], batch: B
 
 
 async def _check_twice(window: Window, check: own.Check, outside: dict[str, object], number: int) -> Result:
-    """A check without subjects. Only what a second call finds, too, is a violation."""
+    """Run a check that takes no subjects. A finding counts as a violation only if a second call repeats it."""
     first, second = Result(number, ""), Result(number, "")
     for result, pause_seconds in ((first, 0), (second, quiescence.INTERVAL_SECONDS)):
         await asyncio.sleep(pause_seconds)
@@ -180,7 +180,7 @@ def _unseen(since: datetime, services: Checks) -> Iterator[str]:
 
 
 def _publish(report: Report, window: Window, since: datetime) -> Report:
-    """Merge the result into the last one, which is read anew: another run may have ended meanwhile."""
+    """Push the report, merged with the last result. That is read again, because another run may have ended since."""
     if not (gateway := window.addresses.pushgateway):
         return report
     if (earlier := verdict.last(gateway)) is None:

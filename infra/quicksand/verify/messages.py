@@ -1,4 +1,4 @@
-"""Nothing is left over, no event was handled out of order, and none was applied twice. Postgres does the searching."""
+"""Invariants 6, 7 and 10, as SQL queries: no work is stuck, no event is out of order, and none is applied twice."""
 
 from quicksand.base.project import PROJECT
 from quicksand.clients.database import INBOX_EVENTS, with_timers
@@ -7,9 +7,9 @@ from quicksand.verify.report import Result
 from quicksand.verify.scope import each_scoped
 from quicksand.verify.snapshot import Snapshot
 
-DEAD = ".dead"  # the queues of what the broker gave up delivering
+DEAD = ".dead"  # the suffix of the broker's dead-letter queues
 
-# $1 is what the project calls a subject, and $2 has its polls.
+# $1 is the project's word for a subject, and $2 has the kinds of its polling effects.
 LEFTOVERS = """
     SELECT 'never published', type || ' ' || id || ' of ' || $1 || ' ' || subject FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT 'never performed', kind || ' of ' || $1 || ' ' || subject || coalesce(': ' || outcome, '')
@@ -19,7 +19,7 @@ LEFTOVERS = """
     UNION ALL SELECT 'quarantined without a parked event', $1 || ' ' || subject FROM quarantine
         WHERE NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """
-# One that has just become due is no finding.
+# A timer that has only just become due is not reported.
 UNFIRED = """
     SELECT 'never fired', 'timer ' || kind || ' of ' || aggregate_id || coalesce(': ' || error, '') FROM timers
     WHERE due_at <= now() AND (error IS NOT NULL OR due_at < now() - interval '5 seconds')
@@ -31,7 +31,7 @@ BACKWARD = """
 """
 LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # by `quicksand backfill --late`
 REPEATED = f"SELECT coalesce(sum(seen - 1), 0) FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
-# The events that one event has caused have the time of one transaction. Only an effect adds later ones.
+# All events caused by one event have the time of one transaction. Only an effect can add later ones.
 APPLIED_TWICE = """
     SELECT causation_id AS id, subject FROM (
         SELECT causation_id, subject FROM outbox WHERE id >= $1 AND causation_id IS NOT NULL
@@ -41,7 +41,7 @@ APPLIED_TWICE = """
 
 
 async def check_events(snapshot: Snapshot) -> list[Result]:
-    """6, 7 and 10. Call it when the snapshot's events have been read."""
+    """Check invariants 6, 7 and 10. Call this after all slices of the snapshot have been read."""
     return [
         await check_leftovers(snapshot),
         Result(7, "sequence", {"events handled": snapshot.deliveries.handled}),
@@ -52,7 +52,7 @@ async def check_events(snapshot: Snapshot) -> list[Result]:
 
 
 async def check_leftovers(snapshot: Snapshot) -> Result:
-    """6. No unpublished event, open effect, due timer or dead letter; and nothing parked, unless it is explained."""
+    """Invariant 6: there is no unpublished event, open effect, due timer, dead letter or unexplained parked event."""
     result = Result(6, "leftovers")
     found = [
         *(await snapshot.fetch(LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
@@ -79,7 +79,7 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
 
 
 async def check_sequence(snapshot: Snapshot) -> Result:
-    """7. For each consumer, source and subject the events' sequence never went backwards, unless that is explained.
+    """Invariant 7: each consumer handled the events of each source and subject in order, unless that is explained.
 
     An event that was lost and republished by hand may come after later ones of its subject.
     """
@@ -102,7 +102,7 @@ async def check_sequence(snapshot: Snapshot) -> Result:
 
 
 async def check_duplicates(snapshot: Snapshot) -> Result:
-    """10. An event may be delivered again, but takes effect once."""
+    """Invariant 10: an event may be redelivered, but takes effect only once."""
     repeated = await snapshot.fetch(REPEATED, snapshot.since)
     result = Result(10, "deliveries", {"repeated": sum(row[0] for [row] in repeated.values())})
     for service, rows in (await snapshot.fetch(APPLIED_TWICE, snapshot.since)).items():

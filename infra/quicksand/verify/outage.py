@@ -1,4 +1,4 @@
-"""Whether the system serves now: every invariant may hold while it is down."""
+"""Checks that the services are available, because every invariant may hold while they are down."""
 
 import asyncio
 from dataclasses import replace
@@ -14,7 +14,7 @@ ATTEMPTS, PAUSE_SECONDS = 5, 0.2  # one 503 may be load shedding
 
 
 async def conclude(report: Report, addresses: Addresses) -> Report:
-    """The report, with the first service that no request reaches. A request without a token changes nothing."""
+    """Add the first unreachable service to the report. The probe is a GET without a token, which changes nothing."""
     if not addresses.edge:
         sentence = "the availability of the services was not checked, because EDGE_URL is not set"
         return replace(report, unseen=(*report.unseen, sentence))
@@ -25,7 +25,7 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
 
 
 async def reason(edge: str, method: str, path: str, request: str) -> str:
-    """Why this request does not get through to its service; empty if it does. `request` is what to call it."""
+    """Return why a request does not reach its service, or "" if it does. `request` names it in that message."""
     try:
         status = await _status(method, edge + path)
     except (aiohttp.ClientError, TimeoutError):

@@ -1,10 +1,10 @@
-"""The checks that services bring along, in `services/<name>/checks/*.py`. Each service's checks are one invariant.
+"""Loads and runs the services' own checks, from `services/<name>/checks/*.py`. Each service's checks are one invariant.
 
-A check is an `async def check_..(databases)`. It gets a read-only connection to each service's database, by the
-service's name, and returns whatever breaks the rule. The first line of its docstring says what is wrong with those.
+A check is an `async def check_..(databases)`. It gets a read-only connection to each service's database, by service
+name, and returns the violations. The first line of its docstring is their heading in the report.
 
-To compare them with the outside world, a check takes one of `OUTSIDE`, too. It runs only where that is available.
-A check runs in `verify --live` only if it takes one of `LIVE`. Everywhere else they are `None`: it then checks all.
+A check that needs external systems also takes a parameter from `OUTSIDE`, and runs only where that is available.
+`verify --live` runs only the checks that take a parameter from `LIVE`. A complete run passes `None` for those.
 """
 
 import inspect
@@ -22,14 +22,14 @@ from quicksand.base.services import EXTERNAL
 from quicksand.clients.database import Node
 from quicksand.verify.report import Result
 
-FIRST_NUMBER = 17  # lower ones are for the generic invariants and the project's
+FIRST_NUMBER = 17  # lower numbers are for the built-in invariants and the project's
 OUTSIDE = (
     "addresses",  # on a stack: its `Addresses`, with the simulators' URLs
     "fake",  # in the in-process system: `System.fake`
 )
 LIVE = (
-    "subjects",  # the ids of up to 500 sagas that are at rest
-    "since",  # the window's start. Without `subjects`, the check runs once, beside sagas in flight
+    "subjects",  # the ids of up to 500 quiescent sagas
+    "since",  # the window's start. Without `subjects`, the check runs once, while sagas are in flight
 )
 
 
@@ -48,7 +48,7 @@ class Check:
         return "fake" not in self.needs and not self.needs.isdisjoint(LIVE)
 
     async def run(self, databases: Node, arguments: Mapping[str, object], result: Result) -> None:
-        """Add its violations to the result. Raises `StackError` if it cannot be run."""
+        """Run the check, and add its violations to `result`. Raises `StackError` if it cannot be run."""
         with _naming(f"{self.name} in {self.file}"):
             found = await self.function(databases, **{name: arguments[name] for name in self.needs})
             wrong = [shown(each) for each in found]
@@ -58,7 +58,7 @@ class Check:
 async def check_own(
     databases: Node, services: Path = CHECKOUT / "services", first: int = FIRST_NUMBER, **outside: object
 ) -> list[Result]:
-    """A result for each service that has checks, over all subjects. Raises `StackError` if one cannot be run."""
+    """Run all checks over all subjects, and return a result per service. Raises `StackError` if one cannot be run."""
     arguments = dict.fromkeys(LIVE) | outside
     results = []
     for number, (service, checks) in enumerate(load(databases, services).items(), first):
@@ -70,7 +70,7 @@ async def check_own(
 
 
 def load(names: Iterable[str], services: Path = CHECKOUT / "services") -> dict[str, list[Check]]:
-    """The checks of these services and the external ones, if they have any. Raises `StackError` for a broken file."""
+    """Load the checks of these services and of the external ones. Raises `StackError` for an invalid file."""
     files = {service: sorted((services / service).glob("checks/[!_]*.py")) for service in [*names, *EXTERNAL]}
     return {service: [check for file in found for check in _read(file)] for service, found in files.items() if found}
 

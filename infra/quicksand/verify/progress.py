@@ -10,7 +10,7 @@ import click
 
 @contextmanager
 def progress(label: str, total: int | None = None) -> Iterator[Callable[[int], None]]:
-    """Gives a function that advances the bar by so many steps. Without a total it only counts them."""
+    """Yield a function that advances the bar by a number of steps. Without a `total`, the bar only counts them."""
     steps = count() if total is None else range(total)
     hidden = not sys.stderr.isatty()
     with click.progressbar(steps, label=label, file=sys.stderr, hidden=hidden, show_pos=True, width=24) as bar:

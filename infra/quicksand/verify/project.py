@@ -1,4 +1,4 @@
-"""What the project's module `invariants` adds to `verify`. Each of its parts is optional."""
+"""Loads and calls the hooks that the project's module `invariants` adds to `verify`. Each hook is optional."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -19,23 +19,23 @@ from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.spool import Spool
 
 PLACE = f"loadtest/{PROJECT.package}/invariants"
-# A server that fails is no mistake of the project's.
+# Errors of the servers. They are not reported as bugs in the project's hooks.
 OUTAGES = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 
 
 @dataclass(frozen=True)
 class Invariants:
-    # Yields results. Those with the same number are added up, those of the generic invariants too.
+    # Yields results. Those with the same number are added up, also with those of the built-in invariants.
     check: Callable[[Snapshot], AsyncIterator[Result]] | None = None
-    # How many sagas have not ended. Quiescence waits for them.
+    # Counts the sagas that have not ended. `verify` waits for them.
     pending: Callable[[Node], Awaitable[int]] | None = None
     # Like `check`, for `verify --live`. It takes a `Window`.
     check_live: Callable[..., AsyncIterator[Result]] | None = None
-    # Of these subjects, or with `None` of all, those whose saga has not ended, and since when each waits.
+    # Returns since when each unfinished saga waits, among the given subjects, or with `None` among all.
     unfinished: Callable[[Node, Sequence[UUID] | None], Awaitable[Mapping[UUID, datetime]]] | None = None
     # Copies a batch of the client history to disk, where `check` reads it slice by slice.
     store: Callable[[Sequence[Line], Spool], None] | None = None
-    # Adds to the report whether the system serves now, and what could not be seen.
+    # Adds to the report whether the services are available, and what could not be checked.
     conclude: Callable[[Report, Addresses], Awaitable[Report]] | None = None
     # The constant POLLS: kinds of timers and effects that recur while a saga waits for an external system.
     polls: tuple[str, ...] = ()
@@ -43,7 +43,7 @@ class Invariants:
 
 @cache
 def invariants() -> Invariants:
-    """Raises `DeclarationError` if the module cannot be imported, or has none of the functions."""
+    """Load the project's hooks. Raises `DeclarationError` if its module cannot be imported, or defines none."""
     module = PROJECT.module("invariants")
     names = [field.name for field in fields(Invariants) if field.name != "polls"]
     found = {name: getattr(module, name) for name in names if callable(getattr(module, name, None))}
@@ -58,14 +58,13 @@ def invariants() -> Invariants:
 
 
 def store(lines: Sequence[Line], spool: Spool) -> None:
-    """Calls the project's `store`, if it has one."""
     if own := invariants().store:
         with running("store"):
             own(lines, spool)
 
 
 async def results(function: str, check: Callable[..., AsyncIterator[Result]], given: object) -> AsyncIterator[Result]:
-    """What the project's function yields. Raises `StackError` for a mistake in it."""
+    """Yield the results of `check(given)`, the project's hook named `function`. Raises `StackError` for a bug in it."""
     with running(function):
         async for result in check(given):
             if result.number in (0, 8) and (result.number, result.name) != (0, "rest"):
@@ -75,7 +74,7 @@ async def results(function: str, check: Callable[..., AsyncIterator[Result]], gi
 
 @contextmanager
 def running(function: str) -> Iterator[None]:
-    """Inside, a mistake in the project's function is a `StackError` that names it."""
+    """Turn a bug in the block into a `StackError` that names the project's hook. Server errors pass unchanged."""
     try:
         yield
     except Exception as error:

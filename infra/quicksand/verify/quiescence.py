@@ -1,10 +1,10 @@
-"""Quiescence: nothing is in flight any more, so that what is missing now is lost.
+"""Waits for quiescence: the state in which nothing is in flight, so that anything missing is lost.
 
-Two equal samples a second apart of: no message ready or unacknowledged, outboxes and effects empty, no timer due, no
-event being retried, and no saga pending, where the project counts them. A poll that has just begun does not count.
-One part of a sample can be stale, the count of unacknowledged messages (see `broker`). It is believed when the
-databases confirm it, every event having reached every subscriber; while one has not, the sample must stay the same for
-as long as the statistics can be old.
+It takes two equal samples, a second apart, with no ready or unacknowledged message, unpublished event, open effect, due
+timer, retried event or pending saga (if the project counts those). A poll that has just begun is ignored.
+
+The count of unacknowledged messages can be stale (see `clients.broker`). It is trusted if the databases show that every
+event has reached every subscriber. Otherwise the sample must stay the same for `STATISTICS_AGE_SECONDS`.
 """
 
 import asyncio
@@ -24,11 +24,11 @@ from quicksand.verify.backlog import Backlog, subscribers_of
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
-PATIENCE_SECONDS = 60.0  # without a timeout: since the backlog last reached a new minimum
-ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # what is quiet is looked at again, however short the wait
+PATIENCE_SECONDS = 60.0  # the default timeout, counted from the backlog's last new minimum
+ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # a quiet system gets this long to confirm it, whatever the timeout
 QUEUED = "messages in queues"
 
-# $1 has the project's polls. An effect behind a parked one waits for a person.
+# $1 has the kinds of the project's polling effects. An effect behind a parked one waits for an operator.
 OPEN = """
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox,
            (SELECT count(*) FROM effects
@@ -57,9 +57,9 @@ RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE 
 
 @dataclass(frozen=True)
 class Sample:
-    """What was on its way at one moment. `deliveries` and `undelivered` count events, once for each subscriber.
+    """The work in flight at one moment. `deliveries` and `undelivered` count each event once per subscriber.
 
-    `is_working` says that an effect's first call is running, or that `wait` has lately seen progress.
+    `is_working` says that an effect's first call is running, or that `wait` has recently seen progress.
     """
 
     waiting: dict[str, int]
@@ -70,12 +70,12 @@ class Sample:
 
     @property
     def progress(self) -> tuple[int, ...]:
-        """It changes when work arrives or is done. The count of the queues also changes with their statistics."""
+        """Counters that change when work arrives or is done. Queue depths are left out: they also change when stale."""
         return self.published, self.deliveries, *(count for what, count in self.waiting.items() if what != QUEUED)
 
     @property
     def quiet(self) -> bool:
-        """Whether nothing is known to be on its way."""
+        """Whether nothing is known to be in flight."""
         return not any(self.waiting.values())
 
     @property
@@ -85,7 +85,7 @@ class Sample:
 
 
 async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
-    """What is on its way now. Queues are read last: what leaves an outbox meanwhile is seen there."""
+    """Sample the work in flight. The queues are read last, so that an event leaving an outbox is counted there."""
     since, subscribers = await kept_since(primary), declared()
     retried = await from_each(primary, RETRIED, list(explained))
     polls = project.invariants().polls
@@ -119,9 +119,9 @@ async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -
 
 
 async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None) -> tuple[Sample, Result]:
-    """Wait for quiescence, for at most `seconds`, or with `None` while the backlog shrinks. Prints the progress.
+    """Wait for quiescence: for at most `seconds`, or with `None` while the backlog shrinks. Print the progress.
 
-    Returns the last sample, and invariant 0.
+    Return the last sample, and the result of invariant 0.
     """
     started = since = counted_from = time.monotonic()
     limit, progressed_at = PATIENCE_SECONDS if seconds is None else seconds, -math.inf
@@ -146,7 +146,7 @@ async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None)
 
 
 async def observe(primary: Node, broker: Broker) -> Backlog:
-    """Look at the queues twice: only the later statistics have all that consumers held at the first look."""
+    """Find the services with empty queues. Reads twice, because the statistics of unacknowledged messages lag."""
     times = {name: row[0] for name, [row] in (await from_each(primary, "SELECT now()")).items()}
     busy = {*await broker.ready()}
     await asyncio.sleep(STATISTICS_AGE_SECONDS)
@@ -155,7 +155,7 @@ async def observe(primary: Node, broker: Broker) -> Backlog:
 
 
 def _sizes(sample: Sample) -> list[int]:
-    """Of the backlog and of its parts. The sum alone stays the same while queued events become effects."""
+    """Return the backlog's total and its parts. The total alone stays the same while queued events become effects."""
     return [sum(sample.waiting.values()), *sample.waiting.values()]
 
 
@@ -172,5 +172,5 @@ def _result(sample: Sample, seconds: float, *, reached: bool) -> Result:
 
 
 def say(words: str) -> None:
-    """On stderr, because the report may be read by a program."""
+    """Print to stderr, because a program may parse the report on stdout."""
     print(words, file=sys.stderr, flush=True)

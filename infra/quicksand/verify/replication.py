@@ -1,4 +1,4 @@
-"""Invariant 8: primary and replica agree: the same tables, row counts and checksums."""
+"""Invariant 8: the primary and the standby have the same tables, row counts and checksums."""
 
 import asyncio
 import time
@@ -20,11 +20,10 @@ TABLES = """
 POSITION = "SELECT pg_current_wal_lsn() - CAST('0/0' AS pg_lsn)"
 REPLAYED = "SELECT pg_last_wal_replay_lsn() - CAST('0/0' AS pg_lsn)"
 
-Sums = dict[str, tuple[int, int]]  # by table: its rows, and a sum of their hashes, which is the same in any order
+Sums = dict[str, tuple[int, int]]  # by table: the row count, and the sum of the rows' hashes
 
 
 async def check_replica(databases: Databases) -> Result:
-    """8. Primary and replica have the same tables, with the same rows."""
     if not databases.replica:
         return Result(8, "replica", asked=False, remark="there is none")
     result = Result(8, "replica", {"tables": 0, "rows compared": 0, "behind": 0})
@@ -57,10 +56,10 @@ def differences(database: str, ours: Sums, theirs: Sums) -> list[str]:
 
 
 async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums | None]:
-    """Both nodes' sums; a table differs only if it does at every look for `REPLAY_SECONDS`.
+    """Return the primary's sums and the standby's (`None` if it lags). Differences are rechecked for `REPLAY_SECONDS`.
 
-    A stack at rest still writes: partitions change their holder, old days are dropped. Such commits do not wait for the
-    log, so the primary shows them before its position has moved, and before the replica can have them.
+    A quiescent stack still writes: partitions are rebalanced, and old days are dropped. Those commits are asynchronous,
+    so the primary shows them before its WAL position has moved, and before the standby can have them.
     """
     ours: Sums = {}
     theirs: Sums = {}

@@ -1,4 +1,4 @@
-"""What was found: per invariant the counts, and what is wrong with whom."""
+"""The results of `verify`, with each invariant's counts and violations, and their output as text or JSON."""
 
 import re
 from collections import defaultdict
@@ -55,7 +55,7 @@ class Result:
         self.blame_each((words, shown(one)) for one in each for words in faults(one))
 
     def include(self, part: "Result") -> None:
-        """Add the counts and findings of another slice. The names are sorted by `settle`."""
+        """Add the counts and findings of another slice. Call `settle` after the last one."""
         for what, count in part.counts.items():
             self.counts[what] = self.counts.get(what, 0) + count
         for words, names in part.findings.items():
@@ -63,7 +63,7 @@ class Result:
         self.loud |= part.loud
 
     def settle(self) -> None:
-        """Sort the findings and name each once, so that they do not depend on the slices."""
+        """Sort the findings and remove duplicates, so that they do not depend on the slices."""
         self.findings = defaultdict(list, {words: sorted({*self.findings[words]}) for words in sorted(self.findings)})
 
     @property
@@ -118,7 +118,7 @@ class Report:
 
     @property
     def violations(self) -> dict[int, int]:
-        """By invariant, how many break it."""
+        """The number of violations of each invariant."""
         return {result.number: sum(map(len, result.findings.values())) for result in self.results}
 
     @property

@@ -1,13 +1,13 @@
-"""A check that sees no rows finds no violation, so row-level security must admit `verify` to all of them.
+"""Makes sure that row-level security hides no rows from `verify`, which would miss their violations.
 
-The chassis judges policies by the same rule for erasures, but `verify` shares no code with it.
+The chassis tests policies by the same rule for erasures, but `verify` shares no code with it.
 """
 
 from quicksand.base.errors import StackError
 from quicksand.clients.database import Node
 
 CONDITION = "current_setting('chassis.all_rows', true) = 'on'"
-PRINTED = "(current_setting('chassis.all_rows'::text, true) = 'on'::text)"  # by Postgres
+PRINTED = "(current_setting('chassis.all_rows'::text, true) = 'on'::text)"  # as Postgres prints `CONDITION`
 SECURED = """
     SELECT oid, oid::regclass::text FROM pg_class
     WHERE relrowsecurity AND row_security_active(oid) AND has_any_column_privilege(oid, 'SELECT') ORDER BY 2

@@ -1,4 +1,4 @@
-"""Which sagas belong to a window, and what each one still waits for."""
+"""Finds the sagas of a live run's window, and reads what each of them still waits for."""
 
 from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -15,14 +15,14 @@ from quicksand.verify import project
 from quicksand.verify.deliveries import Event
 from quicksand.verify.scope import each_scoped
 
-PERIOD = timedelta(minutes=5)  # of the window, for one query
+PERIOD = timedelta(minutes=5)  # the part of the window that one query reads
 ACTIVE = (
     "SELECT subject FROM outbox WHERE id >= $1 AND id < $2 UNION SELECT subject FROM inbox WHERE id >= $1 AND id < $2"
 )
 SET_ASIDE = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
 POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
 
-# As for quiescence, what is behind a dead letter waits for a person. $1 has the explained ids.
+# Work behind a dead letter waits for an operator, and is left out, as in `quiescence`. $1 has the explained ids.
 WORK = f"""
     SELECT subject, 'has not published ' || type, created_at FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT subject, 'has not performed ' || kind, created_at FROM effects
@@ -56,7 +56,7 @@ class Wait(NamedTuple):
 
 @dataclass
 class Saga:
-    """One subject in all databases. It is at rest if nothing `waits`, and has not moved if two readings are equal."""
+    """One subject's rows in all databases. It is quiescent without `waits`, and unchanged if two reads are equal."""
 
     waits: set[Wait] = field(default_factory=set)
     published: dict[str, set[Event]] = field(default_factory=dict)
@@ -65,13 +65,13 @@ class Saga:
 
 
 def periods(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime]]:
-    """Consecutive periods from `start` on. The last one ends well after `end`, because hosts' clocks differ."""
+    """Yield consecutive periods from `start` on. The last one ends well after `end`, because hosts' clocks differ."""
     while start < end + PERIOD:
         yield start, (start := start + PERIOD)
 
 
 async def in_window(primary: Node, start: datetime, now: datetime) -> set[UUID]:
-    """The subjects with an event since `start`, and all unfinished ones."""
+    """Return the subjects with an event since `start`, and all unfinished ones."""
     found = await unfinished(primary)
     found |= await _subjects(await with_timers(primary), POLLING, project.invariants().polls)
     for period in periods(start, now):
@@ -80,13 +80,13 @@ async def in_window(primary: Node, start: datetime, now: datetime) -> set[UUID]:
 
 
 async def unfinished(primary: Node) -> set[UUID]:
-    """The subjects that wait for a service or an operator. An event in a queue is not seen here."""
+    """Return the subjects that wait for a service or an operator. Events in queues are not detected."""
     return await _subjects(primary, SET_ASIDE) | {subject for subject, _ in await _work(primary, None, ())}
 
 
 @dataclass(frozen=True)
 class Reader:
-    """Events before the id `since` may have been dropped, and are left out. `joined` is as for `Deliveries`."""
+    """Reads sagas. Events before the id `since` may have been dropped, and are ignored. `joined`: see `Deliveries`."""
 
     primary: Node
     since: UUID
@@ -95,7 +95,7 @@ class Reader:
     subscribers: Subscribers = field(default_factory=declared)
 
     async def read(self, subjects: Sequence[UUID]) -> dict[UUID, Saga]:
-        """Call it inside a snapshot."""
+        """Read the sagas of these subjects. Call this inside a snapshot."""
         sagas = {subject: Saga() for subject in subjects}
         for subject, wait in await _work(self.primary, subjects, self.explained):
             sagas[subject].waits.add(wait)

@@ -19,9 +19,9 @@ CHASSIS = {
 
 @dataclass(frozen=True)
 class Scoped:
-    """A database in which the chassis' tables and `tables` have only the rows of `subjects`; all rows for `None`.
+    """A connection whose queries see only the rows of `subjects`, or all rows for `None`.
 
-    `tables` has the column with the subject, by table.
+    That applies to the chassis' tables, and to `tables`, which maps further tables to their subject column.
     """
 
     connection: Connection
@@ -29,7 +29,7 @@ class Scoped:
     tables: Mapping[str, str] = field(default_factory=dict)
 
     async def fetch(self, query: str, *arguments: object) -> list[asyncpg.Record]:
-        """Run a query that does not begin with `WITH`. Common table expressions take the place of its tables."""
+        """Run a query with its tables shadowed by filtered CTEs. The query must not begin with `WITH`."""
         used = {
             name: column for name, column in (CHASSIS | dict(self.tables)).items() if re.search(rf"\b{name}\b", query)
         }
@@ -46,6 +46,6 @@ class Scoped:
 async def each_scoped(
     node: Node, subjects: Sequence[UUID] | None, query: str, *arguments: object
 ) -> dict[str, list[asyncpg.Record]]:
-    """The same query to each of a node's databases, limited to these subjects."""
+    """Run the query in all databases, limited to these subjects, and return the rows by service."""
     answers = await asyncio.gather(*(Scoped(each, subjects).fetch(query, *arguments) for each in node.values()))
     return dict(zip(node, answers, strict=True))

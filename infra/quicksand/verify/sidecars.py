@@ -9,7 +9,7 @@ from quicksand.verify.report import Result
 
 
 async def check_sidecars(databases: Node, start: datetime | None = None) -> Result:
-    """10. No sidecar's database has gone back in time, and lost an event from `start` on."""
+    """Report each sidecar whose database has lost events since `start`, or is a restored dump."""
     result = Result(10, "deliveries")
     for sidecar in SIDECARS:
         found = await compare(databases, sidecar, start=start)

@@ -52,10 +52,10 @@ class Snapshot:
     addresses: Addresses
     history: History
     recorded: bool  # whether a client history was given
-    explained: frozenset[str]  # ids of what is as it is on purpose
+    explained: frozenset[str]  # the ids of `--explained`
     bounds: Bounds
     now: datetime
-    since: UUID  # the least event id from which on nothing may have been dropped
+    since: UUID  # the lowest event id that is still retained everywhere
     parked: dict[str, list[asyncpg.Record]]
     ready: dict[str, int]  # messages by `vhost/queue`
     deliveries: Deliveries  # of the slices that have been read
@@ -73,7 +73,7 @@ class Snapshot:
         return str(row["id"]) in self.explained or str(row["subject"]) in self.explained
 
     async def fetch(self, query: str, *arguments: object) -> dict[str, list[asyncpg.Record]]:
-        """The rows of a query of the chassis' tables, by service."""
+        """Run a query on the chassis' tables, limited to `subjects`, and return the rows by service."""
         return await each_scoped(self.databases, self.subjects, query, *arguments)
 
     @cached_property
@@ -115,7 +115,7 @@ class Snapshot:
 
 @asynccontextmanager
 async def snapshots(primary: Node) -> AsyncIterator[datetime]:
-    """Inside, each database stays as it is now. Gives that time."""
+    """Hold a snapshot of each database for the block, and yield its time."""
     async with AsyncExitStack() as stack:
         for connection in primary.values():
             await stack.enter_async_context(database.snapshot(connection))
@@ -135,7 +135,7 @@ async def taken(
     bounds: Bounds,
     backlog: Backlog | None = None,
 ) -> AsyncIterator[Snapshot]:
-    """The system as it is now. Whatever is read of the outside world inside has all that the snapshot has."""
+    """Take a snapshot of the system. An external system that is read in the block is at least as recent."""
     since = await kept_since(primary)
     async with snapshots(primary) as now:
         parked = await from_each(primary, PARKED)

@@ -1,7 +1,7 @@
-"""Rows on disk, read back in slices of subjects: what cannot be queried by subject need not fit into memory.
+"""Stores rows on disk and reads them back in slices of subjects, for data that cannot be queried by subject.
 
-The file is SQLite's temporary one, in `SQLITE_TMPDIR`, `TMPDIR` or `/var/tmp`. It has no name, so it ends with the
-process, and it is not created while the rows fit into 2 MB.
+The file is a temporary one of SQLite, in `SQLITE_TMPDIR`, `TMPDIR` or `/var/tmp`. It has no name, so it disappears with
+the process. It is not created while the rows fit into 2 MB.
 """
 
 import sqlite3
@@ -42,12 +42,12 @@ class Slice(NamedTuple):
 
     @property
     def next_low(self) -> UUID | None:
-        """Where the next slice begins; `None` after the last one."""
+        """The first subject of the next slice; `None` after the last slice."""
         return None if self.high == LAST else UUID(int=self.high.int + 1)
 
 
 class Row(NamedTuple):
-    """`content` is JSON. A row with a `name` moves to the subject that owns this name, if there is one."""
+    """A spooled row with JSON `content`. If `Spool.own` has given its `name` to a subject, it moves to that subject."""
 
     subject: bytes
     kind: str
@@ -56,7 +56,7 @@ class Row(NamedTuple):
 
 
 def subject_of(text: str) -> bytes:
-    """The bytes of a UUID. Any other text gets a hash, so that such rows spread evenly over the slices."""
+    """Return the bytes of a UUID. Any other text is hashed, so that such rows spread evenly over the slices."""
     try:
         found = bytes.fromhex(text.replace("-", ""))
     except ValueError:
@@ -66,7 +66,7 @@ def subject_of(text: str) -> bytes:
 
 @contextmanager
 def scratch(schema: str) -> Iterator[sqlite3.Connection]:
-    """A temporary database with these tables. Raises `StackError` if the disk is full or cannot be written."""
+    """Yield a temporary SQLite database with this schema. Raises `StackError` if the disk cannot be written."""
     try:
         with closing(sqlite3.connect("")) as database:
             database.executescript(f"PRAGMA temp_store = FILE; PRAGMA journal_mode = OFF; {schema}")
@@ -94,7 +94,7 @@ class Spool:
         self._database.executescript(SORT)
 
     def end(self, low: UUID, rows: int) -> UUID:
-        """The last subject of a slice that begins at `low` and has about so many rows."""
+        """Return the last subject of the slice that begins at `low` and has about `rows` rows."""
         found = self._database.execute(NTH, (low.bytes, rows - 1)).fetchone()
         return UUID(bytes=found[0]) if found else LAST
 
@@ -102,7 +102,7 @@ class Spool:
         return {UUID(bytes=subject) for (subject,) in self._database.execute("SELECT DISTINCT subject FROM rows")}
 
     def read(self, subjects: Slice | list[UUID]) -> defaultdict[str, list[bytes]]:
-        """The contents of a slice or of some subjects, by kind. A subject's are in the order of `add`."""
+        """Return the contents of a slice or of some subjects, by kind. Each subject's rows keep the order of `add`."""
         found: defaultdict[str, list[bytes]] = defaultdict(list)
         for low, high in [subjects] if isinstance(subjects, Slice) else zip(subjects, subjects, strict=True):
             for kind, content in self._database.execute(BETWEEN, (low.bytes, high.bytes)):
@@ -112,11 +112,10 @@ class Spool:
 
 @contextmanager
 def spooling() -> Iterator[Spool]:
-    """An empty spool. Raises `StackError` as `scratch` does."""
     with scratch(SCHEMA) as database:
         yield Spool(database)
 
 
 def array(contents: Sequence[bytes]) -> bytes:
-    """One JSON array of these, which is parsed faster than each by itself."""
+    """Join JSON documents into one array, which is parsed faster than each by itself."""
     return b"[" + b",".join(contents) + b"]"

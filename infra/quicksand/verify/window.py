@@ -1,7 +1,7 @@
-"""Judges the sagas of a window while the system serves, in batches with one short snapshot each.
+"""Checks the sagas of a time window under load, in batches with one short snapshot each.
 
-The databases' snapshots begin at different moments, and the outside world is read later still. So a violation is only
-suspected at first. Its subject is read again, and the violation counts if the saga has not moved during that reading.
+The databases' snapshots begin at different moments, and external systems are read later still. So a finding may be
+false. Its subject is read again, and the finding counts only if the saga did not change during that second check.
 """
 
 import asyncio
@@ -31,9 +31,9 @@ BATCH = 500  # subjects
 
 @dataclass(kw_only=True)
 class Batch(Snapshot):
-    """A `Snapshot` for checking `subjects` alone: up to 500 sagas that are at rest, or stuck. `events` has theirs.
+    """A `Snapshot` limited to `subjects`: up to 500 sagas that are quiescent or stuck. `events` has their events.
 
-    `is_reread` says that they are suspects, for which nothing may come from a cache.
+    `is_reread` is true when an earlier finding is being confirmed. A check must then use no cached data.
     """
 
     subjects: list[UUID] = field(default_factory=list)
@@ -42,7 +42,7 @@ class Batch(Snapshot):
     _actions: list[Callable[[], object]] = field(default_factory=list)
 
     def once(self, action: Callable[[], object]) -> None:
-        """Call `action` later, if this reading counts. A subject may be read several times, and counts once."""
+        """Call `action` later, if this batch's results are accepted. A subject may be reread, but counts once."""
         self._actions.append(action)
 
     def accept(self) -> None:
@@ -50,7 +50,7 @@ class Batch(Snapshot):
             action()
 
     async def slices(self, *_: object, **__: object) -> AsyncIterator[Events]:
-        """Yield `events`."""
+        """Yield the batch's `events` as the only slice."""
         yield self.events
 
 
@@ -123,7 +123,7 @@ class Window:
             self.unseen.append(f"the events that {', '.join(sorted(queued))} never received may still be in a queue")
 
     async def drain(self, seconds: float | None) -> None:
-        """Wait until the sagas are at rest: for at most `seconds`, or with `None` while their number shrinks."""
+        """Wait until the sagas are quiescent: for at most `seconds`, or with `None` while their number shrinks."""
         busy, deadline = self.subjects, time.monotonic() + (quiescence.PATIENCE_SECONDS if seconds is None else seconds)
         while time.monotonic() < deadline:
             left = {id_ for batch in _batches(busy) for id_, saga in (await self._reread(batch)).items() if saga.waits}
@@ -138,7 +138,7 @@ class Window:
     async def _screen(
         self, subjects: list[UUID], check: Check | None, suspects: set[UUID], slow: set[UUID]
     ) -> list[Result]:
-        """The results of the subjects without a finding. The others join `suspects`; with a late delivery, `slow`."""
+        """First pass: return the clean subjects' results. Findings go to `suspects`, and late deliveries to `slow`."""
         while True:
             batch, found, results = await self._check(subjects, check, is_reread=False)
             late = batch.now - timedelta(seconds=STATISTICS_AGE_SECONDS)
@@ -151,7 +151,7 @@ class Window:
             subjects = [id_ for id_ in batch.subjects if id_ not in blamed]
 
     async def _confirm(self, subjects: list[UUID], check: Check | None) -> list[Result]:
-        """The results of the subjects that do not move while they are checked."""
+        """Second pass: return the results of the subjects that do not change while they are checked."""
         while True:
             batch, before, results = await self._check(subjects, check, is_reread=True)
             after = await self._reread(batch.subjects)
@@ -200,7 +200,7 @@ class Window:
         return Batch(*given, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
 
     def _is_overdue(self, wait: Wait, now: datetime) -> bool:
-        """A delivery is overdue at once if its subscriber's queues have been empty since the publication."""
+        """Whether a step has timed out. A delivery is overdue at once if its subscriber's queues have drained since."""
         backlog = self._backlog
         if (
             backlog
@@ -212,7 +212,7 @@ class Window:
         return now - wait.since > self.overdue
 
     def _stuck(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
-        """0. Invariant 10 reports an overdue delivery, because a backlog does not show whether the event is in it."""
+        """Invariant 0: report overdue steps. Deliveries are left to invariant 10: their event may still be queued."""
         self._behind.update(wait.service for waits in overdue.values() for wait in waits if wait.publisher)
         result = Result(0, "rest", {"judged": sum(saga != Saga() for saga in judged.values())})
         result.blame_each(
@@ -232,7 +232,7 @@ class Window:
 
 
 def named(name: str, among: Collection[UUID]) -> set[UUID]:
-    """Those of these subjects whose id is in the name of a finding."""
+    """Return the subjects from `among` whose id occurs in a finding's name."""
     return {id_ for id_ in map(UUID, UUIDS.findall(name)) if id_ in among}
 
 
@@ -243,6 +243,6 @@ def _blamed(results: list[Result], subjects: Sequence[UUID]) -> dict[str, set[UU
 
 
 def _batches(subjects: Iterable[UUID]) -> Iterator[list[UUID]]:
-    """The newest come last, so that they have the most time to come to rest."""
+    """Split the subjects into batches. The newest come last, so that they have the most time to finish."""
     ordered = sorted(subjects)
     return (ordered[start : start + BATCH] for start in range(0, len(ordered), BATCH))

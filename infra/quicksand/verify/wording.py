@@ -1,4 +1,4 @@
-"""How the built-in invariants are printed. Their names and the keys of their counts are the interface of `--json`."""
+"""The printed titles and labels of the built-in invariants. `--json` keeps the original names and keys."""
 
 from quicksand.verify.report import Wording
 

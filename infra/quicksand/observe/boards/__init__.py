@@ -1,4 +1,4 @@
-"""The dashboards: each YAML file here is a built-in one, with the panels of symptoms first, and details in rows.
+"""Loads the dashboards' declarations. Each YAML file here is a built-in one: symptoms first, and details in rows.
 
 A project has its own in grafana/boards, and a service its own panels in services/<name>/panels.yml.
 """
@@ -38,7 +38,7 @@ VARIABLES = {
 @with_config(STRICT)
 @dataclass(frozen=True)
 class OwnPanel(Panel):
-    """A service's panel. It comes last on its `board`, or `before` the panel of that title, or `replaces` that one."""
+    """A service's panel. It is appended to `board`, unless `before` or `replaces` has the title of another panel."""
 
     board: str = "services"
     before: str = ""
@@ -61,7 +61,7 @@ class BoardFile:
 
 @cache
 def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
-    """All of them, by uid. The project's replaces a built-in one of the same uid. Raises `StackError`."""
+    """Load all dashboards, sorted by uid. A project's replaces a built-in one of the same uid. Raises `StackError`."""
     built_in = [_board(file, declarations.load(file, VARIABLES), {}) for file in sorted(BUILT_IN.glob("*.yml"))]
     known = {panel.title: panel for board in built_in for panel in board.panels}
     own = {file: _board(file, declarations.load(file), known) for file in project.glob("grafana/boards/*.yml")}
@@ -76,7 +76,7 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
 
 
 def find(title: str) -> tuple[Board, Panel]:
-    """The panel that has or had this title, and its dashboard. Raises `StackError` where there is none."""
+    """Return the dashboard and the panel with this current or former title. Raises `StackError` if there is none."""
     for wanted in (title, successor(title)):
         for board in boards():
             for panel in board.panels:
@@ -86,7 +86,7 @@ def find(title: str) -> tuple[Board, Panel]:
 
 
 def own_panels(file: Path) -> list[OwnPanel]:
-    """Those of a service. Raises `StackError` naming the file and the field that is wrong."""
+    """Load a service's panels. Raises `StackError` naming the file and the field that is wrong."""
     return declarations.validated(list[OwnPanel], declarations.load(file) or [], file)
 
 

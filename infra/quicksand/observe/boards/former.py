@@ -81,7 +81,7 @@ RENAMED = {
     "Seconds until it was seen": "Detection and recovery times",
     "Last verdicts": "Drill results",
 }
-# Panels that are gone, each with the one that answers its question. A panel that `replaces` one removes nothing.
+# Removed panels, each with the panel that now shows its data. A project's `replaces` of a removed one removes nothing.
 MERGED = {
     "Oldest unpublished event": "Outbox age",
     "Request latency by route": "Slowest routes",
@@ -109,5 +109,5 @@ MERGED = {
 
 
 def successor(title: str) -> str:
-    """Today's title for a former one; any other title as it is."""
+    """Return the current title for a former one. Any other title is returned unchanged."""
     return RENAMED.get(title) or MERGED.get(title, title)

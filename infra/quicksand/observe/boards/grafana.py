@@ -1,4 +1,4 @@
-"""From declarations to the JSON that Grafana reads. template.json is what dashboards, or panels of a type, share."""
+"""Renders dashboard declarations as Grafana's JSON. template.json has the parts that dashboards and panels share."""
 
 import json
 import re
@@ -15,9 +15,9 @@ Json = dict[str, Any]
 COLUMNS = 24
 FIRST_ROW_ID = 1000  # a panel's id is its place in the declaration, which the control room links to
 SOURCE = {"type": "prometheus", "uid": "${datasource}"}
-# Without lines: that of a series at zero would lie on top of the others.
+# Stacked areas have no outline: that of a series at zero would cover the others.
 STACKED = {"stacking": {"mode": "normal"}, "fillOpacity": 75, "lineWidth": 0}
-# The least top of an axis, by unit. Without one, Grafana draws a series of zeros on an axis from 0 to 100.
+# The lowest maximum of an axis, by unit. Without one, Grafana draws a series of zeros on an axis from 0 to 100.
 SOFT_MAXIMA = {"s": 0.01, "percentunit": 0.01, "bytes": 1024}
 LEGEND_BESIDE_COLUMNS = 12  # a panel this wide has room for a table of values
 MOST_STATES_IN_LEGEND = 5
@@ -29,19 +29,18 @@ TEMPLATE = json.loads(Path(__file__).with_name("template.json").read_text())
 
 
 def render(board: Board) -> str:
-    """The text of its file."""
     own = {"uid": board.uid, "title": board.title, "description": board.question, "panels": _rows(board.panels)}
     document = TEMPLATE["dashboard"] | own | {"templating": {"list": _variables(board)}}
     return json.dumps(document, indent=1, sort_keys=True) + "\n"
 
 
 def panels(document: Json) -> list[Json]:
-    """All panels of a rendered dashboard, also those in rows, at their places when every row is open."""
+    """Return all panels of a rendered dashboard, including those in rows. Their positions assume open rows."""
     return [panel for entry in document["panels"] for panel in entry.get("panels", [entry])]
 
 
 def _variables(board: Board) -> list[Json]:
-    """Only those that change something on it."""
+    """Return the template variables that the dashboard's queries use."""
     queries = " ".join(query for panel in board.panels for query in panel.expressions.values())
     used = {"datasource", "namespace", *re.findall(r"\$\{?(\w+)", queries)}
     if "instance" in used:
@@ -50,7 +49,7 @@ def _variables(board: Board) -> list[Json]:
 
 
 def _rows(declared: Sequence[Panel]) -> list[Json]:
-    """The panels without a row, then each row, collapsed."""
+    """Lay out the panels without a row, then each row, collapsed."""
     entries: list[Json] = []
     y = 0
     for number, row in enumerate(dict.fromkeys(["", *(panel.row for panel in declared)])):
@@ -63,7 +62,7 @@ def _rows(declared: Sequence[Panel]) -> list[Json]:
 
 
 def _placed(members: dict[int, Panel], y: int) -> Iterator[Json]:
-    """From left to right, in lines as high as their highest panel."""
+    """Place the panels from left to right, starting at `y`. Each line is as high as its highest panel."""
     x = height = 0
     for id_, panel in members.items():
         w, h = panel.size
@@ -131,7 +130,7 @@ def _override(matcher: str, options: object, name: str, value: object) -> Json:
 
 
 def _link(uid: str, legend: str) -> Json:
-    """It keeps the time range, the data source and the namespace. A service's series selects that service."""
+    """Build a link to a dashboard. It keeps the time range, data source and namespace, and selects the service."""
     service = "&var-service=${__field.labels.service}" if "{{service}}" in legend else ""
     url = f"/d/{uid}?${{__url_time_range}}&${{datasource:queryparam}}&${{namespace:queryparam}}{service}"
     return {"title": f"Open the dashboard {uid}", "url": url}
@@ -143,7 +142,7 @@ def _options(panel: Panel) -> Json:
     match panel.kind:
         case "stat":
             return {"colorMode": "background_solid" if panel.limited else "none"}
-        case "state-timeline":  # more names than `perPage` would lie over each other; the bars name their states
+        case "state-timeline":  # more names than `perPage` would overlap; the bars show their states' names
             shown = len(panel.states) <= MOST_STATES_IN_LEGEND
             return {"perPage": 2 * (height - 2), "legend": legend | {"showLegend": shown}}
         case "heatmap":
@@ -161,7 +160,7 @@ def _transformations(panel: Panel) -> list[Json]:
 
 
 def _columns(panel: Panel) -> Json:
-    """A label without a declared heading is capitalised, and the value has the panel's title."""
+    """Build a table's columns. A heading defaults to its label, and that of the value to the panel's title."""
     grouped = [name for query in panel.expressions.values() for name in GROUPING.findall(query)[:1]]
     labels = [label.strip() for names in grouped for label in names.split(",") if label.strip() != "le"]
     usual = {label: label.replace("_", " ").capitalize() for label in labels} | {"Value": panel.title}
@@ -175,7 +174,7 @@ def _columns(panel: Panel) -> Json:
 
 
 def _target(kind: str, legend: str, expr: str) -> Json:
-    """A tile asks for the present value only: the last one of a range can be from before an outage."""
+    """Build a panel's query. A stat uses an instant query: a range's last value can be from before an outage."""
     instant, buckets = kind in ("table", "stat"), kind == "heatmap" and "_bucket" in expr
     shape = "table" if kind == "table" else "heatmap" if buckets else "time_series"
     asked = {"format": shape, "instant": instant, "range": not instant}

@@ -1,4 +1,4 @@
-"""How dashboards and their panels are declared."""
+"""`Panel` and `Board`: the schema of the dashboards' declarations."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -8,7 +8,7 @@ from typing import Literal
 from pydantic import ConfigDict, with_config
 
 STRICT = ConfigDict(extra="forbid", coerce_numbers_to_str=True)
-Number = int | float  # as it is written: the generated JSON has 1, not 1.0
+Number = int | float  # keeps the declared form: the generated JSON has 1, not 1.0
 GROUPING = re.compile(r"\bby \(([^)]*)\)")
 # In containers an instance is only an address. Natively its name begins with the service's, which is then shown once.
 INSTANCE = "{{service}} {{instance}}"
@@ -17,13 +17,15 @@ INSTANCE = "{{service}} {{instance}}"
 @with_config(STRICT)
 @dataclass(frozen=True)
 class Panel:
-    """`normal` is the description: what the panel looks like on a good day, and what it means when it does not.
+    """The declaration of one panel.
 
-    `queries` are expressions by their legends, with {{label}} for a label. One expression alone names its series by the
-    labels that it groups by. `steps` are colours from a value on, `states` a value's name and colour, and `colours`
-    those of series, by their names' last word. `size` is in columns and rows. `needs`: without this the panel is empty
-    by design, and says so. `row`: the collapsed row that has it. `link`: the uid of the dashboard that explains it, or
-    one for each legend. `columns`: a table's headings by label, and by `Value`; an empty one hides its column.
+    `normal` is its description: how it looks in normal operation, and what a deviation means. `queries` maps legends,
+    with {{label}} for a label, to PromQL. A single query's series are named by the labels that it groups by.
+
+    `steps` maps thresholds to colours, and `states` maps values to a name and a colour. `colours` colours a series by
+    the last word of its name. `size` is in grid columns and rows. `needs` names what the panel is empty without. `row`
+    is the title of its collapsed row. `link` is the uid of the dashboard with details, or one uid per legend. `columns`
+    has a table's headings by label, and for `Value`; an empty heading hides its column.
     """
 
     title: str
@@ -51,22 +53,22 @@ class Panel:
 
     @property
     def limited(self) -> bool:
-        """Whether some values have another colour."""
+        """Whether the panel has a threshold."""
         return len(self.steps) > 1
 
     @property
     def expressions(self) -> Mapping[str, str]:
-        """By their legends; tables have none."""
+        """The PromQL expressions by legend. A table's legend is empty."""
         if not isinstance(self.queries, str):
             return self.queries
         labels = [] if self.kind == "table" else GROUPING.findall(self.queries)[0].split(", ")
         if len(labels) > 1:
-            labels = [label for label in labels if label != "le"]  # it is what a quantile is taken of
+            labels = [label for label in labels if label != "le"]  # a histogram's buckets, which the quantile consumes
         return {" ".join(f"{{{{{label}}}}}" for label in labels): self.queries}
 
     @property
     def links(self) -> Mapping[str, str]:
-        """The uids of the dashboards that its series lead to, by legend."""
+        """The uids of the dashboards that the panel's series link to, by legend."""
         if isinstance(self.link, str):
             return dict.fromkeys(self.expressions, self.link) if self.link else {}
         return self.link

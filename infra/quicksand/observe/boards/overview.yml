@@ -1,4 +1,4 @@
-# The fields of a panel: `Panel` in kit.py. `normal` says what it looks like on a good day, and what it means when it does not.
+# `Panel` in kit.py describes the fields. `normal` says how a panel looks in normal operation, and what a deviation means.
 # The open panels fit on one screen: 22 rows.
 title: Overview
 question: Are customers served, and if not, which component is at fault?

@@ -1,4 +1,4 @@
-"""One colour for each meaning, on every dashboard. Good is blue, so that nobody has to tell red from green."""
+"""Colours each series by its meaning, alike on every dashboard. Good is blue, because of red-green colour blindness."""
 
 import re
 from collections.abc import Iterator
@@ -37,12 +37,12 @@ class Rule(NamedTuple):
 
 
 def colour(name: str) -> str:
-    """Grafana's colour for a meaning. Any other name is one of Grafana's already."""
+    """Return Grafana's colour for a meaning such as "good". Any other name already is a colour of Grafana."""
     return COLOURS.get(name, name)
 
 
 def rules(panel: Panel) -> list[Rule]:
-    """The colours of a panel's series. Of several rules that match, the last one counts."""
+    """Return the colour rules of a panel's series. If several rules match, the last one wins."""
     legends = list(panel.expressions)
     own = [Rule(_ending(re.escape(word)), colour(name)) for word, name in panel.colours.items()]
     return [*_services(legends), *_objectives(legends), *_fixed(legends), *_meanings(legends), *own]
@@ -62,7 +62,7 @@ def _objectives(legends: list[str]) -> Iterator[Rule]:
 
 
 def _fixed(legends: list[str]) -> Iterator[Rule]:
-    """Legends without labels. Beside series of services they take the identities from the other end."""
+    """Colour the legends without labels. Next to services' series, they take `IDENTITIES` from the end."""
     fixed = [legend for legend in legends if not LABEL.search(legend) and not _meaning(legend)]
     identities = IDENTITIES[::-1] if any(_services(legends)) else IDENTITIES
     return (Rule(re.escape(legend), shade) for legend, shade in zip(fixed, cycle(identities)))

@@ -1,6 +1,6 @@
-"""Plots as SVG: plain text, so that a page needs no other file and is still readable in ten years.
+"""Draws plots as inline SVG, so that a page needs no other file or script.
 
-The reports of load tests and the preview of the dashboards are drawn with it. `STYLE` has the colours, light and dark.
+The load test's report and the dashboards' preview use it. `STYLE` has the colours of the light and the dark theme.
 """
 
 import math
@@ -16,7 +16,7 @@ COLOURS = 10  # classes c0 to c9
 
 @dataclass(frozen=True)
 class Plot:
-    """Where a plot is in its picture, in pixels, and which seconds and values its edges stand for."""
+    """A plot area: its position and size in pixels, its time range (`start`, `end`) and its range of values."""
 
     left: float
     top: float
@@ -28,7 +28,7 @@ class Plot:
     low: float = 0.0
 
     def x(self, at: float) -> float:
-        """A moment's place; what is outside is at the edge."""
+        """Return the x coordinate of a time. A time outside the range is clamped to the edge."""
         share = (at - self.start) / max(self.end - self.start, 1e-9)
         return self.left + self.width * min(1.0, max(0.0, share))
 
@@ -44,12 +44,12 @@ class Plot:
         return f'<path class="{colour}" d="{path}"/>' if path else ""
 
     def area(self, upper: Sequence[Point], lower: Sequence[Point], colour: str) -> str:
-        """Between two lines without gaps."""
+        """Draw the area between two lines, which must have no gaps."""
         corners = " ".join(f"{self.x(at):.1f},{self.y(value):.1f}" for at, value in (*upper, *reversed(lower)))
         return f'<polygon class="{colour}" points="{corners}"/>'
 
     def band(self, begin: float, end: float, name: str, kind: str = "band") -> str:
-        """From when to when something was broken on purpose; its name is shown where the pointer is."""
+        """Draw a band over the time range of an injected fault, with `name` as its tooltip."""
         left, right = self.x(begin), self.x(end)
         return (
             f'<rect class="{kind}" x="{left:.1f}" y="{self.top}" width="{max(1, right - left):.1f}"'
@@ -57,7 +57,7 @@ class Plot:
         )
 
     def scale(self, values: Mapping[float, str]) -> Iterator[str]:
-        """A line across for each of these values, and its name beside it."""
+        """Draw the value axis: a grid line and a label for each of these values."""
         right = self.left + self.width
         for value, name in values.items():
             y = self.y(value)
@@ -65,14 +65,14 @@ class Plot:
             yield f'<text class="tick" x="{self.left - 6:g}" y="{y + 4:.1f}" text-anchor="end">{escape(name)}</text>'
 
     def clock(self, moments: Mapping[float, str]) -> Iterator[str]:
-        """The names of these moments, below."""
+        """Draw the time axis: a label for each of these times."""
         y = self.top + self.height + 14
         for at, name in moments.items():
             yield f'<text class="tick" x="{self.x(at):.1f}" y="{y:g}" text-anchor="middle">{name}</text>'
 
 
 def ceiling(value: float) -> float:
-    """The next round number: 1, 2, 2.5 or 5 times a power of ten; 1 for nothing."""
+    """Round up to 1, 2, 2.5 or 5 times a power of ten. Return 1 for a value that is not positive."""
     if value <= 0:
         return 1.0
     power = 10.0 ** math.floor(math.log10(value))

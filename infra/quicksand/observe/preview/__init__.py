@@ -1,4 +1,4 @@
-"""A preview of the dashboards for places without Grafana: the same JSON, the same queries, one picture each.
+"""Draws the dashboards without Grafana, from the same JSON and with the same queries, as one picture each.
 
 `quicksand dashboards` writes the pictures to files, and the control room serves the same panels through `live`. Only
 the panel types of `boards.kit` can be drawn.
@@ -25,7 +25,7 @@ OVERVIEW = "overview"
 
 
 def draw_all(prometheus: Prometheus, minutes: float, out: Path) -> list[str]:
-    """A PNG per dashboard and one page. Returns the panels without data, as "Dashboard: Panel"."""
+    """Write a PNG per dashboard and one HTML page. Return the panels without data, as "Dashboard: Panel"."""
     out.mkdir(parents=True, exist_ok=True)
     end = time.time()
     window = Window(end - 60 * minutes, end)
@@ -44,7 +44,7 @@ def draw_all(prometheus: Prometheus, minutes: float, out: Path) -> list[str]:
 
 
 def needs() -> dict[str, str]:
-    """The panels that may be empty by design, as "Dashboard: Panel", and what each says then."""
+    """Return the placeholder text of each panel that may be empty by design, by "Dashboard: Panel"."""
     return {
         f"{board['title']}: {panel['title']}": words
         for board in boards()
@@ -54,7 +54,7 @@ def needs() -> dict[str, str]:
 
 
 def boards() -> list[dict[str, Any]]:
-    """The dashboards that Grafana gets, the overview first."""
+    """Load the generated JSON of all dashboards, the overview first."""
     extras.render_monitoring()
     found = [json.loads(file.read_text()) for file in sorted(DASHBOARDS.glob("*.json"))]
     return sorted(found, key=lambda board: board["uid"] != OVERVIEW)

@@ -14,7 +14,7 @@ from quicksand.stack import StackError
 
 
 def main() -> None:
-    """Exit status 1 where a panel is empty that should always have data, 2 where it could not be drawn."""
+    """Run the command. Exits 1 if a panel that should have data is empty, and 2 if drawing fails."""
     parser = Parser(prog="quicksand dashboards", description=__doc__)
     parser.add_argument("--prometheus", metavar="URL", help="default: $PROMETHEUS_URL, or that of $STACK")
     parser.add_argument("--minutes", type=durations.positive_minutes, default=15, help="time range (15)")

@@ -1,4 +1,4 @@
-"""A dashboard's panels as separate pictures with links, for a page of a given width."""
+"""Draws a dashboard's panels as separate SVG elements with links, for the control room's page."""
 
 import math
 import time
@@ -21,7 +21,7 @@ BUDGET_SECONDS = 5.0  # no panel is started later: the edge waits 10 s for a res
 
 
 def last(minutes: float) -> Window:
-    """The window that ends at the latest multiple of the scrape interval, so that lines keep their shape."""
+    """Return the window of the last `minutes`. It is aligned to the scrape interval, so that lines keep their shape."""
     step = SCRAPE_SECONDS * math.ceil(60 * minutes / MAX_POINTS / SCRAPE_SECONDS)
     end = time.time() // SCRAPE_SECONDS * SCRAPE_SECONDS
     return Window(end - 60 * minutes // step * step, end, step)
@@ -30,7 +30,7 @@ def last(minutes: float) -> Window:
 def pictures(
     panels: Sequence[dict[str, Any]], queries: Queries, faults: Lines, pixels: int, url: Callable[[Link], str]
 ) -> Iterator[str]:
-    """An SVG element for each panel, to be wrapped into lines of `pixels`. A failed query shows its error."""
+    """Yield an SVG element for each panel, sized for a page `pixels` wide. A failed query shows its error."""
     deadline = time.monotonic() + BUDGET_SECONDS
     for panel in panels:
         width, height = _width(panel, pixels), panel["gridPos"]["h"] * ROW
@@ -48,14 +48,14 @@ def pictures(
 
 
 def _width(panel: dict[str, Any], pixels: int) -> int:
-    """Grafana's share of the line; on a narrow page, tiles and charts divide it evenly."""
+    """Return the panel's width: its share in Grafana's grid, or on a narrow page an equal share of the line."""
     if pixels >= 3 * MIN_CHART:
         return int(pixels * panel["gridPos"]["w"] / COLUMNS)
     return pixels // max(1, min(3, pixels // MIN_TILE)) if panel["type"] == "stat" else pixels
 
 
 def _linked(frame: Frame, queries: Queries, url: Callable[[Link], str]) -> str:
-    """If all series have the same link, the whole panel is that link."""
+    """Draw a panel with links on its series. If all series have the same link, the whole panel is that link."""
     panel = frame.panel
     found = list(queries.series(panel, instant=panel["targets"][0]["instant"]))
     lines = [(name, series) for name, series, _ in found]

@@ -1,4 +1,4 @@
-"""The panel types that the dashboards use, as SVG, each in a frame of its own."""
+"""Draws each panel type of the dashboards as SVG: time series, stat, state timeline, heatmap and table."""
 
 import math
 import re
@@ -15,18 +15,18 @@ from quicksand.observe.plot import Plot, ceiling
 from quicksand.observe.preview import words
 from quicksand.stack import StackError
 
-Lines = list[tuple[str, Series]]  # with their names
+Lines = list[tuple[str, Series]]  # series with their names
 TOP, RIGHT, BOTTOM, LEFT = 36, 14, 26, 62  # pixels around a plot
-CHARACTER, LINE = 6.6, 16  # pixels of small print
+CHARACTER, LINE = 6.6, 16  # the size of the small font, in pixels
 TICK = 64  # pixels between the labels of the time axis, at least
 TABLE_ROW = 22  # pixels
 LEGEND_ROWS = 4
-# The style sheets' colours that have no meaning.
+# The style sheets' colour classes for series that are neither good nor bad.
 IDENTITIES = ("c5", "c4", "c8", "c6", "c3", "c9", "plain", "plum", "petrol", "lilac", "sand", "olive")
 
 
 class Run(NamedTuple):
-    """From when to when a series had a value."""
+    """A time range in which a series kept one value."""
 
     start: float
     end: float
@@ -35,7 +35,7 @@ class Run(NamedTuple):
 
 @dataclass(frozen=True)
 class Frame:
-    """A panel's declaration, its size in pixels, the time it shows, and the faults at work then."""
+    """The context for drawing a panel: its Grafana JSON, its size in pixels, the time window, and the faults in it."""
 
     panel: dict[str, Any]
     width: float
@@ -46,29 +46,28 @@ class Frame:
 
     @property
     def defaults(self) -> dict[str, Any]:
-        """Unit, limits, thresholds."""
         found: dict[str, Any] = self.panel["fieldConfig"]["defaults"]
         return found
 
     def plot(self, high: float, low: float, *, left: float = LEFT, below: float = 0) -> Plot:
-        """Its axes, with so many pixels for what is below them."""
+        """Return the plot area. `left` and `below` reserve pixels for labels and the legend."""
         width, height = self.width - left - RIGHT, self.height - TOP - BOTTOM - below
         return Plot(left, TOP, width, height, self.window.start, self.window.end, high, low)
 
     def linked(self, name: str, *parts: str) -> str:
-        """These parts of a series, inside its link if it has one."""
+        """Join the SVG parts of a series, and wrap them in its link if it has one."""
         svg = "".join(parts)
         return f'<a href="{escape(self.links[name])}">{svg}</a>' if name in self.links else svg
 
     def colour(self, number: float) -> str:
-        """By the thresholds: that of the last step which it has reached. Without any, no value is good or bad."""
+        """Return the colour of the highest threshold that the number reaches; "plain" without thresholds."""
         steps = self.defaults["thresholds"]["steps"]
         if len(steps) == 1:
             return "plain"
         return str([step["color"] for step in steps if step["value"] is None or number >= step["value"]][-1])
 
     def colours(self, lines: Lines) -> list[str]:
-        """The style sheet's class for each line: that of its meaning, or one that has none."""
+        """Return the CSS class of each series: the colour of its meaning, or else the next neutral one."""
         meanings = [
             (override["matcher"]["options"].strip("/"), colour)
             for override in self.panel["fieldConfig"]["overrides"]
@@ -83,7 +82,7 @@ class Frame:
 
 
 def draw(frame: Frame, lines: Lines) -> Iterator[str]:
-    """All but its title. Raises `StackError` for a type that is not known here."""
+    """Draw a panel without its title. Raises `StackError` for an unsupported panel type."""
     kinds = {"timeseries": _lines, "stat": _stat, "state-timeline": _states, "heatmap": _heat, "table": _table}
     if frame.panel["type"] not in kinds:
         raise StackError(f"panel '{frame.panel['title']}' is a {frame.panel['type']}, which the preview cannot draw")
@@ -94,7 +93,6 @@ def draw(frame: Frame, lines: Lines) -> Iterator[str]:
 
 
 def notice(frame: Frame, message: str, kind: str) -> Iterator[str]:
-    """A message in place of the panel's series."""
     columns, most = max(8, int((frame.width - RIGHT) / CHARACTER)), max(1, int((frame.height - TOP) / LINE))
     rows = textwrap.wrap(message, columns, max_lines=most)
     for number, row in enumerate(rows):
@@ -104,7 +102,7 @@ def notice(frame: Frame, message: str, kind: str) -> Iterator[str]:
 
 
 def runs(series: Series) -> list[Run]:
-    """Each value that it had, for as long as it stayed the same."""
+    """Split a series into runs of equal values, without the gaps."""
     found = []
     for value, points in groupby(zip(series.times, series.values, strict=True), key=lambda point: point[1]):
         times = [time for time, _ in points]
@@ -114,7 +112,7 @@ def runs(series: Series) -> list[Run]:
 
 
 def text(x: float, y: float, words: str, kind: str = "", anchor: str = "start") -> str:
-    """Some words; `kind` is a class of the style sheet."""
+    """Return an SVG text element. `kind` is its CSS class."""
     return f'<text class="{kind}" x="{x:.1f}" y="{y:.1f}" text-anchor="{anchor}">{escape(words)}</text>'
 
 
@@ -151,14 +149,14 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
 
 
 def _steps(low: float, high: float, unit: str) -> dict[float, str]:
-    """Round values between these two, each with its name."""
+    """Return the ticks of the value axis: round values from `low` to `high`, each with its label."""
     size = next((size for size, _ in words.BINARY if high >= size), 1) if unit == "bytes" else 1
     step = ceiling((high - low) / 5 / size) * size
     return {step * n: words.value(step * n, unit) for n in range(math.ceil(low / step), int(high / step) + 1)}
 
 
 def _background(frame: Frame, plot: Plot, kind: str = "band") -> Iterator[str]:
-    """The time, and what was broken on purpose."""
+    """Draw the time axis, and a band for each injected fault."""
     moments = words.moments(frame.window.start, frame.window.end, most=max(2, min(7, int(plot.width / TICK))))
     yield from plot.clock(
         {at: name for at, name in moments.items() if plot.left + RIGHT < plot.x(at) < frame.width - TICK / 2}
@@ -169,7 +167,7 @@ def _background(frame: Frame, plot: Plot, kind: str = "band") -> Iterator[str]:
 
 
 def _legend(lines: Lines, classes: list[str], pixels: float) -> list[list[tuple[str, str]]]:
-    """Rows of names, each with its colour; where there are many, only of lines that are not at 0 all the time."""
+    """Return the legend's rows of names and colours. A long legend omits the series that are always zero."""
     colours = {name: colour for (name, _), colour in zip(lines, classes, strict=True)}
     quiet = [name for name, series in lines if not any(value > 0 for value in series.values)]
     rows = _wrapped(colours, pixels)
@@ -186,7 +184,7 @@ def _wrapped(colours: Mapping[str, str], pixels: float) -> list[list[tuple[str, 
 
 
 def _stat(frame: Frame, lines: Lines) -> Iterator[str]:
-    """The values at the window's end. An earlier one could be from before an outage."""
+    """Draw the values at the window's end. An earlier value could be from before an outage."""
     for number, (name, series) in enumerate(lines):
         last = series.values[-1]
         kind, shown = frame.colour(last) if math.isfinite(last) else "gray", words.value(last, frame.defaults["unit"])
@@ -231,7 +229,7 @@ def _heat(frame: Frame, lines: Lines) -> Iterator[str]:
 
 
 def _rows(frame: Frame, names: list[str]) -> Plot:
-    """A row for each, the first one lowest."""
+    """Return a plot area with one row for each name, the first at the bottom."""
     return frame.plot(len(names) - 0.5, -0.5, left=20 + CHARACTER * max(map(len, names)))
 
 
@@ -242,7 +240,7 @@ def _name(plot: Plot, row: int, name: str) -> str:
 def _bar(
     plot: Plot, row: int, run: Run, step: float, kind: str, *, words: str = "", opacity: float = 1
 ) -> Iterator[str]:
-    """A run in its row, with words where there is room for them."""
+    """Draw a run as a bar in its row, with a label if it fits."""
     left, right = plot.x(run.start), plot.x(run.end + step)
     thick = plot.y(row - 0.5) - plot.y(row + 0.5)
     if words:
@@ -255,7 +253,7 @@ def _bar(
 
 
 def _buckets(lines: Lines) -> Lines:
-    """A histogram's buckets count everything below: what is in each alone."""
+    """Convert a histogram's cumulative buckets to the count in each bucket alone."""
     ordered = sorted(lines, key=lambda line: float(line[1].labels["le"]))
     rows: Lines = []
     below = [0.0] * len(ordered[0][1].times)
@@ -269,7 +267,7 @@ def _buckets(lines: Lines) -> Lines:
 
 
 def _table(frame: Frame, lines: Lines) -> Iterator[str]:
-    """One value for each line, the largest first."""
+    """Draw a table with one row for each series, the largest value first."""
     columns = frame.panel["transformations"][0]["options"]
     labels = sorted({label for _, series in lines for label in series.labels} - {"__name__"})
     names = [

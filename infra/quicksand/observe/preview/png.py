@@ -1,4 +1,4 @@
-"""PNG files as small as a manual wants them."""
+"""Compresses the PNG files of the manual."""
 
 from io import BytesIO
 from pathlib import Path
@@ -7,8 +7,8 @@ PALETTE = 255  # colours
 
 
 def write(png: bytes, file: Path) -> None:
-    """The picture in a third of its size."""
-    from PIL import Image  # noqa: PLC0415  a load test's report needs the drawing without its pictures
+    """Write the picture with a reduced palette, which takes about a third of the space."""
+    from PIL import Image  # noqa: PLC0415  a load test's report imports this package, and needs no Pillow
 
     with Image.open(BytesIO(png)) as image:
         image.convert("RGB").quantize(PALETTE, kmeans=2).save(file, optimize=True)

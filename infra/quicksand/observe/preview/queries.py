@@ -1,4 +1,4 @@
-"""The series that a dashboard's queries return, with their legends and links."""
+"""Runs a dashboard's queries, and returns the series with their legends and links."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -26,7 +26,7 @@ class Queries:
     service: str = ""
 
     def faults(self, board: dict[str, Any]) -> Lines:
-        """The injected faults, also those that were shorter than a step of the window."""
+        """Return the injected faults, including those that were shorter than a step of the window."""
         step = self.window.step
         query = f"max_over_time(({{}})[{step:.0f}s:{SCRAPE_SECONDS}s])" if step > SCRAPE_SECONDS else "{}"
         return [
@@ -36,7 +36,7 @@ class Queries:
         ]
 
     def series(self, panel: dict[str, Any], *, instant: bool) -> Iterator[tuple[str, Series, Link | None]]:
-        """The panel's series that have a value: within the window, or with `instant` at its end."""
+        """Yield the panel's series that have a value within the window, or with `instant` at its end."""
         window, prometheus = self.window, self.prometheus
         # Grafana's definition: a rate covers a whole step, so that no sample is skipped.
         interval = RATE_SECONDS if instant else max(RATE_SECONDS, window.step + SCRAPE_SECONDS)
@@ -50,7 +50,7 @@ class Queries:
 
 
 def link(panel: dict[str, Any], target: dict[str, Any], service: str = "") -> Link | None:
-    """The data link of one of the panel's queries, for a series of this service."""
+    """Return the data link of one of the panel's queries, for a series of this service."""
     for override in panel["fieldConfig"]["overrides"]:
         if override["matcher"] == {"id": "byFrameRefID", "options": target["refId"]}:
             url = urlsplit(override["properties"][0]["value"][0]["url"])

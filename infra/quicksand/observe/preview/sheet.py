@@ -1,4 +1,4 @@
-"""One dashboard as one picture: its panels where Grafana would put them, with every row open."""
+"""Draws a whole dashboard as one picture, with its panels where Grafana puts them and every row open."""
 
 import re
 import subprocess
@@ -20,15 +20,15 @@ from quicksand.stack import StackError
 
 WIDTH, COLUMN, ROW = 1520, 1520 / 24, 37  # pixels
 HEAD, LINE, LINE_CHARACTERS = 68, 16, 230  # of the small print below the title
-MOST_FAULTS = 12  # named there
+MOST_FAULTS = 12  # how many faults that text lists
 GAP = 4  # around a panel
 OWN_STYLE = Path(__file__).with_name("style.css").read_text()
 
 
 class Sheet:
-    """One dashboard over a window of time. `empty` are the titles of the panels without data.
+    """Draws one dashboard over a time window into `svg`. `empty` has the titles of the panels without data.
 
-    Raises `StackError` for what cannot be drawn.
+    Raises `StackError` if a panel cannot be drawn.
     """
 
     def __init__(self, board: dict[str, Any], prometheus: Prometheus, window: Window) -> None:
@@ -66,7 +66,7 @@ def _heading(row: dict[str, Any], head: float) -> str:
 
 
 def card(frame: Frame, parts: Iterable[str], x: float, y: float) -> str:
-    """A panel with its title, at this place of a picture."""
+    """Draw a panel's background and title around its `parts`, at the position `x`, `y`."""
     title = frame.panel["title"]
     small = min(14, 1.5 * (frame.width - 20) / len(title))
     return (
@@ -78,9 +78,9 @@ def card(frame: Frame, parts: Iterable[str], x: float, y: float) -> str:
 
 
 def save(svg: str, file: Path, *, small: bool = True) -> None:
-    """As a PNG, in light colours. Raises `StackError` where the converter is missing.
+    """Save an SVG as a PNG in the light theme. Raises `StackError` if rsvg-convert is missing.
 
-    To make it `small` takes longer than to draw it.
+    `small` compresses the file, which takes longer than drawing it.
     """
     light = dict(re.findall(r"(--\w+): ([^;]+);", STYLE.partition("@media")[0]))
     style = re.sub(r"var\((--\w+)\)", lambda name: light[name[1]], STYLE + OWN_STYLE)
@@ -97,7 +97,7 @@ def save(svg: str, file: Path, *, small: bool = True) -> None:
 
 
 def periods(faults: Lines) -> list[str]:
-    """The latest faults, each with its start and end in UTC."""
+    """Describe the latest faults, each with its start and end in UTC."""
     found = sorted((run.start, run.end, name) for name, series in faults for run in runs(series))
     earlier = [f"{len(found) - MOST_FAULTS} earlier"] if len(found) > MOST_FAULTS else []
     return earlier + [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[-MOST_FAULTS:]]

@@ -1,4 +1,4 @@
-"""Numbers and names as a person reads them."""
+"""Formats values, legends and time labels for the dashboards' preview and for `quicksand watch`."""
 
 import math
 import re
@@ -13,7 +13,7 @@ BINARY = ((2**30, "GiB"), (2**20, "MiB"), (2**10, "KiB"), (1, "B"))
 
 
 def value(number: float, unit: str) -> str:
-    """`0.25`, `s`: 250 ms."""
+    """Format a number in one of Grafana's units: 0.25 in "s" is "250 ms"."""
     if not math.isfinite(number):
         return "-"
     if unit == "percentunit":
@@ -51,7 +51,7 @@ def _scaled(number: float, prefixes: tuple[tuple[float, str], ...], space: str) 
 
 
 def legend(template: str, labels: dict[str, str]) -> str:
-    """`{{service}} p95` with a series' labels put in."""
+    """Fill a legend template such as `{{service}} p95` with a series' labels."""
     if not template:
         return ", ".join(f"{name}={text}" for name, text in sorted(labels.items()) if name != "__name__")
     if template == INSTANCE and labels.get("instance", "").startswith(labels.get("service", "")):
@@ -61,7 +61,7 @@ def legend(template: str, labels: dict[str, str]) -> str:
 
 
 def moments(start: float, end: float, most: int = 7) -> dict[float, str]:
-    """About `most` round times between these UNIX times, as a clock in UTC shows them. None is before 0."""
+    """Return about `most` round Unix times in this range, none before 0, each with its label in UTC."""
     apart = next((seconds for seconds in TICK_SECONDS if (end - start) / seconds <= most), TICK_SECONDS[-1])
     first, clock = max(0, math.ceil(start / apart)), "%H:%M:%S" if apart % 60 else "%H:%M"
     return {

@@ -1,4 +1,4 @@
-"""Adds an instance of a service while its backlog lasts, and takes it away later: docs/how-to/autoscaling.md.
+"""Scales a service up while it has a backlog, and down again later: docs/how-to/autoscaling.md.
 
-`readings` asks Prometheus, `decision` decides, `engines` acts, and `scaler` repeats that.
+`readings` queries Prometheus, `decision` decides, `engines` starts or stops an instance, and `scaler` is the loop.
 """

@@ -26,9 +26,9 @@ ADDRESSES = ("PROMETHEUS_URL", "PUSHGATEWAY_URL")
 
 
 def main() -> None:
-    """A mistake is one sentence, with exit status 2 if it is in the options, and else 1."""
+    """Run the command. Exits 2 for a usage error, and 1 for any other error."""
     arguments = parse(sys.argv[1:])
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # as a supervisor ends it
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # a supervisor's SIGTERM acts as Ctrl-C
     try:
         _scaler(arguments).run()
     except StackError as error:

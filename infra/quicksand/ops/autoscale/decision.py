@@ -1,16 +1,19 @@
-"""Whether a service gets one instance more, one less, or stays as it is. Nothing here asks or changes anything."""
+"""Decides whether a service gets one more instance, one fewer, or no change. All functions here are pure."""
 
 import math
 from dataclasses import dataclass
 from typing import NamedTuple
 
-MIN_WAITING = 20  # fewer are no backlog: on a quiet day their rate says nothing about what could be done
-MAX_BUSY = 0.6  # of each instance that would be left: beyond it waiting times grow fast
+MIN_WAITING = 20  # fewer items are no backlog: under little load, the rate says nothing about capacity
+MAX_BUSY = 0.6  # the highest utilisation after scaling down: beyond it, waiting times grow fast
 
 
 @dataclass(frozen=True)
 class Policy:
-    """The bounds of one service, and the times that keep its number from swinging."""
+    """One service's limits. Scale up above `backlog_seconds`, and down after `calm_seconds` with spare capacity.
+
+    `pause_seconds` is the cooldown after a step, which prevents flapping.
+    """
 
     min_instances: int
     max_instances: int
@@ -20,14 +23,14 @@ class Policy:
 
 
 class Backlog(NamedTuple):
-    """Work that waits, and how fast it is done."""
+    """A number of waiting items, and the rate at which they are processed."""
 
     waiting: float = 0
     done_per_second: float = 0
 
     @property
     def seconds(self) -> float:
-        """How long it would take if nothing were added. Infinite where nothing is done."""
+        """The time to drain the backlog if nothing is added. It is infinite if nothing is processed."""
         if self.waiting < MIN_WAITING:
             return 0.0
         return self.waiting / self.done_per_second if self.done_per_second > 0 else math.inf
@@ -35,10 +38,10 @@ class Backlog(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Reading:
-    """One service at one moment.
+    """The measurements of one service at one moment.
 
-    `busy` is how many instances its work would fill. `impaired`: a circuit breaker is open, or its environment is
-    broken. `room` is for how many more instances Postgres has connections.
+    `busy` is the number of instances that its work would fully use. `impaired` means an open circuit breaker or a
+    systemic fault. `room` is the number of further instances for which Postgres has connections.
     """
 
     instances: int
@@ -51,25 +54,25 @@ class Reading:
 
     @property
     def backlog_seconds(self) -> float:
-        """The longer one: events are still handled while no effect gets through."""
+        """The longer of the two backlogs, because events may flow while all effects are stuck."""
         return max(self.events.seconds, self.effects.seconds)
 
 
 class Decision(NamedTuple):
-    """`step` is 1, 0 or -1. `reason` is empty where there is nothing to say."""
+    """`step` is the change in instances: 1, 0 or -1. `reason` is empty if there is nothing to report."""
 
     step: int = 0
     reason: str = ""
 
 
 def is_calm(policy: Policy, reading: Reading) -> bool:
-    """Whether one instance less would do the work."""
+    """Whether one instance fewer could do the work."""
     short = reading.backlog_seconds <= policy.backlog_seconds / 2
     return short and not reading.impaired and reading.busy <= MAX_BUSY * (reading.instances - 1)
 
 
 def decide(policy: Policy, reading: Reading, *, since_step_seconds: float, calm_for_seconds: float) -> Decision:
-    """`calm_for_seconds`: for how long `is_calm` has held without a break."""
+    """Decide the next scaling step. `calm_for_seconds` is how long `is_calm` has held without a break."""
     if since_step_seconds < policy.pause_seconds:
         return Decision()
     if reading.ready < reading.instances:

@@ -1,4 +1,4 @@
-"""One instance more or less, by the engine's own means. Every method raises `StackError` where it cannot be."""
+"""Adds and removes instances on Compose, Swarm and Kubernetes. Every method raises `StackError` if it fails."""
 
 import json
 from collections import Counter
@@ -13,21 +13,21 @@ from quicksand.runtimes.swarm import deployed
 from quicksand.runtimes.swarm.translate import REPLICAS
 from quicksand.stack import Report, Stack, StackError
 
-SCALE_SECONDS = 240.0  # longer than a container's health check gives it to start
+SCALE_SECONDS = 240.0  # longer than the start period of a container's health check
 
 
 class Engine(Protocol):
     def declared(self, service: str) -> int:
-        """How many instances the service is started with."""
+        """Return the number of instances that the service is started with."""
 
     def counts(self) -> dict[str, Count]:
-        """Of all services. An instance that has died still counts, and is not ready."""
+        """Count the instances of all services. A dead instance still counts, but is not ready."""
 
     def add(self, service: str, instances: int) -> None:
-        """Start one more, so that there are so many, and wait until it is ready."""
+        """Start one instance, for a total of `instances`, and wait until it is ready."""
 
     def remove(self, service: str, instances: int) -> None:
-        """Stop one gracefully, so that so many are left."""
+        """Stop one instance gracefully, so that `instances` are left."""
 
 
 class Compose:
@@ -71,7 +71,7 @@ class Swarm:
         return found
 
     def add(self, service: str, instances: int) -> None:
-        """Swarm would accept more than its machines may hold, and wait for a machine without end."""
+        """Check the nodes' capacity first: Swarm would accept too many replicas, and wait forever for a node."""
         (row,) = json.loads(self._docker("service", "inspect", f"{self._stack.name}_{service}"))
         each = row["Spec"]["TaskTemplate"].get("Placement", {}).get("MaxReplicas")
         machines = self._docker("node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
@@ -108,7 +108,7 @@ class Kubernetes:
 
 
 def of(stack: Stack, report: Report) -> Engine:
-    """Raises `StackError` for a stack without an engine."""
+    """Return the engine of the stack's runtime. Raises `StackError` if that cannot be scaled."""
     if isinstance(stack, compose.ComposeStack):
         return Compose(stack, report)
     if isinstance(stack, deployed.DeployedStack):

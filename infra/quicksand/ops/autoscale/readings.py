@@ -1,4 +1,4 @@
-"""What Prometheus knows of each service's backlog. Its figures are some seconds old."""
+"""Reads each service's backlog and utilisation from Prometheus. The values are a few seconds old."""
 
 import math
 import time
@@ -8,13 +8,13 @@ from typing import NamedTuple
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.autoscale.decision import Backlog, Reading
 
-SPARE_CONNECTIONS = 30  # for Postgres' own, migrations, exporters, verify, and a person with psql
+SPARE_CONNECTIONS = 30  # for Postgres itself, migrations, exporters, verify and psql
 
 FILLED = "max by (service, instance) (avg_over_time(bulkhead_in_use[20s]) / bulkhead_limit)"
 QUERIES = {
     "events": 'sum by (service) (label_replace(queue:messages_ready:partition, "service", "$1", "consumer", "(.+)"))',
     "handled": 'sum by (service) (rate(messages_processed_total{result!="retry"}[20s]))',
-    # While the bulkheads have room, open effects wait for their next attempt, and no instance would bring that nearer.
+    # While the bulkheads have free slots, open effects only wait for their backoff, so more instances would not help.
     "effects": f"sum by (service) (max by (service, kind) (effects_pending)) and max by (service) ({FILLED}) > 0.5",
     "performed": 'sum by (service) (rate(effect_calls_total{result="done"}[20s]))',
     "bulkheads": f"sum by (service) ({FILLED})",
@@ -27,14 +27,14 @@ QUERIES = {
 
 
 class Count(NamedTuple):
-    """A service's instances, as its engine knows them."""
+    """A service's total and ready instances, according to its runtime."""
 
     instances: int
     ready: int
 
 
 def read(prometheus: Prometheus, counts: Mapping[str, Count]) -> dict[str, Reading]:
-    """A reading of each service that Prometheus knows. Raises `StackError` where it does not answer."""
+    """Return a reading for each service that has metrics. Raises `StackError` if Prometheus does not respond."""
     now = time.time()
     found = {
         name: {
@@ -61,10 +61,10 @@ def read(prometheus: Prometheus, counts: Mapping[str, Count]) -> dict[str, Readi
 
 
 def room(service: str, counts: Mapping[str, Count], needs: Mapping[str, float], limits: Mapping[str, float]) -> int:
-    """For how many more instances of the service there are connections, if all pools of all services were full.
+    """Return for how many more instances of the service Postgres has connections, if every pool were full.
 
-    `needs` are those of one instance. Each limit is a service's own or the server's, so the server's is not below the
-    highest.
+    `needs` has the connections of one instance, by service. Each of the `limits` is either a service's own or the
+    server's, so the server's limit is at least the highest of them.
     """
     used = {name: count.instances * needs.get(name, needs[service]) for name, count in counts.items()}
     shared = max(limits.values()) - SPARE_CONNECTIONS - sum(used.values())

@@ -1,4 +1,4 @@
-"""Looks, decides and takes a step, again and again."""
+"""The autoscaler's loop: read the metrics, decide, and take at most one scaling step."""
 
 import math
 import time
@@ -17,7 +17,7 @@ from quicksand.stack import Report, StackError
 
 @dataclass
 class Scaler:
-    """`policies` are by service. What fails is reported, and tried again."""
+    """Scales the services in `policies`. A failure is reported, and retried in a later iteration."""
 
     engine: Engine
     prometheus: Prometheus
@@ -33,14 +33,14 @@ class Scaler:
             try:
                 self.look()
             except StackError as error:
-                self._calm_since.clear()  # nobody knows what happens meanwhile
+                self._calm_since.clear()  # without metrics, spare capacity is unproven
                 self._say("", str(error))
             else:
                 self._say("", "")
             time.sleep(SCRAPE_SECONDS)
 
     def look(self) -> None:
-        """At most one step, because it uses connections that the other services' readings count on."""
+        """Run one iteration. It takes at most one step, which changes the connections left for the other services."""
         found = readings.read(self.prometheus, self.engine.counts())
         for service in sorted(self.policies, key=lambda service: self._stepped.get(service, -math.inf)):
             if service not in found:
@@ -76,7 +76,7 @@ class Scaler:
         return True
 
     def _scale(self, service: str, instances: int, wanted: int) -> None:
-        """The alerts are told how many instances must answer: during a step, the lower number."""
+        """Scale by one instance. Push the number that the alerts expect, which is the lower one during the step."""
         if wanted > instances:
             self._announce(service, instances)
             self.engine.add(service, wanted)

@@ -22,7 +22,7 @@ MB = 1e6
 
 
 def main() -> None:
-    """Exit status 1, and one sentence, where it cannot be done."""
+    """Run the command. Exits 1 with a one-line message if it fails."""
     arguments = _parser().parse_args()
     try:
         {"take": _take, "restore": _restore}[arguments.command](arguments)
@@ -33,7 +33,7 @@ def main() -> None:
 
 
 def _say(line: str) -> None:
-    """A restore must outlive its terminal, and the reader of its pipe."""
+    """Print a line. A closed terminal or pipe is ignored, because it must not abort a restore."""
     try:
         print(line, flush=True)
     except OSError:
@@ -137,7 +137,7 @@ def _restore(arguments: argparse.Namespace) -> None:
 
 
 def _confirm(stack: Stack, moment: datetime | None, typed: str | None) -> None:
-    """Raises `StackError` unless somebody names the stack."""
+    """Raise `StackError` unless the user confirms with the stack's name, at a prompt or with `--confirm`."""
     lost = f"everything since {shown(moment)}" if moment else "everything that is not archived"
     if typed is None and sys.stdin.isatty():
         typed = input(f"This stops the services, and the databases forget {lost}.\nType '{stack.name}' to go on: ")

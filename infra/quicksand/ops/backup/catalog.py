@@ -1,4 +1,4 @@
-"""The backups that the nodes have, by cluster, and the choice of the one to restore."""
+"""Lists the nodes' backups by Postgres cluster, and chooses the one to restore."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -32,9 +32,10 @@ class Stored:
 
 @dataclass(frozen=True)
 class Cluster:
-    """What one `initdb` has made, by its system identifier. A stack that starts without data makes a new, empty one.
+    """A Postgres cluster: the result of one `initdb`. A stack that starts without data creates a new, empty one.
 
-    `backups`: the oldest first. `archived`: when its last WAL was stored. `error`: why it cannot be read, or empty.
+    `id` is its system identifier, and `backups` are sorted oldest first. `archived` is when its last WAL was stored.
+    `error` says why its backups cannot be read, or is empty.
     """
 
     id: int
@@ -47,13 +48,13 @@ class Cluster:
         return datetime.fromtimestamp(self.id >> 32, UTC)
 
     def covers(self, moment: datetime, *, running: bool) -> bool:
-        """Whether the moment is in its range. That of the running cluster ends now."""
+        """Whether the cluster can be restored to this moment. The running cluster can be restored up to now."""
         reaches = running or (self.archived is not None and moment <= self.archived)
         return reaches and any(one.ended <= moment for one in self.backups)
 
     @property
     def restorable(self) -> str:
-        """Its time range, or why it has none."""
+        """A description of the time range that can be restored, or of why there is none."""
         if not self.backups:
             return f"unreadable: {self.error}" if self.error else "no backup yet"
         end = max(self.backups[-1].ended, self.archived or self.backups[-1].ended)
@@ -62,9 +63,9 @@ class Cluster:
 
 @dataclass(frozen=True)
 class Survey:
-    """`clusters`: the oldest first. `leader`, `timeline` and `running` describe the primary, if there is one.
+    """The backups of all nodes. `clusters` are sorted oldest first, and `failures` are unreachable nodes' errors.
 
-    `failures` are those of the nodes that have not responded.
+    If there is a primary, `leader` is its name, `timeline` its timeline, and `running` the id of its cluster.
     """
 
     clusters: Sequence[Cluster]
@@ -76,11 +77,11 @@ class Survey:
 
     @property
     def backups(self) -> list[Stored]:
-        """Those of all clusters, the oldest first."""
+        """The backups of all clusters, oldest first."""
         return sorted((one for cluster in self.clusters for one in cluster.backups), key=lambda one: one.ended)
 
     def base(self, moment: datetime | None, cluster: int | None = None) -> Stored:
-        """The last backup that ended before this moment, or the last of all; of this cluster, if one is given.
+        """Return the last backup that ended before `moment`, or the last of all. `cluster` limits the choice.
 
         Raises `StackError` if there is none, or if `latest` could mean the empty cluster that has replaced a lost one.
         """
@@ -97,10 +98,10 @@ class Survey:
         )
 
     def warnings(self, base: Stored) -> Iterator[str]:
-        """Why this backup may not be the one that is meant."""
+        """Yield the reasons why this backup may not be the one that the user wants."""
         yield from (f"backups that only this node has are left out: {failure}" for failure in self.failures)
         newest = [one for one in self.backups if one.cluster == base.cluster][-1]
-        if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:  # its own repository
+        if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:  # not shared
             yield (
                 f"{self.leader} has no backup since it became the primary, so its commits are left out: to include"
                 " them, first run quicksand backup"
@@ -112,7 +113,7 @@ class Survey:
                 yield f"this cluster began empty; the one before it is {other.id}, {other.restorable}"
 
     def timelines(self, base: Stored, moment: datetime | None) -> list[str]:
-        """Those that may have been written at this moment: the backup's own, and those up to the next backup's."""
+        """Return the timelines that may contain this moment: the backup's own, and those up to the next backup's."""
         if moment is None:
             return ["latest"]
         later = [one.timeline for one in self.backups if one.ended > base.ended and one.cluster == base.cluster]
@@ -120,7 +121,7 @@ class Survey:
         return ["current", str(last) if last > base.timeline else "latest"]
 
     def newest_timeline(self, base: Stored) -> int:
-        """The highest that this backup's cluster is known to have had."""
+        """Return the highest known timeline of this backup's cluster."""
         timelines = (one.timeline for one in self.backups if one.cluster == base.cluster)
         return max(self._running_timeline(base), *timelines)
 
@@ -150,7 +151,7 @@ class Survey:
 
 
 def survey(stack: Stack) -> Survey:
-    """What the nodes that respond have. Raises `StackError` with the cause if none can read its repository."""
+    """Collect the backups of all nodes that respond. Raises `StackError` if none can read its repository."""
     answers, failures = {}, []
     for node in stack.postgres_nodes:
         try:

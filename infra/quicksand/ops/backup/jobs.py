@@ -1,4 +1,4 @@
-"""The scheduled jobs that run again after a restore, because their record of a run is restored with their work."""
+"""Warns of scheduled jobs that will run again after a restore, which also undoes the record of their last run."""
 
 import json
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ ADVICE = "external systems do a job's work twice if it creates new ids: see deri
 
 
 def warnings(stack: Stack, moment: datetime | None) -> list[str]:
-    """A line for each job that was due since the moment, according to the live databases."""
+    """Return a warning for each job that was due since the moment, according to the live databases."""
     now, lines, unreadable = datetime.now(UTC), list[str](), []
     for name, service in HOSTED.items():
         try:
@@ -33,7 +33,7 @@ def warnings(stack: Stack, moment: datetime | None) -> list[str]:
 
 
 def repeated(service: str, schedules: dict[str, str], moment: datetime, now: datetime) -> Iterator[str]:
-    """`schedules` has each job's cron expression, followed by its time zone."""
+    """Yield a message for each job that will run again. `schedules` has each job's cron expression and time zone."""
     for job, stored in schedules.items():
         schedule = Schedule(*stored.rsplit(" ", 1))
         if (first := schedule.after(moment - RUN_TIME)) <= now:

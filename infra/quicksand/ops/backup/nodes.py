@@ -10,7 +10,7 @@ from typing import IO, Any, Self
 
 from quicksand.stack import Stack, StackError
 
-LOCKED_BY_ANOTHER = "another restore"  # how `quicksand.archive lock` says it
+LOCKED_BY_ANOTHER = "another restore"  # part of the error message of `quicksand.archive lock`
 DETACHED: dict[str, Any] = {
     "start_new_session": True,
     "creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),  # the same on Windows
@@ -18,7 +18,7 @@ DETACHED: dict[str, Any] = {
 
 
 def ask(stack: Stack, node: str, command: str) -> str:
-    """What the command prints on this node, however long it takes. Raises `StackError` with its message."""
+    """Run a command on the node, without a timeout, and return its output. Raises `StackError` with its message."""
     words = stack.archive(node, command)
     done = subprocess.run(words, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
     if done.returncode != 0:
@@ -39,7 +39,7 @@ class Attached:
         assert self.process.stdin is not None
         assert self.process.stdout is not None
         if request:
-            with suppress(BrokenPipeError):  # it has ended, and says why
+            with suppress(BrokenPipeError):  # the command has ended; its error is read below
                 print(request, file=self.process.stdin, flush=True)
         if line := self.process.stdout.readline():
             return str(line)
@@ -61,9 +61,9 @@ def attached(stack: Stack, node: str, command: str) -> Iterator[Attached]:
 
 
 class RestoreLock(ExitStack):
-    """One restore of a stack at a time, from whichever host: the lock is on each node, and ends with this process.
+    """Allows one restore of a stack at a time, from any host. The lock is held on each node until this process ends.
 
-    Entering raises `StackError` if another restore has it. Nodes that are down are left out.
+    Entering raises `StackError` if another restore holds it. Nodes that are down are skipped.
     """
 
     def __init__(self, stack: Stack) -> None:
@@ -81,7 +81,7 @@ class RestoreLock(ExitStack):
         return self
 
     def take(self, node: str) -> None:
-        """Lock this node, unless it still is. A container loses the lock when it stops."""
+        """Lock this node, unless the lock is still held. A container loses the lock when it stops."""
         if node in self._holders and self._holders[node].process.poll() is None:
             return
         try:

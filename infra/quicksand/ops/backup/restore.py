@@ -1,4 +1,4 @@
-"""A restore: into the databases of a new stack beside, or in the place of the live ones."""
+"""Point-in-time recovery: into the databases of a new stack (`beside`), or over the live ones (`in_place`)."""
 
 import json
 import subprocess
@@ -16,9 +16,9 @@ from quicksand.ops.backup.times import shown
 from quicksand.stack import Report, Stack, StackError
 from quicksand.topology.files import is_marker
 
-# What a subscriber handled after the moment is in no queue any more, and no longer in its inbox. So the relay publishes
-# it again. Events from before the subscriber's first migration were never meant for it. A database may
-# have no tables yet: it is created before its service's first migration.
+# An event that a subscriber handled after the target time is neither in a queue nor in the restored inbox. This script
+# makes the relay publish it again. Events from before the subscriber's first migration were never meant for it. A
+# database may have no tables yet: it is created before its service's first migration.
 UNPUBLISH = r"""
 SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{theirs}') \gset
 \if :both
@@ -43,7 +43,7 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     \connect postgres
 \endif
 """  # noqa: E501  psql's \copy is one line
-# Otherwise the relay would take a new stack's broker for one that has lost its data, and republish everything.
+# Without this script, the relay would conclude that a new stack's broker has lost its data, and republish everything.
 FORGET_MARKER = r"""
 SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
 \if :found
@@ -67,14 +67,14 @@ RESUME = "start the Postgres nodes that quicksand status shows as stopped, and r
 
 @dataclass(frozen=True)
 class Target:
-    """`moment` is `None` for the end of the archived WAL. `cluster` is a system identifier, if one was named."""
+    """The point to restore. `moment` is `None` for the end of the archived WAL. `cluster` is a system identifier."""
 
     moment: datetime | None
     cluster: int | None = None
 
 
 def beside(stack: Stack, copy: Stack, target: Target, report: Report) -> None:
-    """Start the databases of `copy`, a new stack, as those of `stack` were at the target. `stack` keeps running.
+    """Restore the databases of `stack` into `copy`, a new stack. `stack` keeps running.
 
     Raises `StackError`, also for a signal. Call it in the main thread.
     """
@@ -97,7 +97,7 @@ def _reject_existing(copy: Stack, delete: str) -> None:
 
 
 def migrated_since(stack: Stack, moment: datetime) -> list[str]:
-    """The services whose live database has had a migration after this moment, as far as it can be read."""
+    """Return the services whose live database was migrated after this moment. Unreadable databases are skipped."""
     tables = ("applied_migrations", "chassis_migrations")  # an older database lacks the second
     queries = [MIGRATED_SINCE.format(moment=moment.isoformat(), table=table) for table in tables]
     found = []
@@ -122,7 +122,7 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
             with signals.cancellable():
                 found = survey(stack)
                 found.base(target.moment, target.cluster)  # rejected before anything is stopped
-                if found.failures:  # a node that is down now would come back with the future
+                if found.failures:  # a node that is down now would come back with the newer data
                     raise StackError(found.failures[0])
                 for each in stack.postgres_nodes:  # or an abandoned restore would take effect at its next start
                     ask(stack, each, "stay")
@@ -149,7 +149,7 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
 def _recover_closed(
     stack: Stack, target: Target, reopen: Callable[[], None], signals: Signals, report: Report
 ) -> tuple[str, str]:
-    """Stop the services and recover. Returns the node that has the recovered cluster, and the primary."""
+    """Stop the services and recover the backup. Return the node that has the recovered cluster, and the primary."""
     try:
         report("stopping the services; if this command is killed, start them with: quicksand up")
         signals.complete(stack.close)
@@ -162,7 +162,7 @@ def _recover_closed(
 
 
 def _migrate(stack: Stack, signals: Signals, report: Report) -> None:
-    """A failure is only a warning: that service may need no migration, and the others must start in any case."""
+    """Run the migrations. A failure is only a warning: the service may need none, and the others must still start."""
     report("migrating the databases")
     for service in HOSTED:
         try:
@@ -180,13 +180,13 @@ def _open(reopen: Callable[[], None], state: str, signals: Signals, report: Repo
 
 
 def _recover(stack: Stack, target: Target, report: Report) -> str:
-    """Returns the node that has the recovered cluster."""
+    """Recover the backup next to the live data, and return the node that has the recovered cluster."""
     found = survey(stack)
     base = found.base(target.moment, target.cluster)
     if found.leader:
         try:
             ask(stack, found.leader, "flush")
-        except StackError as error:  # the moment may lie before what is missing
+        except StackError as error:  # the target may lie before the missing WAL
             report(f"warning: the newest WAL could not be archived: {error}")
     report(f"recovering cluster {base.cluster} on {base.node}, from the backup of {shown(base.ended)}")
     for warning in found.warnings(base):
@@ -222,9 +222,9 @@ def _unpublishing() -> Iterator[str]:
 
 
 def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: RestoreLock, report: Report) -> None:  # noqa: PLR0917  a step of `in_place`
-    """Each node puts its cluster aside when it starts. The first makes a new one of `restored`, the others copy it."""
-    signals.complete(ask, stack, first, "succeed")  # before any other node gives its cluster up
-    for node in sorted(stack.postgres_nodes, key=leader.__eq__):  # the primary last: no other node begins a timeline
+    """Restart the nodes on the recovered data. The node `first` starts from it, and the others copy it from there."""
+    signals.complete(ask, stack, first, "succeed")  # before any other node discards its cluster
+    for node in sorted(stack.postgres_nodes, key=leader.__eq__):  # the primary last, so that no standby is promoted
         report(f"stopping {node}")
         if node != first:
             signals.complete(ask, stack, node, "retire")
@@ -232,12 +232,12 @@ def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: Restore
     for node in sorted(stack.postgres_nodes, key=first.__ne__):
         report(f"starting {node}")
         signals.complete(stack.start_node, node)
-        with suppress(StackError):  # a second restore that is just being rejected may have it
+        with suppress(StackError):  # a second restore may hold the lock briefly, until it is rejected
             lock.take(node)
 
 
 def _is_outdated(queue: str) -> bool:
-    """A sidecar's database is not restored: it needs its waiting events. Without its marker, it republishes its own."""
+    """Whether to purge this queue. A sidecar is not restored: it keeps its events, and republishes without a marker."""
     return is_marker(queue) == (queue.partition(".")[0] in SIDECARS)
 
 
@@ -247,5 +247,5 @@ def _forget(stack: Stack) -> None:
         for row in json.loads(rows):
             if row["messages"] != 0 and _is_outdated(row["name"]):
                 stack.control("rabbitmq", "purge_queue", "--vhost", vhost, row["name"])
-    with suppress(StackError):  # one that does not run comes back empty
+    with suppress(StackError):  # a Redis that is down restarts empty
         stack.control("redis", "FLUSHALL")

@@ -14,11 +14,11 @@ DEFERRED = b"this step cannot be interrupted: the command ends as soon as the se
 
 
 class Cancelled(BaseException):
-    """A signal has arrived. Like `KeyboardInterrupt`, it passes handlers of errors."""
+    """A signal has arrived. Like `KeyboardInterrupt`, this is not caught by `except Exception`."""
 
 
 class Signals:
-    """Counts signals. Only inside `cancellable` do they raise."""
+    """Counts the signals that arrive. A signal raises `Cancelled` only inside `cancellable`."""
 
     def __init__(self) -> None:
         self._received = 0
@@ -37,7 +37,7 @@ class Signals:
 
     @contextmanager
     def cancellable(self) -> Iterator[None]:
-        """Raises `Cancelled` once: at the first signal inside the block, or at its start for an earlier one."""
+        """Raise `Cancelled` once: at the first signal inside the block, or at its start for an earlier signal."""
         try:
             self._cancellable = True
             if self._received:
@@ -47,7 +47,7 @@ class Signals:
             self._cancellable = False
 
     def complete(self, step: Callable[..., T], *arguments: object) -> T:
-        """Run an idempotent step until no signal arrives during it: a terminal's signal also ends its subprocesses."""
+        """Repeat an idempotent step until no signal interrupts it. A terminal's signal also kills its subprocesses."""
         while True:
             before = self._received
             try:

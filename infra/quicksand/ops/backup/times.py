@@ -1,4 +1,4 @@
-"""Times as people type and read them."""
+"""Parses the target time of a restore, and formats times for output."""
 
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -7,11 +7,11 @@ from quicksand.stack import StackError
 
 
 def parse_moment(text: str) -> datetime | None:
-    """A time in ISO 8601, in UTC unless it has a zone; `None` for `latest`. Raises `StackError`."""
+    """Parse an ISO 8601 time, in UTC unless it has a zone. Return `None` for `latest`. Raises `StackError`."""
     if text.strip() == "latest":
         return None
     with suppress(ValueError):
-        if ":" in text:  # a day alone is more likely a time without its quotes
+        if ":" in text:  # a date alone is probably an unquoted date and time
             moment = datetime.fromisoformat(text.strip().removesuffix("UTC").strip())
             if (moment := moment.replace(tzinfo=moment.tzinfo or UTC)) > (now := datetime.now(UTC)):
                 raise StackError(

@@ -1,1 +1,1 @@
-"""`quicksand check`: what the services and the tools need of external servers."""
+"""`quicksand check`: tests the connections and privileges that the services and the tools need on external servers."""

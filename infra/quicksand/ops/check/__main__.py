@@ -1,7 +1,7 @@
-"""`quicksand check [SERVICE ..]`: runs `python -m chassis check` where each service runs, as it is set there.
+"""`quicksand check [SERVICE ..]`: run `python -m chassis check` where each service runs, with its settings.
 
-On servers of the user's own it then tries what the observer needs, as whom `verify` and `doctor` look.
-Exit status 0 if nothing is missing, 1 if something is, 2 if that could not be checked.
+With external servers, it then checks the observer: the read-only accounts of `verify` and `doctor`. Exits 0 if nothing
+is missing, 1 if something is, and 2 if that could not be checked.
 """
 
 import os
@@ -18,7 +18,7 @@ from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import select
 from quicksand.stack import StackError, remembered, simulated
 
-RUN = ("run", "--rm", "--no-deps", "-T")  # a container of its own: the service's may be unable to start
+RUN = ("run", "--rm", "--no-deps", "-T")  # a separate container: the service's may be unable to start
 DEFINITIONS = "-m quicksand.topology definitions"
 PLAIN_DEFINITIONS = f'QS_SECRETS_DIR="${{SECRETS:?}}" {shlex.quote(str(PYTHON))} {DEFINITIONS}'
 COMPOSE_FILE = "own-servers.yml"
@@ -50,7 +50,7 @@ def main() -> int:
 
 
 def _simulated(name: str) -> list[str]:
-    """Under Compose the files count, as for the other checks: the stack need not run."""
+    """Return a warning for each simulator in production. For Compose it reads the files, so the stack need not run."""
     runtime, _ = select.for_up(name)
     if runtime == "kubernetes":
         return simulated.warnings_of(select.implementation(runtime)(name))
@@ -103,7 +103,7 @@ def _in_pods(name: str) -> Callable[[str], int]:
 
 
 def _observer(name: str) -> int:
-    """Where `verify` will run: in the container `tools` if Compose is set up for these servers, else here."""
+    """Check the observer where `verify` will run: in the container `tools` if Compose is set up for it, else here."""
     if COMPOSE_FILE in login.given("COMPOSE_FILE").get("COMPOSE_FILE", ""):
         run, definitions = _compose(name)
         return run("--entrypoint", "python", "tools", *OBSERVER, definitions)
@@ -112,7 +112,7 @@ def _observer(name: str) -> int:
 
 
 def _compose(name: str) -> tuple[Callable[..., int], str]:
-    """What runs a container of this stack, and the command that prints the broker's definitions."""
+    """Return a function that runs a container of this stack, and the command that prints the broker's definitions."""
     from quicksand.runtimes import docker  # noqa: PLC0415  only where it is used
     from quicksand.runtimes.compose import ComposeStack  # noqa: PLC0415  only where it is used
 

@@ -1,6 +1,6 @@
-"""What `verify` and `doctor` need of servers of the user's own. `quicksand check` runs it last.
+"""Check the access that `verify` and `doctor` need on external servers. `quicksand check` runs this last.
 
-It prints what `python -m chassis check` prints for a service, and has its exit status.
+The output and the exit status are those of `python -m chassis check`.
 """
 
 import asyncio
@@ -25,7 +25,7 @@ NAME = "observer"
 
 
 async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
-    """`definitions` is the command that prints the broker's. Raises `StackError` on our own servers."""
+    """Check the observer's access to external servers. `definitions` is the command that prints the broker's."""
     if (own := addresses.own) is None:
         raise StackError(
             "our servers have the observer already: name yours in OWN_SERVERS, see docs/how-to/external-servers.md"
@@ -66,7 +66,7 @@ def main() -> None:
     parser = Parser(prog="python -m quicksand.ops.check.needs", description=__doc__)
     parser.add_argument("--definitions", metavar="COMMAND", default=broker.DEFINITIONS, help="as for a service")
     arguments = parser.parse_args()
-    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # it logs each refusal that is a finding, too
+    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # it would log each rejection that a finding reports
     with sentences():
         addresses = Addresses.load()
         found = asyncio.run(findings(addresses, arguments.definitions))

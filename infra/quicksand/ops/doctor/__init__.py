@@ -1,4 +1,4 @@
-"""What is wrong with a stack, worst first, each with its runbook. It only looks, as `verifier` and as `monitor`.
+"""Finds what is wrong with a stack, worst first, each with its runbook. It only reads, as `verifier` and `monitor`.
 
-`examination.examine` gives the findings, and `quicksand doctor` prints them.
+`examination.examine` collects the findings, and `quicksand doctor` prints them.
 """

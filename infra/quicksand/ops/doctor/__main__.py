@@ -1,7 +1,7 @@
-"""`quicksand doctor`: what fails and why, worst first, each with its runbook; and what overdue sagas wait for.
+"""`quicksand doctor`: print what fails and why, worst first, with runbooks, and what overdue sagas wait for.
 
-Exits 1 if requests, sagas, backups or all effects of a kind fail, or something else is broken.
-Exits 2 if it cannot tell: the databases cannot be read, or the stack's Prometheus has no data. Warnings alone leave 0.
+Exits 1 if requests, sagas, backups or all effects of a kind fail, or something else is broken. Exits 2 if the databases
+cannot be read, or the stack's Prometheus has no data. Exits 0 if there are only warnings.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.examination import Patient, Report, examine
 
-FINDINGS, SUBJECTS = 12, 3  # what fits on one screen
+FINDINGS, SUBJECTS = 12, 3  # as many as fit on one screen
 RETRIES = 3  # a scrape apart: Prometheus has no data in a stack's first seconds
 
 
@@ -46,7 +46,7 @@ def lines(report: Report, *, everything: bool) -> Iterator[str]:
 
 
 def _page(runbook: str) -> Path:
-    """Relative to the project. Its own runbook takes precedence."""
+    """Return a runbook's path relative to the project. The project's own runbook takes precedence."""
     own = Path("docs", "runbooks", f"{runbook}.md")
     return own if (CHECKOUT / own).exists() else KIT.relative_to(CHECKOUT) / own
 
@@ -58,7 +58,7 @@ def document(report: Report) -> dict[str, object]:
 
 
 def status(report: Report, *, monitored: bool) -> int:
-    """The exit status. A stack that is not `monitored` has no Prometheus on purpose, which is no failure."""
+    """Return the exit status. A stack that is not `monitored` has no Prometheus on purpose, which is no failure."""
     if report.overdue is None:
         return CANNOT
     if report.broken:
@@ -76,7 +76,7 @@ async def _examined(patient: Patient) -> Report:
 
 
 def export_drift(stack: str | None) -> None:
-    """Until it is interrupted. Raises `StackError` where no Pushgateway is known."""
+    """Export the topology drift until interrupted. Raises `StackError` if no Pushgateway is configured."""
     addresses = Addresses.load(stack)
     if addresses.own:
         raise StackError(

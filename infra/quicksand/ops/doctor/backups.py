@@ -1,4 +1,4 @@
-"""Whether backups fail, by the metrics of the primary's node."""
+"""Detects failing backups from the metrics of the primary's node."""
 
 import time
 
@@ -18,7 +18,7 @@ FAILURES = {
 
 
 def examine(prometheus: Prometheus) -> list[Symptom]:
-    """One symptom or none. Raises `StackError`."""
+    """Return one symptom if backups fail, or else none. Raises `StackError`."""
     now = time.time()
     what = ", and ".join(
         words.format(series.values[0]) for query, words in FAILURES.items() for series in prometheus.at(query, now)

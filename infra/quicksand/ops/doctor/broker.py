@@ -1,4 +1,4 @@
-"""Whether the broker takes messages, and is as it was declared."""
+"""Checks that RabbitMQ accepts messages and matches its topology definition."""
 
 from collections.abc import Mapping
 
@@ -9,12 +9,12 @@ from quicksand.ops.doctor.losses import RUNBOOK
 from quicksand.stack.alarms import alarm_of
 from quicksand.topology.management import Management, ManagementError
 
-NAMED = 3  # differences
+NAMED = 3  # how many differences are listed
 BLOCKING = {"disk space": "disk", "memory": "memory"}  # the alarms that block publishers
 
 
 def troubles(management: Management, vhosts: Mapping[str, str] | None = None) -> list[Finding]:
-    """Raises `ManagementError`."""
+    """Return the findings about alarms, lost data and topology drift. Raises `ManagementError`."""
     alarm = _alarm(management)
     lines = drift.differences(management, vhosts)
     if lines and not management.get("queues"):
@@ -27,7 +27,7 @@ def troubles(management: Management, vhosts: Mapping[str, str] | None = None) ->
 
 
 def _alarm(management: Management) -> str:
-    """Why the broker blocks publishers, if it does. The amounts are added once its statistics show the alarm, too."""
+    """Return why the broker blocks publishers, or "". The amounts are included once its statistics show the alarm."""
     sampled = alarm_of(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
     try:
         full = [BLOCKING[resource] for resource in sorted(management.alarms() & BLOCKING.keys())]
@@ -40,7 +40,7 @@ def _alarm(management: Management) -> str:
 
 
 def empty_queues(addresses: Addresses) -> set[tuple[str, str]]:
-    """Our name of the vhost, and the name, of each queue that is known to have no message."""
+    """Return the declared vhost and the name of each queue that is known to be empty."""
     if not addresses.management:
         return set()
     ours = {theirs: vhost for vhost, theirs in addresses.own.vhosts.items()} if addresses.own else {}

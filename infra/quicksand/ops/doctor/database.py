@@ -1,4 +1,4 @@
-"""Whether each service may do in its database what it has to: privileges, limits, locks, failing events."""
+"""Checks each service's database for missing privileges, low connection limits, locks and failing events."""
 
 from collections.abc import AsyncIterator
 
@@ -22,7 +22,7 @@ ROLE = """
                  AND setting ~* '^default_transaction_read_only=(on|t|y|1)') AS read_only
     FROM pg_roles AS role, pg_database AS db WHERE rolname = $1 AND datname = current_database()
 """
-# What infra/postgres/service.sql grants.
+# The privileges that infra/postgres/service.sql grants, and that the role lacks.
 LACKING = """
     SELECT string_agg(privilege, ', ') || ' on ' || relname
     FROM pg_class, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
@@ -37,14 +37,14 @@ HOLDERS = """
         UNION SELECT pid FROM pg_locks WHERE granted AND locktype = 'relation' AND mode = 'AccessExclusiveLock'
     ) AND pg_blocking_pids(pid) = '{}'
 """
-# In an application's database, only the locks count for which the sidecar waits.
+# In an application's database, only the locks that the sidecar waits for are reported.
 BLOCKERS = """
     SELECT pid, usename, application_name FROM pg_stat_activity WHERE usename <> $1 AND pid IN (
         SELECT unnest(pg_blocking_pids(pid)) FROM pg_locks JOIN pg_stat_activity USING (pid)
         WHERE usename = $1 AND waitstart < now() - interval '1 second')
 """
-# Services do not wait long for a row, so its holder may block nobody just now. The transaction's age is counted in
-# later transactions, because this role cannot see when another session's has begun.
+# Services do not wait long for a row lock, so its holder may block no session right now. A transaction's age is counted
+# in later transactions, because this role cannot see when another session's has begun.
 ROW_HOLDERS = """
     SELECT pid, usename, application_name, string_agg(DISTINCT relname, ', ') AS tables
     FROM pg_stat_activity JOIN pg_locks USING (pid) JOIN pg_class ON pg_class.oid = relation
@@ -53,17 +53,17 @@ ROW_HOLDERS = """
       AND relnamespace = current_schema()::regnamespace
     GROUP BY pid, usename, application_name
 """
-# A retry after a short conflict is no finding.
+# A retry after a short conflict is not reported.
 FAILING = f"""
     WITH failing AS (SELECT * FROM {PARKED_ROWS} WHERE state = 'retrying')
     SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM failing) AS subjects
     FROM failing WHERE failing_since < now() - interval '3 seconds' ORDER BY position LIMIT 1
 """  # noqa: S608  a constant
-NAMED = 3  # tables
+NAMED = 3  # how many tables are listed
 
 
 async def obstacles(service: str, connection: Connection, needed: int, name: str) -> AsyncIterator[Finding]:
-    """`needed`: how many connections all its instances may want to open. `name` is its role."""
+    """Yield what keeps the role `name` from working. `needed` is the number of connections of all its instances."""
     role = await connection.fetchrow(ROLE, name)
     if role is None or not role["logs_in"]:
         yield broken(service, f"its database role {name} is gone, has expired or may not log in", REFUSED)
@@ -90,7 +90,7 @@ def _session(row: asyncpg.Record) -> str:
 
 
 async def failing_events(service: str, connection: Connection) -> AsyncIterator[Finding]:
-    """One finding if events are retried. It names the oldest, with its subject and its error."""
+    """Yield one finding if events are being retried. It names the oldest, with its subject and its error."""
     if row := await connection.fetchrow(FAILING):
         error = row["reason"].partition("\n")[0]
         others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""

@@ -1,4 +1,4 @@
-"""Postgres nodes whose disk is full. Before that, the alert of the same runbook is a warning."""
+"""Finds Postgres nodes whose disk is full. A disk that is only running low is reported by the alert DatabaseDiskLow."""
 
 import time
 from contextlib import suppress
@@ -16,7 +16,7 @@ FREE = "min by (instance, path) (last_over_time(postgres_disk_free_bytes[10m]))"
 
 
 def full(stack: Stack | None, prometheus: Prometheus | None) -> list[Finding]:
-    """The runtime's measurement takes precedence: a Prometheus on the same disk stores no more samples."""
+    """Return a finding per full disk. The runtime's value wins: a Prometheus on that disk stores no more samples."""
     disks = {}
     with suppress(StackError):  # other findings say what does not respond
         for series in prometheus.at(FREE, time.time()) if prometheus else ():

@@ -1,6 +1,7 @@
-"""How the broker differs from its declaration, as far as `monitor` sees: all but users and their permissions.
+"""Detects topology drift: differences between the live RabbitMQ and its definitions.json.
 
-`python -m quicksand.topology apply --check` compares those, too. It needs the administrator's password.
+This reads as `monitor`, which cannot see users and permissions. `python -m quicksand.topology apply --check` uses the
+same comparison (`topology.drift`) and includes those, but needs the administrator's password.
 """
 
 import ssl
@@ -27,7 +28,7 @@ ANSWER_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
 GRACE_SECONDS = 180.0  # longer than a drill keeps the broker down
 IMPORT = (
-    "import the definitions again (docs/how-to/external-servers.md)"  # the topology job has no user on another's broker
+    "import the definitions again (docs/how-to/external-servers.md)"  # the topology job has no user on such a broker
 )
 
 
@@ -39,7 +40,7 @@ def monitor(url: str, password: str, tls: ssl.SSLContext | None = None) -> Manag
 
 @contextmanager
 def monitoring(addresses: Addresses) -> Iterator[Management]:
-    """The same for any servers. Inside, a `ManagementError` that TLS has caused says what to do."""
+    """Yield a management client for the stack's broker or an external one. A TLS error in the block gets advice."""
     own = addresses.own
     tls = own.management_tls(addresses.management) if own else None
     try:
@@ -50,9 +51,9 @@ def monitoring(addresses: Addresses) -> Iterator[Management]:
 
 
 def differences(management: Management, vhosts: Mapping[str, str] | None = None) -> list[str]:
-    """A sentence for each, with what to do. Raises `ManagementError`.
+    """Return a message for each difference, with its remedy. Raises `ManagementError`.
 
-    `vhosts` are the names that a broker of the user's own has for ours.
+    `vhosts` maps the declared vhosts to their names on an external broker.
     """
     definitions = read_definitions()
     declared = as_grown(renamed(definitions, vhosts) if vhosts else definitions, management)
@@ -75,7 +76,7 @@ def differences(management: Management, vhosts: Mapping[str, str] | None = None)
 
 
 def export(connect: Callable[[], Management], gateway: str, failures: Failures | None = None) -> NoReturn:
-    """Leave their number at the Pushgateway every `EXPORT_SECONDS`. A broker that is away has alerts of its own.
+    """Push the number of differences every `EXPORT_SECONDS`, forever. An unreachable broker has its own alerts.
 
     `connect` is called each time, because a password may have been replaced.
     """
@@ -88,12 +89,12 @@ def export(connect: Callable[[], Management], gateway: str, failures: Failures |
 
 
 def _comparable(live: Definitions, declared: Definitions) -> Definitions:
-    """Without the broker's own exchanges, the queues of single connections, and what removed services have left."""
+    """Return the live topology without built-in exchanges, exclusive queues and the leftovers of removed services."""
     private = {row["name"] for row in live["queues"] if row.get("exclusive")}
     gone = {owner(row) for row in live["queues"] if row["name"].endswith(".dead")} - {*map(owner, declared["queues"])}
 
     def counts(row: Row) -> bool:
-        name = row.get("source", row.get("name", ""))  # of a binding, its exchange's
+        name = row.get("source", row.get("name", ""))  # for a binding, the name of its exchange
         own = not name or name.startswith("amq.")
         return not own and row.get("destination", name) not in private and owner(row) not in gone
 
@@ -101,7 +102,7 @@ def _comparable(live: Definitions, declared: Definitions) -> Definitions:
 
 
 def _operator_policies(vhost: str, queues: list[Row]) -> Iterator[str]:
-    """Only an administrator may list them, but each queue names its own."""
+    """Yield a message for each operator policy. Only an administrator may list them, but each queue names its own."""
     limited = defaultdict(list)
     for queue in queues:
         if queue["vhost"] == vhost and queue.get("operator_policy"):

@@ -1,4 +1,4 @@
-"""Everything is asked at the same time. What does not answer is a finding, and hides no other one."""
+"""Runs all of the doctor's checks concurrently. A server that does not respond is a finding, and hides no other one."""
 
 import asyncio
 import os
@@ -39,21 +39,21 @@ from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
 ANSWER_SECONDS = 5.0
-ONE_INSTANCE = 34  # connections, with pools of the default size: what a service needs of which no instance can tell
-# Where the first runbook applies, the advice of the second one is wrong.
+ONE_INSTANCE = 34  # connections of one instance with default pools; assumed if no instance reports its need
+# Pairs of a cause and a misleading runbook: where the first applies, it replaces the second.
 INSTEAD = (
     (disks.RUNBOOK, "NoSynchronousStandby"),
     ("EtcdAway", "NoSynchronousStandby"),
     ("NoPrimary", "NoSynchronousStandby"),
     ("BrokerAlarm", "BrokerConnectionDown"),
 )
-MEASUREMENTS = ("requests", "queues", "backups")  # the symptoms that only Prometheus knows
+MEASUREMENTS = ("requests", "queues", "backups")  # the checks that need Prometheus
 BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
 
 
 @dataclass(frozen=True)
 class Patient:
-    """A stack. `stack` is `None` where only its addresses are known, and `prometheus` may be empty then."""
+    """The stack to examine. `stack` is `None` if only its addresses are known. `prometheus` is a URL, or empty."""
 
     addresses: Addresses
     prometheus: str
@@ -61,7 +61,7 @@ class Patient:
 
     @classmethod
     def load(cls, name: str | None = None) -> Self:
-        """The stack of this name, or else that of the environment. Raises `StackError` where there is none."""
+        """Find the named stack, or else the one in the environment. Raises `StackError` if there is none."""
         addresses = Addresses.load(name)
         if addresses.own:
             return cls(addresses, addresses.own.prometheus, None)
@@ -77,10 +77,10 @@ class Patient:
 
 @dataclass(frozen=True)
 class Report:
-    """`findings` are sorted: the symptoms, then the worst first, and causes before their consequences.
+    """The doctor's result. `findings` has the symptoms first, then the worst, and causes before their consequences.
 
-    `overdue` is `None` where the databases could not be read. A finding says why. `unmeasured` are the
-    `MEASUREMENTS` that have no result.
+    `overdue` is `None` if the databases could not be read; a finding says why. `unmeasured` names the `MEASUREMENTS`
+    that have no result.
     """
 
     findings: list[Finding]
@@ -93,7 +93,7 @@ class Report:
 
 
 async def examine(patient: Patient) -> Report:
-    """Look at everything, and change nothing. Each part that hangs is given up after some seconds.
+    """Run all checks, without changing anything. A check that hangs times out after some seconds.
 
     Raises `DeclarationError` if the project's module `doctor` is wrong.
     """
@@ -126,7 +126,7 @@ async def examine(patient: Patient) -> Report:
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
     unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
     unseen += [hint("configuration", sentence) for sentence in await asyncio.to_thread(_simulated, patient)]
-    # They come before other warnings, so that the end of the screen does not hide them.
+    # What was not checked comes before the other warnings, so that truncating the output does not hide it.
     seen: list[Symptom | Finding] = [
         *unseen,
         *full,
@@ -144,7 +144,7 @@ async def examine(patient: Patient) -> Report:
 
 
 def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, Sequence[Symptom | Finding]]:
-    """The results of those `MEASUREMENTS` that Prometheus has data for."""
+    """Return the results of those `MEASUREMENTS` that Prometheus has data for."""
     found: dict[str, Sequence[Symptom | Finding]] = {} if with_backups else {"backups": []}
     if prometheus is None:
         return found
@@ -182,7 +182,7 @@ def _unseen(patient: Patient) -> Iterator[str]:
 
 
 def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
-    """Worst first, each once, and only those alerts that say something new."""
+    """Sort the findings worst first, without duplicates. An alert is added only if no finding has its runbook."""
     named = {finding.runbook for finding in found if not finding.hint}
     for cause, misleading in INSTEAD:
         if cause in named:
@@ -199,7 +199,7 @@ async def _databases(
         async with reachable(addresses) as (node, errors):
             found += [broken("postgres", str(error), "NoPrimary") for error in errors]
             needed, ages = {}, {}
-            with suppress(StackError):  # the other questions to it say so
+            with suppress(StackError):  # another finding says that Prometheus does not respond
                 if prometheus and node:
                     needed = await asyncio.to_thread(signals.by_service, prometheus, signals.NEEDED)
                     ages = await asyncio.to_thread(signals.by_service, prometheus, signals.SNAPSHOT_AGE)

@@ -1,11 +1,11 @@
-"""What the doctor finds."""
+"""`Finding`, one line of the doctor's report, and its constructors."""
 
 from dataclasses import dataclass, field
 from enum import StrEnum
 
 
 class Severity(StrEnum):
-    """Worst first."""
+    """The severities, worst first."""
 
     BROKEN = "broken"  # a symptom or a cause
     WARNING = "warning"  # a consequence, or a hint
@@ -13,10 +13,10 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True)
 class Finding:
-    """`where` is a component, a service, `machine`, or what a symptom affects.
+    """One problem. `what` describes it, and `where` is a component, a service, `machine`, or what a symptom affects.
 
-    `runbook` is the name of a page in docs/runbooks, or empty. `service` is set if `where` may be only an address.
-    A `hint` is unspecific, or about the past: it is listed last, and is never named as a cause.
+    `runbook` is the name of a page in docs/runbooks, or empty. `service` is set if `where` may be only an address. A
+    `hint` is unspecific, or about the past: it is listed last, and is never named as a cause.
     """
 
     severity: Severity

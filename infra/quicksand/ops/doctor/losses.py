@@ -1,4 +1,4 @@
-"""Events that a subscriber lacks: those that a relay or a backfill brings, and those that a person must republish."""
+"""Reports events that a subscriber lacks: those that a relay or a backfill restores, and those to republish by hand."""
 
 from collections.abc import Collection
 from datetime import UTC, datetime
@@ -17,7 +17,7 @@ RECOVERY = """
         FROM idempotency WHERE (caller, route, key) = ('', 'relay', 'marker')) AS state
     WHERE active OR lost_at > now() - interval '1 hour'
 """
-# Older than the broker's statistics, which would count them if they were in a queue.
+# Events published before the broker's last statistics, which would count them if they were in a queue.
 PUBLISHED = """
     SELECT id, type, shard, created_at FROM outbox
     WHERE subject = ANY($1) AND published_at < now() - interval '15 seconds' ORDER BY created_at
@@ -28,7 +28,7 @@ BACKFILLS = "SELECT name, since FROM members WHERE split_part(name, ' ', 1) = 'b
 
 
 async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tuple[str, str]]) -> list[Finding]:
-    """Backfills, recoveries, and missing events of these subjects. `empty`: the queues that just had no message."""
+    """Report backfills, recoveries and the lost events of `subjects`. `empty` has the queues known to be empty."""
     found = []
     for service in SERVICES:
         for command, since in await node[service].fetch(BACKFILLS):

@@ -1,4 +1,4 @@
-"""Subjects past their deadline for which something is still outstanding, and what that is. The rows alone tell."""
+"""Finds the sagas that are past their deadline, and what each waits for. It reads only the databases."""
 
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass, field
@@ -29,7 +29,7 @@ EVENTS = """
 """
 HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1)"
 PARKED = f"SELECT * FROM {PARKED_ROWS} WHERE subject = ANY($1) ORDER BY position"  # noqa: S608  a constant
-# One that has just been requested is not late: a saga may poll an external system for days.
+# An effect that has just been requested is not late: a saga may poll an external system for days.
 EFFECTS = f"""
     SELECT subject, kind, {TRIES} AS tries, outcome,
            greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
@@ -51,7 +51,7 @@ class Overdue:
 
 
 async def examine(node: Node) -> dict[UUID, Overdue]:
-    """Every overdue subject for which something is outstanding. Only these stay in memory.
+    """Return every overdue subject that still waits for something. Only these stay in memory.
 
     Raises `DeclarationError` if the project's query is wrong.
     """
@@ -63,7 +63,7 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
 
 
 async def _quiet(node: Node) -> AsyncIterator[list[asyncpg.Record]]:
-    """The unfinished subjects that have had no event for a while."""
+    """Yield pages of the unfinished subjects that have had no event for `DEADLINE_SECONDS`."""
     subjects = sorted(await unfinished.subjects(node))
     for connection in node.values():
         for start in range(0, len(subjects), SLICE):
@@ -114,7 +114,7 @@ async def _waiting(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Ove
 
 
 async def _events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
-    """What is not published, and what was published and not handled by somebody who listens."""
+    """Add to each subject's waits its unpublished events, and those that a subscriber has not handled."""
     handled = {name: {row["id"] for row in await node[name].fetch(HANDLED, list(overdue))} for name in SERVICES}
     listeners, since = declared(), await joined(node)
     aside = {(name, row["id"]) for name, rows in parked.items() for row in rows}

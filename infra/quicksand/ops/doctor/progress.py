@@ -1,4 +1,4 @@
-"""Whether accepted work gets done: events are published and handled, effects succeed, and sagas end."""
+"""Checks that accepted work makes progress: events are published and handled, effects succeed, and sagas end."""
 
 import re
 import time
@@ -64,7 +64,7 @@ UNHANDLED = f"""
 
 
 async def outbox(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
-    """Events that stay unpublished, and the oldest one that the broker rejects."""
+    """Report the events that stay unpublished, and the oldest one that the broker rejects."""
     if row := await connection.fetchrow(BLOCKED):
         others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""
         event = f"{row['type']} of {PROJECT.subject} {row['subject']}{others}"
@@ -81,7 +81,7 @@ async def outbox(service: str, connection: Connection) -> AsyncIterator[Symptom 
 
 
 async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
-    """A symptom for each kind that keeps failing. Backlogs, single failures and given-up effects are warnings."""
+    """Yield a symptom for each kind of effect that keeps failing, and warnings for backlogs and other failures."""
     for row in await connection.fetch(EFFECTS, LATE_SECONDS):
         what = f"the effect '{row['kind']}' keeps failing"
         waiting = f"{row['effects']} pending for up to {row['seconds']:.0f} s"
@@ -104,7 +104,7 @@ async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom
 
 
 def unhandled(prometheus: Prometheus) -> list[Symptom]:
-    """Services that have queued events, and handle none. Raises `StackError`."""
+    """Return a symptom for each service that has queued events, and handles none. Raises `StackError`."""
     found = []
     for series in prometheus.at(UNHANDLED, time.time()):
         if (service := series.labels["service"]) in SERVICES:
@@ -115,7 +115,7 @@ def unhandled(prometheus: Prometheus) -> list[Symptom]:
 
 
 def unfinished(overdue: Collection[Overdue]) -> list[Symptom]:
-    """One symptom for all overdue sagas. Its suspects are the services that they wait for."""
+    """Return one symptom for all overdue sagas. Its suspects are the services that they wait for."""
     if not overdue:
         return []
     named = {word for subject in overdue for wait in subject.waits for word in re.findall(r"\w[\w.]*", wait)}

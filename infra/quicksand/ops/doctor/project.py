@@ -1,4 +1,4 @@
-"""What the project's module `doctor` declares. Everything in it is optional: docs/how-to/troubleshooting.md."""
+"""Loads the optional queries and settings of the project's module `doctor`: docs/how-to/troubleshooting.md."""
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, fields
@@ -17,9 +17,9 @@ PLACE = f"loadtest/{PROJECT.package}/doctor.py"
 
 @dataclass(frozen=True)
 class Declared:
-    """The module has each field as a constant in upper case."""
+    """The project's settings. Its module defines each field as a constant in upper case."""
 
-    service: str = ""  # whose database the two queries read
+    service: str = ""  # the service in whose database the two queries run
     overdue: str = ""  # selects id, status and overdue_seconds; and maybe `otherwise`, a wait that no row shows
     pending: str = ""  # selects partition and count
     slow_runbook: str = "EventLoopLagHigh"  # for a host that is short of CPU, memory or I/O
@@ -27,7 +27,7 @@ class Declared:
 
 @cache
 def declarations() -> Declared:
-    """Raises `DeclarationError` naming what is wrong."""
+    """Load the project's settings. Raises `DeclarationError` that names a wrong one."""
     module = PROJECT.module("doctor")
     found = {field.name: getattr(module, field.name.upper(), field.default) for field in fields(Declared)}
     texts = {name: value for name, value in found.items() if isinstance(value, str)}
@@ -40,7 +40,7 @@ def declarations() -> Declared:
 
 
 def symptom_queries() -> dict[str, str]:
-    """The module's `SYMPTOMS`: a query for each service that has one. Raises `DeclarationError`."""
+    """Return the module's `SYMPTOMS`, which has queries by service. Raises `DeclarationError`."""
     queries = getattr(PROJECT.module("doctor"), "SYMPTOMS", {})
     if not isinstance(queries, dict) or not all(
         key in SERVICES and isinstance(sql, str) for key, sql in queries.items()
@@ -50,7 +50,7 @@ def symptom_queries() -> dict[str, str]:
 
 
 async def symptoms(node: Node) -> AsyncIterator[Symptom]:
-    """One for each row of the project's queries. Raises `DeclarationError` if a query is wrong."""
+    """Yield a symptom for each row of the project's queries. Raises `DeclarationError` if a query is wrong."""
     for service, query in symptom_queries().items():
         try:
             rows = await node[service].fetch(query)

@@ -1,7 +1,7 @@
-"""Whether requests fail now, by the counters of the edge and the services.
+"""Detects whether requests are failing now, from the response counters of the edge and the services.
 
 No fixed window would do: a short one misses an outage at one request a minute, and a long one outlasts the repair. So
-the latest failures are judged, together with what has followed them.
+this looks at the latest failures, and at the responses that have followed them.
 """
 
 import math
@@ -18,10 +18,10 @@ from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, STOPS_
 
 RUNBOOK = "AvailabilityBurning"
 HISTORY_SECONDS = 600
-SPAN_SECONDS = 15  # before the last failure, or as far back as `MIN_FAILURES` need
+SPAN_SECONDS = 15  # the span before the last failure; it is extended until it has `MIN_FAILURES`
 MIN_FAILURES, MIN_SHARE = 3, 0.05
-CHANCE = 0.05  # successes in a row that would be less likely during the outage prove its end
-QUIET_SECONDS, QUIET_GAPS = 20, 3  # without a failure for longer than both, the outage is not known to last
+CHANCE = 0.05  # the outage is over if the successes since would be less likely than this at its failure rate
+QUIET_SECONDS, QUIET_GAPS = 20, 3  # after this many seconds and usual gaps without a failure, it may be over
 MEASURED = 'haproxy_frontend_http_responses_total{proxy="edge"}'
 # Such a service rejects requests because later steps of its sagas are stuck, maybe in another service.
 BACKED_UP = 'sum by (service) (increase(http_requests_refused_total{reason=~"backlog|pending"}[30s])) > 0'
@@ -65,7 +65,7 @@ class Step(NamedTuple):
 
 
 class Outage(NamedTuple):
-    """`age_seconds` is that of the last failure. Unless it is `current`, too few requests have come since to tell."""
+    """A span with many failures, the last one `age_seconds` ago. Unless it is `current`, it may have ended unseen."""
 
     failed: float
     total: float
@@ -74,7 +74,7 @@ class Outage(NamedTuple):
 
 
 def outage(steps: Sequence[Step]) -> Outage | None:
-    """`None` if few requests have failed, or if they succeed again. `steps` has the newest first."""
+    """Find the latest outage in `steps`, newest first. Return `None` if few requests failed, or they succeed again."""
     last = next((step.age_seconds for step in steps if step.failed), math.inf)
     failed, total, since, failures = 0.0, 0.0, 0.0, []
     for step in steps:
@@ -91,7 +91,7 @@ def outage(steps: Sequence[Step]) -> Outage | None:
 
 
 def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
-    """At most one for each service, the worst first. Raises `StackError`."""
+    """Return at most one finding per service whose requests fail, worst first. Raises `StackError`."""
     now = int(time.time())
     backed_up = {series.labels["service"] for series in prometheus.at(BACKED_UP, now)}
     outages = [each for source in SOURCES for each in _outages(prometheus, source, now)]
@@ -114,7 +114,7 @@ def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
 
 
 def _outages(prometheus: Prometheus, source: Source, now: int) -> list[tuple[str, str, Outage]]:
-    """Each with its service, and the requests in words. The most failures first."""
+    """Return each outage with its service and a description of the requests, the most failures first."""
 
     def counts(selector: str) -> Iterator[tuple[frozenset[tuple[str, str]], dict[float, float]]]:
         counter = f"{source.metric}{{{selector}}}"  # `increase` would extrapolate, and needs two scrapes in a step

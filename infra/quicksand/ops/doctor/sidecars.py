@@ -1,4 +1,4 @@
-"""Whether the database of a sidecar's application has gone back in time, and which rows that may confuse."""
+"""Reports a sidecar whose database was restored to an earlier state, and the rows whose keys may have been reused."""
 
 from collections.abc import AsyncIterator
 

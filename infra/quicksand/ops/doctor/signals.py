@@ -1,4 +1,8 @@
-"""What Prometheus knows: it reaches every instance, wherever the doctor runs. Its figures are some seconds old."""
+"""PromQL queries that the doctor turns into findings.
+
+Prometheus reaches every instance, wherever the doctor runs. Its values are a few seconds old. Every function that
+queries it raises `StackError` if it does not respond.
+"""
 
 import time
 from collections import defaultdict
@@ -21,7 +25,7 @@ DIFFERING = 'setting_value and on (service, setting) ALERTS{alertname="SettingsD
 
 
 class Sign(NamedTuple):
-    """Each series of `query` is a finding. `where` and `what` are templates over its labels and its `value`."""
+    """A query of which each series is a finding. `where` and `what` are templates over its labels and its `value`."""
 
     finding: Callable[[str, str, str], Finding]
     query: str
@@ -31,7 +35,7 @@ class Sign(NamedTuple):
 
 
 def _silent(*jobs: str) -> Sign:
-    """These jobs, and the simulators'."""
+    """Build a check for targets that Prometheus cannot scrape, in these jobs and those of the simulators."""
     names = "|".join([*jobs, *(name for name, simulator in SIMULATORS.items() if simulator.metrics)])
     query = f'max by (service, instance) (up{{job=~"{names}"}}) == 0'
     return Sign(broken, query, "{instance}", "does not respond to Prometheus", "TargetDown")
@@ -63,7 +67,7 @@ NO_INSTANCE = Sign(
     "has no instance left",
     "InstanceGone",
 )
-# For whoever does not see the components themselves.
+# These replace the runtime's list of components where the doctor cannot read it.
 UNSEEN = (
     Sign(
         broken,
@@ -77,7 +81,7 @@ UNSEEN = (
     WAITING,
     NO_INSTANCE,
 )
-# On servers of the user's own, Prometheus still asks for ours, which are not there.
+# With external servers, Prometheus still scrapes these jobs of the bundled servers, which do not run.
 OUR_SERVERS_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
 UNSEEN_ON_OWN_SERVERS = (_silent("services", "edge"), WAITING, NO_INSTANCE)
 # Causes before their consequences.
@@ -178,7 +182,7 @@ PRESSURE = Sign(
 
 
 def read(prometheus: Prometheus, signs: Iterable[Sign]) -> list[Finding]:
-    """Raises `StackError`, as the other functions here do."""
+    """Run the queries, and return a finding for each series."""
     found = []
     for sign in signs:
         for series in prometheus.at(sign.query, time.time()):
@@ -189,7 +193,7 @@ def read(prometheus: Prometheus, signs: Iterable[Sign]) -> list[Finding]:
 
 
 def differing_settings(prometheus: Prometheus) -> list[Finding]:
-    """One for each setting in which the instances of a service differ, with the value of each."""
+    """Return a finding for each setting in which the instances of a service differ, with the value of each."""
     settings: dict[tuple[str, str], dict[str, float]] = defaultdict(dict)
     for series in prometheus.at(DIFFERING, time.time()):
         settings[series.labels["service"], series.labels["setting"]][series.labels["instance"]] = series.values[0]
@@ -201,7 +205,7 @@ def differing_settings(prometheus: Prometheus) -> list[Finding]:
 
 
 def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[Finding]:
-    """One for each name that fires. Pages come first, and the SLOs' alerts last: they name no cause."""
+    """Return a finding for each firing alert. Pages come first, and the SLOs' alerts last: they name no cause."""
     firing = [alert for alert in prometheus.alerts() if alert["state"] == "firing"]
     firing = [alert for alert in firing if alert["labels"].get("job") not in without_jobs]
     firing.sort(key=lambda alert: _rank(alert["labels"]))
@@ -217,11 +221,11 @@ def _rank(labels: dict[str, str]) -> tuple[bool, bool, str]:
 
 
 def logged_exceptions(prometheus: Prometheus) -> list[Logged]:
-    """The exceptions in the last two minutes of the services' logs, the most frequent first."""
+    """Return the exceptions in the last two minutes of the services' logs, the most frequent first."""
     found = prometheus.at(f"sort_desc(sum by (service, event, error) ({RECENT}) > 0)", time.time())
     return [Logged(**series.labels) for series in found if "error" in series.labels]
 
 
 def by_service(prometheus: Prometheus, query: str) -> dict[str, int]:
-    """The query's value for each service that runs."""
+    """Return the query's value for each service that runs."""
     return {series.labels["service"]: int(series.values[0]) for series in prometheus.at(query, time.time())}

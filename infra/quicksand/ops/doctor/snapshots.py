@@ -1,4 +1,4 @@
-"""Names what holds an old snapshot, on the primary or on a standby. Every role may read these columns."""
+"""Finds the session or replication slot that holds an old snapshot. Every role may read the columns used here."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -8,7 +8,7 @@ from quicksand.clients.database import Node, has_several_clusters, is_replica, l
 from quicksand.clients.primary import ANSWER_SECONDS, FAILURES, SETTINGS
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
-WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # the second one is the alert's
+WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # the second is the threshold of the alert SnapshotHeld
 UNTIMED_TRANSACTIONS = 10_000  # the age that is reported if no service has measured the time
 # An open writer is the xmin of all later snapshots, so it comes first among equals. On a standby, sessions of all
 # databases count.
@@ -30,7 +30,7 @@ TIMED_TRANSACTIONS = 100  # as in `chassis.schema.snapshots`
 
 
 async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) -> list[Finding]:
-    """One for each holder. `ages` are the seconds that the services have measured."""
+    """Return a finding per holder of an old snapshot. `ages` has the age in seconds that each service measured."""
     found: dict[str, Finding] = {}
     for service in sorted(node, key=lambda service: -ages.get(service, 0)):
         seconds = ages.get(service)
@@ -52,7 +52,7 @@ async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) 
 
 
 async def _on_standby(addresses: Addresses, service: str, transactions: int) -> str:
-    """The holder of a snapshot of at least this age; empty if no standby that responds has one."""
+    """Return the holder of a snapshot at least `transactions` old on a standby; "" if no reachable standby has one."""
     for address in nodes_of(addresses, service):
         with suppress(*FAILURES):
             connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)

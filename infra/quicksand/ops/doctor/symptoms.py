@@ -1,4 +1,4 @@
-"""What customers and owners notice. A symptom is reported whether or not a finding explains it."""
+"""Symptoms, the failures that users notice, and the search for their cause. A symptom is reported even without one."""
 
 import re
 from collections.abc import Collection, Iterable
@@ -8,7 +8,7 @@ from typing import NamedTuple
 from quicksand.ops.doctor.components import kind_of
 from quicksand.ops.doctor.findings import Finding, broken
 
-# The runbooks of the findings that can explain a symptom. Others, such as a stopped cache, fail nothing.
+# The runbooks of the findings that can explain a symptom. Other findings, such as a stopped cache, cause no failure.
 STOPS_A_SERVICE = frozenset(
     {
         "DatabaseDiskLow",
@@ -34,15 +34,15 @@ STOPS_EVENTS = STOPS_A_SERVICE | {
     "PartitionWithoutHolder",
 }
 STOPS_SAGAS = STOPS_EVENTS | {"OutboxBlocked", "EventsFailing", "EffectsStalled", "ParkedMessages", "TimersOverdue"}
-SHARED = frozenset({"postgres", "rabbitmq"})  # what every service depends on
+SHARED = frozenset({"postgres", "rabbitmq"})  # the servers that every service depends on
 ONLY_ALERTS = frozenset({"RelayHung", "QueueWithoutConsumer", "PartitionWithoutHolder", "TimersOverdue"})
-# The log's messages whose exception can explain a symptom. Others, such as one about the cache, fail nothing.
+# The log messages whose exception can explain a symptom. Others, such as one about the cache, cause no failure.
 REQUEST_FAILED = re.compile(r"a request failed")
 WORK_FAILED = re.compile(r"(an event|an effect|an outcome|a timer|relay|effects?|timers)\b.* failed, .*|parked")
 
 
 class Logged(NamedTuple):
-    """The class of an exception in a service's recent log, and the message of its lines."""
+    """An exception in a service's recent log: `event` is the log message, and `error` the exception's class."""
 
     service: str
     event: str
@@ -51,10 +51,10 @@ class Logged(NamedTuple):
 
 @dataclass(frozen=True)
 class Symptom:
-    """`cause` is set if the measurement has revealed it.
+    """A failure that users notice. `cause` is set if the measurement itself has revealed it.
 
-    Otherwise it is looked for among the findings that have one of the `runbooks`, and are about one of the `suspects`
-    or a shared server, and then among the suspects' log lines that match `events`.
+    Otherwise `explained` searches the findings that have one of the `runbooks` and concern one of the `suspects` or a
+    shared server. Then it searches the suspects' log lines that match `events`.
     """
 
     where: str
@@ -66,7 +66,7 @@ class Symptom:
     events: re.Pattern[str] = WORK_FAILED
 
     def explained(self, findings: Iterable[Finding], log: Iterable[Logged] = ()) -> Finding:
-        """The symptom with its cause, and the cause's runbook. `findings` has causes before their consequences."""
+        """Return the symptom as a finding with its cause and that cause's runbook. `findings` has causes first."""
         if self.cause:
             return broken(self.where, f"{self.what}; cause: {self.cause.splitlines()[0]}", self.runbook)
         logged = next((one for one in log if one.service in self.suspects and self.events.fullmatch(one.event)), None)
@@ -81,7 +81,7 @@ class Symptom:
     def _may_follow_from(self, finding: Finding) -> bool:
         if finding.hint or finding.runbook not in self.runbooks:
             return False
-        if finding.where == "alert":  # the others outlast their fault, and have a finding while it lasts
+        if finding.where == "alert":  # other alerts outlast their fault, which has its own finding while it lasts
             return finding.runbook in ONLY_ALERTS
         component = finding.service or kind_of(finding.where)
         return component in self.suspects or (component in SHARED and finding.runbook != "TargetDown")

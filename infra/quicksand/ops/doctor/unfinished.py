@@ -1,4 +1,4 @@
-"""The subjects that wait for something. Finished sagas are only summed up, by Postgres."""
+"""Finds the subjects with unfinished work. Postgres compares checksums, so finished sagas are not read one by one."""
 
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
@@ -18,7 +18,7 @@ EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
 
 
 async def subjects(node: Node) -> set[UUID]:
-    """Those with an unpublished or parked event, an open effect, a due timer, or a missing delivery of the last day."""
+    """Return the subjects with an unpublished or parked event, open effect, due timer, or missing delivery of a day."""
     answers = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
     found = {row[0] for answer in answers for rows in answer.values() for row in rows}
     now, listeners, first = datetime.now(UTC), declared(), await joined(node)
@@ -29,7 +29,7 @@ async def subjects(node: Node) -> set[UUID]:
 
 
 async def _undelivered(node: Node, listeners: Subscribers, first: dict[str, UUID], *period: UUID) -> set[UUID]:
-    """Events are listed only for the minutes in which an outbox's checksum differs from an inbox's."""
+    """Return the subjects with a missing delivery. Only the minutes whose checksums differ are read in full."""
     inboxes = await from_each(node, SUMS.format(INBOX_EVENTS), *period)
     received = {(name, *row) for name, rows in inboxes.items() for row in rows}
     found = set()

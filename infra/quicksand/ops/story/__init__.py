@@ -1,1 +1,1 @@
-"""One subject's history: what all services have stored and logged about it, in the order of cause and effect."""
+"""`quicksand story`: everything that the services have stored and logged about one subject, in causal order."""

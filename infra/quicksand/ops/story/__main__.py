@@ -24,12 +24,12 @@ from quicksand.ops.story.steps import History, Step, read, subjects_of, utc
 from quicksand.stack import Stack
 
 TRACEPARENT = re.compile(r"\w\w-(\w{32})-\w{16}-\w\w")
-CLOCKS = timedelta(hours=1)  # by which the machines' clocks may differ
+CLOCKS = timedelta(hours=1)  # the largest expected difference between the hosts' clocks
 UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f]")  # a reason may quote what a client has sent
 
 
 def identifier(text: str) -> UUID:
-    """A trace's id has as many digits as a UUID."""
+    """Parse a UUID, a trace id (which has as many digits) or a `traceparent` header."""
     parent = TRACEPARENT.fullmatch(text.strip())
     try:
         return UUID(parent[1] if parent else text.strip())
@@ -57,7 +57,7 @@ def _timeline(steps: list[Step], began: datetime) -> Iterator[str]:
 
 
 async def run(name: str | None, id_: UUID) -> list[str]:
-    """Every line. A request that has started no saga may have left lines in the logs all the same."""
+    """Return the lines to print. A request that started no saga may still have left log lines."""
     addresses = Addresses.load(name)
     try:
         stack = runtimes.running(name)

@@ -1,4 +1,4 @@
-"""The lines of all instances' logs that name a subject or one of its ids."""
+"""Searches the logs of all instances for the lines that mention a subject or one of its ids."""
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -17,11 +17,11 @@ from quicksand.stack import Stack
 KNOWN = {"time", "level", "service", "event", "subject", "correlation_id", "event_id", "trace_id", "span_id"}
 VALUE_CHARACTERS = 200
 
-Lines = list[tuple[str, str]]  # each with its instance
+Lines = list[tuple[str, str]]  # pairs of an instance and a log line
 
 
 def search(stack: Stack | None, ids: Collection[str], since: datetime) -> Lines | None:
-    """`None` where the logs cannot be read from here. `since` only saves time."""
+    """Return the lines with one of `ids`; `None` if the logs cannot be read from here. `since` only saves time."""
     if stack and stack.runtime == "native":
         return in_files(Path(stack.addresses["QUICKSAND_DIRECTORY"], "logs"), ids)
     if isinstance(stack, KubernetesStack):
@@ -50,7 +50,7 @@ def _in_pods(stack: KubernetesStack, ids: Collection[str], since: datetime) -> L
 
 
 def in_files(directory: Path, ids: Collection[str]) -> Lines:
-    """Of plain processes: rotated files, too, and those of instances that are gone."""
+    """Search a native stack's log files, including rotated ones and those of removed instances."""
     found = []
     for file in directory.glob("*.log*"):
         instance = file.name.partition(".")[0]
@@ -61,12 +61,12 @@ def in_files(directory: Path, ids: Collection[str]) -> Lines:
 
 
 def steps(lines: Lines, emitted: Mapping[str, datetime]) -> Iterator[Step]:
-    """A line about an event comes after the event, whatever its writer's clock says. `emitted` is by event id."""
+    """Convert log lines to steps. No line is placed before its event, whose time is in `emitted`, by event id."""
     for instance, line in lines:
         try:
             fields = json.loads(line)
             at, words = datetime.fromisoformat(fields["time"]), f"{fields['level']}: {fields['event']}"
-        except (ValueError, LookupError, TypeError):  # no line of ours, or half of one
+        except (ValueError, LookupError, TypeError):  # a line in another format, or a partial one
             continue
         more = [f"{name}={_short(name, value)}" for name, value in fields.items() if name not in KNOWN]
         at = max(at, emitted.get(fields.get("event_id"), at))
@@ -78,6 +78,6 @@ def _naming(instance: str, lines: Iterable[str], ids: Collection[str]) -> Lines:
 
 
 def _short(name: str, value: object) -> str:
-    """One line: of a traceback the last one, which names the error."""
+    """Shorten a value to its first line, or a traceback to its last line, which names the error."""
     lines = str(value).splitlines() or [""]
     return lines[-1 if name == "exception" else 0][:VALUE_CHARACTERS]

@@ -13,14 +13,14 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import IS_WEBHOOK
 
-Ask = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # a service, a query and its argument
+Ask = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # runs a query: service, SQL, its argument
 Row = Mapping[str, Any]
 Rows = Sequence[tuple[str, Row]]  # each with its service
 
-# An effect's calls. `attempt` counts leases, also those that an open breaker returned, and the one for giving up.
+# The number of an effect's calls. `attempt` also counts the leases that an open breaker returned, and giving up.
 TRIES = "attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int"
 ITSELF = "SELECT subject FROM outbox WHERE subject = $1 LIMIT 1"
-# No index has these two, so they are looked for second.
+# Neither column has an index, so this query runs only if the first finds nothing.
 CAUSED = """
     SELECT subject FROM outbox WHERE correlation_id = $1 OR substr(traceparent, 4, 32) = replace($1::text, '-', '')
     GROUP BY subject ORDER BY min(seq)
@@ -47,7 +47,7 @@ PARKED = """
 
 
 class Turn(IntEnum):
-    """The rows of one transaction have the same time. Within it, the cause comes first."""
+    """Orders the steps of one transaction, which all have the same time."""
 
     CAUSE = 0
     RESULT = 1
@@ -58,13 +58,13 @@ class Turn(IntEnum):
 class Step:
     at: datetime
     turn: Turn
-    who: str  # a service; of a log line, the instance
+    who: str  # a service, or for a log line an instance
     words: str
 
 
 @dataclass(frozen=True)
 class History:
-    """What is stored about one subject. The rows have Unix times, by the database's clock."""
+    """The stored rows about one subject. Their times are Unix times, by the database's clock."""
 
     deliveries: Rows
     effects: Rows
@@ -73,15 +73,15 @@ class History:
 
     @property
     def handled(self) -> dict[tuple[str, UUID], float]:
-        """When each service handled each event. A parked event is in the inbox, too, but was not handled."""
+        """The time at which each service handled each event. A parked event is in the inbox, but was not handled."""
         return {(name, row["id"]): row["at"] for name, row in self.deliveries if not row["parked"]}
 
     def values(self, column: str) -> list[str]:
-        """The different values of a column of its events, such as `correlation_id`."""
+        """Return the distinct values of a column of the events, such as `correlation_id`."""
         return [str(value) for value in dict.fromkeys(row[column] for _, row in self.events) if value]
 
     def steps(self) -> Iterator[Step]:
-        """What has happened, in no particular order."""
+        """Yield the steps that have happened, in no particular order."""
         for name, row in self.events:
             detail = f" ({row['detail']})" if row["detail"] else ""
             yield Step(utc(row["at"]), Turn.RESULT, name, f"emitted {row['type']}{detail}")
@@ -100,7 +100,7 @@ class History:
             yield Step(utc(row["at"]), Turn.CAUSE, name, f"parked {row['type']}: {reason}")
 
     def outstanding(self) -> Iterator[str]:
-        """What has not happened yet."""
+        """Yield a description of each step that is still pending."""
         listeners, handled = declared(), self.handled
         for name, row in self.events:
             if row["published"] is None:
@@ -120,7 +120,7 @@ def utc(unix_time: float) -> datetime:
 
 
 async def subjects_of(ask: Ask, id_: UUID) -> list[UUID]:
-    """The subject that has this id, or else those with events of this correlation id or trace."""
+    """Return the subject with this id, or else the subjects with events of this correlation id or trace."""
     for query in (ITSELF, CAUSED):
         if found := [row["subject"] for name in SERVICES for row in await ask(name, query, id_)]:
             return list(dict.fromkeys(found))
@@ -128,10 +128,10 @@ async def subjects_of(ask: Ask, id_: UUID) -> list[UUID]:
 
 
 async def read(ask: Ask, subject: UUID) -> History:
-    """Everything about the subject, as long as it is kept: events for seven days."""
+    """Read the subject's rows in all services. Events are retained for seven days."""
 
     async def rows(query: str) -> Rows:
         return [(name, dict(row)) for name in SERVICES for row in await ask(name, query, subject)]
 
-    # Inboxes first: a delivery commits with what follows from it, so the saga never seems complete too early.
+    # Inboxes first: a delivery commits with its consequences, so the saga never seems complete too early.
     return History(await rows(DELIVERIES), await rows(EFFECTS), await rows(EVENTS), await rows(PARKED))
