@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""The command `quicksand`, as pip, pipx and uvx install it. In the wheel this file is `quicksand/__main__.py`.
+"""The `quicksand` command that pip, pipx and uvx install. In the wheel this file is `quicksand/__main__.py`.
 
-It finds the right version of the tools and runs that:
+It finds the right version of the tools, and runs it:
 
-- in a clone of Quicksand, the clone;
-- in a project, the version that its `quicksand.lock` pins, which it installs into the project's `.quicksand`;
-- elsewhere, a copy of the repository that the wheel brings, unpacked into the user's data directory.
+- in a clone of Quicksand, the clone itself;
+- in a project, the version that `quicksand.lock` pins, installed into the project's `.quicksand`;
+- elsewhere, the wheel's copy of the repository, unpacked into the user's data directory.
 
-So nothing is written into site-packages, and a running stack needs nothing of an environment that uvx may delete.
-It needs the standard library only, and the tools import it. A project has it as `infra/launcher.py`, for hosts
-without the command.
+Nothing is written into site-packages, and a running stack does not depend on an environment that uvx may delete. This
+module uses only the standard library, and the tools import it. Projects keep a copy as `infra/launcher.py`, for hosts
+on which the command is not installed.
 """
 
 import csv
@@ -24,12 +24,12 @@ import tomllib
 import zipfile
 from pathlib import Path
 
-FILES = Path(__file__).parent  # in the wheel the repository lies beside this module
+FILES = Path(__file__).parent  # in the wheel, the repository's files are next to this module
 PROGRAM = "infra/quicksand/cli/program.py"
-UNPACKED = ".unpacked"  # the lines of the wheel's RECORD that were unpacked last: a file and its hash each
+UNPACKED = ".unpacked"  # a stamp file with the RECORD lines (path and hash) that were unpacked last
 LOCK, INSTALLED = "quicksand.lock", ".quicksand"  # in a project
-RENAMED = {"__main__.py": "infra/launcher.py"}  # by the wheel
-EVERYBODY_RUNS, EVERYBODY_READS = 0o755, 0o644  # containers have users of their own, whatever the umask is
+RENAMED = {"__main__.py": "infra/launcher.py"}  # the wheel's name of a file, and its path in the repository
+EVERYBODY_RUNS, EVERYBODY_READS = 0o755, 0o644  # whatever the umask is, because containers run as other users
 
 
 class PinError(Exception):
@@ -42,18 +42,18 @@ def main() -> None:
     except PinError as error:
         sys.exit(str(error))
     sys.path.insert(0, str(tools / "infra"))
-    for name in ("quicksand", "quicksand.__main__"):  # the wheel's, which has no other module
+    for name in ("quicksand", "quicksand.__main__"):  # forget the wheel's package, which has only this module
         sys.modules.pop(name, None)
     runpy.run_module("quicksand", run_name="__main__")
 
 
 def _tools(command: list[str]) -> Path:
-    """The directory of the tools that run this command."""
+    """Return the directory of the tools that should run this command, installing them if necessary."""
     if not (FILES / PROGRAM).exists():  # not the wheel's launcher
         return _of(FILES.resolve().parent)
-    # A shell asks for `completion` in whatever directory it starts, where nobody has meant to run anything.
+    # Shells run `completion` at startup in any directory, so it must not run the code of a clone that is there.
     checkout = None if command == ["completion"] else clone_around(working_directory())
-    if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):  # these pin the wheel's
+    if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):  # they pin this wheel
         return _of(checkout)
     try:
         unpack(FILES, _record(), copy := home())
@@ -63,6 +63,7 @@ def _tools(command: list[str]) -> Path:
 
 
 def _of(checkout: Path) -> Path:
+    """Return the directory of a checkout's tools: a clone itself, or a project's pinned installation."""
     if not (checkout / LOCK).exists():
         return checkout
     install_pinned(checkout)
@@ -70,10 +71,10 @@ def _of(checkout: Path) -> Path:
 
 
 def working_directory() -> Path:
-    """Exits with a message if it has been deleted, or if this user may not enter it or a directory above it."""
+    """Return the working directory. Exit with a message if it was deleted, or if this user may not enter it."""
     try:
         here = Path.cwd()
-        os.stat(f"{here}{os.sep}.")  # noqa: PTH116  `Path` drops the dot, which needs the permission to enter
+        os.stat(f"{here}{os.sep}.")  # noqa: PTH116  `Path` would drop the dot, which tests the permission to enter
     except FileNotFoundError:
         sys.exit("the working directory has been deleted: change to another one")
     except OSError as error:
@@ -82,7 +83,7 @@ def working_directory() -> Path:
 
 
 def clone_around(directory: Path) -> Path | None:
-    """The clone or project that this directory is in. Exits if it is another user's: its code would run as this one."""
+    """Find the enclosing clone or project. Exit if another user owns it, because its code would run as this user."""
     for place in (directory, *directory.parents):
         mark = next((file for file in (place / LOCK, place / PROGRAM) if file.is_file()), None)
         if mark and not (place / UNPACKED).exists():
@@ -93,9 +94,9 @@ def clone_around(directory: Path) -> Path | None:
 
 
 def install_pinned(project: Path) -> bool:
-    """Bring the project's `.quicksand` to the version that its lock pins. Returns whether it had another one.
+    """Install the version that the project's lock pins into `.quicksand`. Return False if it was already there.
 
-    If it is interrupted, the next call finishes it. Raises `PinError`.
+    After an interruption, the next call finishes the installation. Raises `PinError`.
     """
     lock, stamp = project / LOCK, project / INSTALLED / LOCK
     try:
@@ -119,7 +120,7 @@ def install_pinned(project: Path) -> bool:
 
 
 def _download(project: Path, pin: dict[str, str]) -> tuple[bytes, str]:
-    """A zip archive, and the folder in it that has the repository."""
+    """Return the pinned version as a zip archive, and the archive's folder that holds the repository."""
     if "wheel" in pin:
         content = (project / pin["wheel"]).read_bytes()
         if hashlib.sha256(content).hexdigest() != pin["sha256"]:
@@ -132,8 +133,8 @@ def _download(project: Path, pin: dict[str, str]) -> tuple[bytes, str]:
 
 
 def git(*words: str | Path) -> bytes:
-    """What git prints. Raises `PinError` if it fails."""
-    # In a hook these variables name the caller's repository.
+    """Run git and return its output. Raises `PinError` if it fails."""
+    # Inside a git hook, these variables point at the caller's repository.
     variables = {name: value for name, value in os.environ.items() if name not in ("GIT_DIR", "GIT_INDEX_FILE")}
     try:
         return subprocess.run(["git", *words], env=variables, capture_output=True, check=True).stdout  # noqa: S603, S607  no shell; the user's git
@@ -145,12 +146,12 @@ def git(*words: str | Path) -> bytes:
 
 
 def _line(files: Path, file: Path) -> str:
-    """As in a RECORD."""
+    """Return a file's path and hash, in the format of a wheel's RECORD."""
     return f'"{file.relative_to(files).as_posix()}",{hashlib.sha256(file.read_bytes()).hexdigest()}'
 
 
 def home() -> Path:
-    """The same for all versions: a newer one finds the stacks, runs and overrides of the one before."""
+    """Return the data directory. All versions share it, so that an upgrade keeps stacks, runs and overrides."""
     chosen = os.environ.get("XDG_DATA_HOME") or (os.environ.get("LOCALAPPDATA") if os.name == "nt" else None)
     try:
         return (Path(chosen or Path.home() / ".local" / "share") / "quicksand").resolve()
@@ -159,10 +160,10 @@ def home() -> Path:
 
 
 def unpack(files: Path, record: list[str], checkout: Path) -> None:
-    """Bring the checkout to this version, as `git pull` would: only files that differ between the versions change.
+    """Update `checkout` from `files`, whose RECORD lines are `record`. Only files that differ are written.
 
-    Interrupted, or run twice at once, it leaves no half file, and the next call finishes it. Raises `OSError`, also
-    where the directory holds something else.
+    An interrupted or concurrent call leaves no partial file, and the next call finishes the update. Raises `OSError`,
+    also if the directory holds unrelated files.
     """
     stamp = checkout / UNPACKED
     if not stamp.exists():
@@ -173,7 +174,7 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
     before = stamp.read_text(encoding="utf-8").splitlines()
     if before == record:
         return
-    # Until it has finished, the files that change count as of no version: the next call may be for the earlier one.
+    # Stamp the changing files without a hash, so that after an interruption they are rewritten for either version.
     unsure = [f'"{name}",' for name in _names({*before} ^ {*record})]
     write(stamp, "\n".join([*({*before} & {*record}), *unsure]).encode())
     for name in _names({*before} - {*record}) - _names({*record}):
@@ -185,7 +186,7 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
 
 
 def _record() -> list[str]:
-    """What the installer has written down of the repository's files, with their paths in a checkout."""
+    """Return the installed wheel's RECORD lines for the repository's files, with paths relative to a checkout."""
     lines = next(FILES.parent.glob("quicksand-*.dist-info/RECORD")).read_text(encoding="utf-8").splitlines()
     ours = (line.replace("quicksand/", "", 1) for line in lines if line.lstrip('"').startswith("quicksand/"))
     return sorted(line for line in ours if "__pycache__/" not in line)
@@ -196,7 +197,7 @@ def _names(lines: set[str]) -> set[str]:
 
 
 def write(file: Path, content: bytes) -> None:
-    """Replace a file as a whole. Every user may read it, and run it if it begins with `#!`."""
+    """Replace a file atomically. All users may read it, and execute it if it begins with `#!`."""
     _directory(file.parent)
     fresh = file.with_name(f"{file.name}.{os.getpid()}")
     fresh.write_bytes(content)

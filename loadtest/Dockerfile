@@ -13,7 +13,7 @@ RUN --mount=type=secret,id=ca --mount=type=secret,id=pip --mount=type=cache,targ
 
 FROM ${IMAGE_PYTHON} AS declarations
 COPY services /services
-# Of each service's package only certificates stay: the control room connects to a sidecar's database.
+# Keep only the certificates of each service's package: the control room connects to a sidecar's database.
 RUN for folder in /services/*; do package=$folder/${folder##*/}; [ ! -e "$folder/service.toml" ] || [ ! -e "$package" ] \
     || find "$package" \( ! -type d ! -name '*.crt' ! -name '*.pem' -o -type d -empty \) -delete || exit; done
 
@@ -21,10 +21,10 @@ RUN for folder in /services/*; do package=$folder/${folder##*/}; [ ! -e "$folder
 FROM ${IMAGE_PYTHON} AS runtime
 RUN python3 -m compileall -q -x '/(site-packages|tests?)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 
-# The control room. It has no code of the services, so that it stays when that changes.
+# The control room. It has no code of the services, so that its image does not change with them.
 FROM runtime AS room
 COPY --from=dependencies /opt/venv /opt/venv
-# As in the checkout, because the code finds its files by their places there.
+# The same layout as in the checkout, because the code finds its files by relative paths.
 COPY --from=declarations /services /opt/quicksand/services
 COPY quicksand.toml /opt/quicksand/
 COPY infra/quicksand /opt/quicksand/infra/quicksand
@@ -34,7 +34,7 @@ COPY infra/redis/rights /opt/quicksand/infra/redis/rights
 COPY services/chassis /opt/quicksand/services/chassis
 COPY grafan[a] /opt/quicksand/grafana
 COPY loadtest /opt/quicksand/loadtest
-# Readable for everybody, whatever umask the checkout was made under. The packages are found, not installed.
+# Readable by all users, whatever the checkout's umask was. The packages are on the import path, not installed.
 RUN chmod -R go+rX /opt/quicksand && /opt/venv/bin/python -m compileall -q /opt/quicksand \
     && printf '%s\n' /opt/quicksand/infra /opt/quicksand/loadtest /opt/quicksand/services/* \
        > "$(/opt/venv/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')/quicksand.pth" \

@@ -8,7 +8,7 @@ surge:
   gates:
     errors: 0.01
     refused: null
-    rejected: null  # what is sold out is a conflict
+    rejected: null  # orders for a sold-out product get a 409
     objectives: false
     place_p95: 5.0
     place_p99: 10.0

@@ -15,16 +15,16 @@ from pygments.lexers import find_lexer_class_for_filename
 ROOT = Path(__file__).resolve().parents[2]
 HOME, MANUAL = ROOT / "README.md", ROOT / "docs"
 INDEX, API = MANUAL / "README.md", MANUAL / "reference" / "api"
-LINK = re.compile(r"^```.*?^```|\]\((?P<path>[^):#\s]+)(?=[)#])", re.MULTILINE | re.DOTALL)  # none in a code block
+LINK = re.compile(r"^```.*?^```|\]\((?P<path>[^):#\s]+)(?=[)#])", re.MULTILINE | re.DOTALL)  # skips code blocks
 ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
 VERBATIM = {".gif", ".html", ".png", ".svg"}  # browsers show these themselves
 UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"
-DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # for pages that mention many topics, and explain few
+DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # ranked lower in search: pages that mention many topics
 MOVED = re.compile(r"# .+\n\nThis page is now \[[^]]+\]\((?P<page>[^)#]+)\.md(?P<anchor>[^)]*)\)")
 
 
 def on_config(config: MkDocsConfig) -> None:
-    """A section for each heading of the index, with its table's pages. The API and the runbooks list their folders."""
+    """Build the navigation from the index: one section per heading. The API and runbook pages are added to theirs."""
     nav: list[dict[str, object]] = [{"Home": _uri(HOME)}, {"Contents": _uri(INDEX)}]
     section: list[object] = []
     for heading, title, link in ENTRY.findall(INDEX.read_text()):
@@ -43,7 +43,7 @@ def on_config(config: MkDocsConfig) -> None:
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
-    """The theme's files, the manual, and all that they link to."""
+    """Collect the site's files: the theme, the manual, and everything that they link to."""
     site = Files([file for file in files if file.src_dir != config.docs_dir])
     for name in ("questions.js", "theme.css"):
         site.append(File.generated(config, name, abs_src_path=str(Path(__file__).with_name(name))))
@@ -58,7 +58,7 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
-    """Appends what it links to to `linked`."""
+    """Convert a repository path to a file of the site. The targets of its links are appended to `linked`."""
     if path.suffix in VERBATIM:
         return File.generated(config, _uri(path), abs_src_path=str(path))
     if path.suffix != ".md":
@@ -89,7 +89,7 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
 
 
 def _source(path: Path) -> str:
-    """A file as a code block, or the names in a folder."""
+    """Render a file as a code block, or a folder as a list of its entries."""
     if path.is_dir():
         return "\n".join(f"- `{entry.name}`" for entry in sorted(path.glob("[!._]*")))
     lexer = find_lexer_class_for_filename(path.name)

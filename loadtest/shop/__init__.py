@@ -1,1 +1,1 @@
-"""The shop under test: what `quicksand` needs to know of it, and its own demo, benchmark and experiments."""
+"""The shop's extensions to the `quicksand` tools, with its demo, benchmarks and experiments."""

@@ -1,4 +1,7 @@
-"""What customers, staff and the provider can do in `quicksand explore`, and what must hold in the end."""
+"""The actions of customers, staff and the provider in `quicksand explore`, and the invariants that it checks.
+
+Each `check_*` function returns the violations that it finds, and its docstring is their message.
+"""
 
 from collections.abc import Iterable
 
@@ -10,7 +13,7 @@ from quicksand.system import System
 from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
 
 EMAIL = "ann@shop.example"
-LEAVING = "leaving@shop.example"  # only these orders lead to an erasure, whose rounds make a history much longer
+LEAVING = "leaving@shop.example"  # only this address is erased, because an erasure lengthens a history a lot
 REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}  # the slow one outlasts a poll
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
 SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}
@@ -29,7 +32,7 @@ UNBALANCED = """
 
 
 async def prepare(system: System) -> None:
-    """So few tickets that orders compete for them."""
+    """Stock so few tickets that orders compete for them."""
     await system.user("admin").request("PUT", "/products/ticket", {"name": "Ticket", "price_cents": 500, "stocked": 4})
 
 
@@ -72,7 +75,7 @@ def _is_leaving(system: System, order: str) -> bool:
 
 @action(after=place, when=_is_leaving)
 async def erase(system: System, order: str) -> str:
-    """Staff erase the order's customer, with all orders so far."""
+    """Erase the order's customer and all their orders so far, as staff."""
     [[customer]] = await system.fetch("order", "SELECT customer FROM orders WHERE id::text = $1", order)
     erasure: str = (await system.user("admin").post("/erasures", {"user": customer}))["id"]
     return erasure

@@ -1,4 +1,4 @@
-"""The client, with the shop's two commands."""
+"""The tools' HTTP client, extended with the shop's commands for products and orders."""
 
 from collections.abc import Mapping
 from typing import Any

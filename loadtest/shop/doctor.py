@@ -1,4 +1,4 @@
-"""What `quicksand doctor` and `quicksand partitions` show of orders and emails."""
+"""The shop's queries for `quicksand doctor` and `quicksand partitions`: late orders and failing emails."""
 
 SERVICE = "order"
 OVERDUE = """
@@ -8,7 +8,7 @@ OVERDUE = """
 """
 PENDING = "SELECT partition, count(*) FROM orders WHERE status = 'pending' GROUP BY partition"
 SLOW_RUNBOOK = "OrdersLatencyBurning"
-# An email that is rejected for good is a finished effect, so only this shows it. Some addresses always bounce.
+# A permanently rejected email is a finished effect, so only this query shows it. The threshold ignores odd bounces.
 FAILED_EMAILS = """
     WITH latest AS (
         SELECT type = 'notification.failed.v1' AS failed, data ->> 'reason' AS reason, created_at,

@@ -1,4 +1,4 @@
-"""What `quicksand export-service` writes about the shop's services."""
+"""Sample data and README commands that `quicksand export-service` uses for the shop's services."""
 
 # The values of fields in sample events.
 SAMPLES = {"currency": "EUR", "email": "me@shop.example", "payment_token": "tok_ok"}

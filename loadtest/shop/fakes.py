@@ -1,4 +1,4 @@
-"""The payment provider and the mail server of the in-process system."""
+"""Fakes of the payment provider and the mail server, for the in-process system (`quicksand.system`)."""
 
 import time
 from collections.abc import AsyncIterator
@@ -22,7 +22,7 @@ UNKNOWN_RECIPIENT = "nobody@shop.example"  # which FakeMailer rejects
 
 
 class FakeProvider(Provider):
-    """Moves by the simulator's own transition table. `slow_refunds` applies to the charges with these keys."""
+    """An in-memory provider on the simulator's state machine. `slow_refunds` delays refunds, by charge key."""
 
     def __init__(self) -> None:
         self.charges: dict[str, charges.Charge] = {}
@@ -52,7 +52,7 @@ class FakeProvider(Provider):
         yield [entry for entry in self.ledger if entry.at.date() == day]
 
     def current(self, key: str) -> charges.Charge:
-        """The charge, after the end of a pending refund whose time has come."""
+        """Return the charge, after ending any pending refunds that are due."""
         charge = self.charges.get(key, charges.Charge(key))
         is_due = charge.refund_due is not None and charge.refund_due <= time.time()
         charge = self._book(charges.end_refund(charge)) if is_due else charge
@@ -62,7 +62,7 @@ class FakeProvider(Provider):
         return charge
 
     def apply(self, key: str, step: charges.Step) -> Charge:
-        """Raises `RejectedError` where the simulator responds with a 4xx."""
+        """Apply a step to a charge. Raises `RejectedError` where the simulator would respond with a 4xx."""
         try:
             return Charge.model_validate(self._book(step(self.current(key))).document())
         except Problem as error:

@@ -1,4 +1,4 @@
-"""How load tests measure the shop: an order is complete with its email, and the bench's client calibrates."""
+"""The shop's hooks for load tests: when an order is complete (with its email), and the calibration of the rate."""
 
 import asyncio
 import time
@@ -23,8 +23,8 @@ from shop.bench.watch import Watch
 from shop.history.lines import OK, Placed
 
 LOOKS, LOOKERS = 600, 32
-RESULTS_SECONDS = 30.0  # for a poll to make up for a lost webhook
-# An order whose customer is asked to confirm is timed until then: the rest is mostly the customer's time.
+RESULTS_SECONDS = 30.0  # long enough for a poll to make up for a lost webhook
+# An order that needs confirmation is timed until the customer is asked, because the rest is mostly the customer's time.
 ORDERS = """
     SELECT extract(epoch FROM orders.created_at)::float8 - $2 AS placed,
            extract(epoch FROM coalesce(action_required_at, min(done.created_at)) - orders.created_at)::float8
@@ -39,7 +39,7 @@ ORDERS = """
 
 
 class Sagas(sagas.Sagas):
-    """Outcomes are the orders' states and reasons."""
+    """Reads the load's sagas from the order database. An outcome is an order's status and reason."""
 
     def __init__(self, stack: Stack, plan: Plan) -> None:
         super().__init__(stack, plan)
@@ -64,7 +64,7 @@ class Sagas(sagas.Sagas):
 
 
 def _accepted(told: Path) -> int:
-    """The number of orders. A request that is repeated may name its order again."""
+    """Count the distinct accepted orders in the client history, where a retry may name an order again."""
     with scratch("CREATE TABLE orders (id TEXT)") as database:
         ids = ((str(line.order_id),) for line in stream(told) if isinstance(line, Placed) and line.accepted)
         database.executemany("INSERT INTO orders VALUES (?)", ids)
@@ -72,7 +72,7 @@ def _accepted(told: Path) -> int:
 
 
 async def burst_rate(target: Target, plan: Plan) -> float:
-    """Orders a second, up to their email and with the reads that go with each. Raises `StackError` if none is taken."""
+    """Estimate the maximum orders/s, including each order's email and reads. Raises `StackError` if all fail."""
     await asyncio.to_thread(as_admin, target.edge, target.tokens, plan, lambda admin: admin.get("/orders?limit=1").ok)
     shop = Shop(target.stack)
     await shop.stock()
@@ -100,7 +100,7 @@ async def _rest(watch: Watch, accepted: int) -> None:
 
 
 async def _look(target: Target) -> float:
-    """Looks a second."""
+    """Measure the throughput of stock reads, per second."""
     numbers = iter(range(LOOKS))
     started = time.perf_counter()
     answered = sum(await asyncio.gather(*(_looker(target, numbers) for _ in range(LOOKERS))))
@@ -110,7 +110,7 @@ async def _look(target: Target) -> float:
 
 
 async def _looker(target: Target, numbers: Iterator[int]) -> int:
-    """How many of its looks were answered, and not refused."""
+    """Send reads until `numbers` is exhausted. Return how many got a 200."""
     answered = 0
     connection = await connect(target.edge)
     for number in numbers:

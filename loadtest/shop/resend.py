@@ -1,4 +1,4 @@
-"""`quicksand resend`, which the notification service brings."""
+"""`quicksand resend`: the entry point of `notification_ops.resend`."""
 
 from notification_ops.resend import main
 

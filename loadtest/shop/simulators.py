@@ -1,4 +1,4 @@
-"""Faults at the card provider, for as long as a block lasts."""
+"""Injects faults into the provider simulator for the duration of a block."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -8,7 +8,7 @@ from quicksand.clients.http import ask, session
 
 @asynccontextmanager
 async def provider_faults(url: str, **faults: float) -> AsyncIterator[None]:
-    """Only these faults inside the block, none if none is named; afterwards those from before. Raises `StackError`."""
+    """Replace the provider's faults by these, or by none, and restore them after the block. Raises `StackError`."""
     async with session() as http:
         before = await ask(http, "GET", f"{url}/faults")
         try:

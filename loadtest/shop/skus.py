@@ -4,5 +4,5 @@ PREFIX = "qs-test-"
 
 
 def tool_sku(name: str) -> str:
-    """A SKU with the reserved prefix: the catalogue omits it, and it cannot be that of a real product."""
+    """Prefix a SKU, so that the catalogue omits it and it cannot collide with a real product's."""
     return PREFIX + name

@@ -35,7 +35,7 @@ services:
     volumes: ["mail-data:/data"]
 
 networks:
-  mail:  # of the services notification alone reaches it
+  mail:  # notification is the only service on this network
 
 volumes:
   mail-data:

@@ -20,7 +20,7 @@ services:
     healthcheck: {test: [CMD, sh, /health, "10", bash, /probe, --repeat, "http://127.0.0.1:8080/healthz"], retries: 5}
 
 networks:
-  provider:  # of the services payment alone reaches it
+  provider:  # payment is the only service on this network
 
 volumes:
   provider-data:

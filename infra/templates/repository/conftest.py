@@ -1,4 +1,4 @@
-"""Programs that the service's tests start find the same packages as the tests."""
+"""Passes the tests' import path on to the subprocesses that they start."""
 
 import os
 import sys

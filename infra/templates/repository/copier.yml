@@ -1,4 +1,4 @@
-# What a repository of its own needs beside the files that `quicksand export-service` copies.
+# The files that a separate repository needs, besides those that `quicksand export-service` copies.
 _min_copier_version: "9.0"
 _envops: {keep_trailing_newline: true, trim_blocks: true, lstrip_blocks: true}
 

@@ -1,4 +1,4 @@
-"""`docker compose run --rm tools COMMAND`: a token and an event to try the service with, in development."""
+"""`docker compose run --rm tools COMMAND`: create a token or publish a sample event, in development."""
 
 import argparse
 import asyncio
@@ -58,13 +58,13 @@ def token(subject: str, scope: str) -> str:
 
 
 def sample(type_: str, subject: UUID) -> Envelope:
-    """The sample as a new event: one with a known id would be a duplicate."""
+    """Load a sample event and give it a new id, because the service would drop a known one as a duplicate."""
     new = {"id": uuid7(), "subject": subject, "time": datetime.now(UTC), "correlationid": uuid7()}
     return Envelope.parse(json.loads((SAMPLES / f"{type_}.json").read_bytes()) | new)
 
 
 async def publish(event: Envelope) -> None:
-    """Publish as the event's source. The service believes no other broker user."""
+    """Publish as the broker user named in the event's `source`. The service rejects the event from any other user."""
     vhost = importlib.import_module(f"{os.environ['SERVICE']}.events").CONTRACT.homes[event.type]
     message = aio_pika.Message(
         event.model_dump_json(exclude_none=True).encode(),
@@ -84,7 +84,7 @@ async def publish(event: Envelope) -> None:
 
 @contextmanager
 def broker_user(name: str, vhost: str) -> Iterator[str]:
-    """Inside, there is a user of this name who may publish in the vhost. Yields its password."""
+    """Create a temporary broker user who may publish in the vhost, and yield its password."""
     broker, password = Management(f"http://{BROKER}:15672", "topology", secret("topology")), secrets.token_urlsafe()
     if name in {user["name"] for user in broker.get("users")}:
         sys.exit(f"the broker has a user {name} of its own: let that one publish the event")

@@ -11,7 +11,7 @@ thing: {type: str, help: "What one of its rows is called: shipment"}
 things: {type: str, help: "What several are called: shipments"}
 port_offset: {type: int, help: "The first of its ports in a native stack: 60"}
 
-# What follows from the answers, and is not asked.
+# Derived values, which are not asked.
 manual: {type: str, when: false, default: docs}  # its folder, from the project's root
 done: {type: str, when: false, default: "{{ emits.split('.')[1] }}"}
 refused: {type: str, when: false, default: "{{ 'rejected' if done == 'refused' else 'refused' }}"}
@@ -25,7 +25,7 @@ row:
   default: >-
     {{ 'row' if thing in ('body', 'call', 'caller', 'customer', 'emit', 'limit', 'page', 'request', 'answer', 'id')
     or thing == things else thing }}
-# Each event with its class, and the status to which it leads: its verb, if no other status is called so.
+# Each event with its class, and the status to which it leads: its verb, unless another status has that name.
 heard:
   type: json
   when: false

@@ -1,1 +1,1 @@
-"""The bench: how many orders a second the native stack carries all the way, and what each one costs."""
+"""`quicksand bench`: the end-to-end throughput, CPU cost and latency of orders."""

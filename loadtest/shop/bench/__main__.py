@@ -1,7 +1,4 @@
-"""The command line: quicksand bench; the stack must be up.
-
-Ends with `verify`, and with its exit status: a fast run that lost an order is no result.
-"""
+"""`quicksand bench`, on a running stack. It exits with `verify`'s status: a run that loses an order is void."""
 
 import argparse
 import math

@@ -1,7 +1,7 @@
-"""A cheap HTTP client: the generator shares the machine with what it measures, so it must cost next to nothing.
+"""A minimal HTTP client. The load generator shares the host with the stack, so it must use very little CPU.
 
-One kept-open connection carries one request at a time, written as ready-made bytes; of an answer it reads the status,
-the body's length and the body.
+A keep-alive connection carries one request at a time, as prebuilt bytes. Only a response's status, Content-Length and
+body are parsed.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ LENGTH = b"\r\ncontent-length:"
 
 
 class BrokenOffError(ConnectionError):
-    """The connection was closed before the answer was complete: what became of the request is not known."""
+    """The connection closed before the response was complete, so the request's outcome is unknown."""
 
 
 @dataclass(frozen=True)
@@ -40,7 +40,7 @@ class Connection(asyncio.Protocol):
         return self._transport is not None and not self._transport.is_closing()
 
     async def request(self, content: bytes) -> Answer:
-        """Send a request and wait for its answer. Raises `BrokenOffError`."""
+        """Send a request and wait for its response. Raises `BrokenOffError`."""
         if self._transport is None or self._transport.is_closing():
             raise BrokenOffError("the connection is closed")
         self._waiter = asyncio.get_running_loop().create_future()
@@ -63,7 +63,7 @@ class Connection(asyncio.Protocol):
         self.answered(Answer(int(head[9:12]), body))
 
     def answered(self, answer: Answer) -> None:
-        """An answer is whole: wakes who waits for it."""
+        """Hand a complete response to the waiting caller."""
         if self._waiter is not None and not self._waiter.done():
             self._waiter.set_result(answer)
 
@@ -78,7 +78,7 @@ def _length(head: bytes) -> int:
 
 
 async def connect(url: str) -> Connection:
-    """A connection. Raises `StackError` with a sentence where nobody listens."""
+    """Open a connection. Raises `StackError` if that fails."""
     place = urlsplit(url)
     host, port = place.hostname or "", place.port or 80
     try:
@@ -91,7 +91,7 @@ async def connect(url: str) -> Connection:
 
 
 def request(method: str, path: str, body: object = None, **headers: str) -> bytes:
-    """A request's bytes; `idempotency_key` becomes the header `idempotency-key`."""
+    """Serialize a request. Underscores in header names become hyphens."""
     content = b"" if body is None else json.dumps(body).encode()
     fields = {"host": "bench", "content-type": "application/json", "content-length": str(len(content)), **headers}
     lines = [f"{name.replace('_', '-')}: {value}" for name, value in fields.items()]

@@ -15,12 +15,12 @@ TITLES = {"post": "POST", "saga": "POST to email"}
 WIDTH, HEIGHT, LEFT = 880, 330, 52  # pixels
 LOWEST_MS, HIGHEST_MS = 2, 2000
 
-Curves = Mapping[str, Sequence[Sequence[Sample]]]  # by system, one for each round
+Curves = Mapping[str, Sequence[Sequence[Sample]]]  # for each system, the samples of each round
 
 
 @dataclass(frozen=True)
 class Point:
-    """One system at one rate: the samples of the rounds that sustained it, out of so many `rounds`."""
+    """One system at one rate. `samples` come from the rounds that sustained it; `rounds` counts all rounds."""
 
     rate: float
     samples: Sequence[Sample]
@@ -32,12 +32,12 @@ class Point:
         return 2 * len(self.samples) > self.rounds
 
     def milliseconds(self, kind: str, percent: int) -> list[float]:
-        """A percentile of each round."""
+        """Return this percentile of the `post` or `saga` latency for each round."""
         return [1000 * percentile(getattr(sample, kind), percent) for sample in self.samples]
 
 
 def points(rounds: Sequence[Sequence[Sample]]) -> list[Point]:
-    """One system's points, in ascending order of their rates."""
+    """Group one system's samples into points, in ascending order of rate."""
     samples = [sample for each in rounds for sample in each]
     return [
         Point(rate, [sample for sample in samples if sample.rate == rate and sample.sustained], len(rounds))
@@ -46,7 +46,7 @@ def points(rounds: Sequence[Sequence[Sample]]) -> list[Point]:
 
 
 def table(curves: Curves) -> Iterator[str]:
-    """Each percentile is the median of the rounds, with its range."""
+    """Yield the table's lines. Each cell is a percentile's median over the rounds, with its range."""
     yield "Latency in ms under open-loop load: the median of the rounds, and their range"
     yield _line("orders/s", "", "orders", *(f"{TITLES[kind]} p{percent}" for kind, percent in COLUMNS))
     rows = [(name, point) for name, rounds in curves.items() for point in points(rounds)]
@@ -69,7 +69,7 @@ def _line(rate: str, name: str, orders: str, *cells: str) -> str:
 
 
 def chart(curves: Curves) -> str:
-    """An SVG file with one plot for the POST and one for the saga. Both axes are logarithmic."""
+    """Render an SVG with one plot for the POST's latency and one for the saga's. Both axes are logarithmic."""
     sustained = {name: [point for point in points(rounds) if point.sustained] for name, rounds in curves.items()}
     rates = sorted({point.rate for each in sustained.values() for point in each}) or [1.0]
     parts = [f'<rect width="{WIDTH}" height="{HEIGHT}" rx="6" fill="var(--paper)"/>']
@@ -94,7 +94,7 @@ def chart(curves: Curves) -> str:
 
 
 def _series(plot: Plot, name: str, found: Sequence[Point], kind: str, number: int) -> Iterator[str]:
-    """One system's lines; the first plot has the legend, too. The line of p99 is dashed."""
+    """Draw one system's p50 line and dashed p99 line. The first plot also gets the legend."""
     for index, percent in enumerate(PERCENTS):
         medians = [(point.rate, median(point.milliseconds(kind, percent))) for point in found]
         line = [(math.log(rate), math.log(min(max(ms, LOWEST_MS), HIGHEST_MS))) for rate, ms in medians]

@@ -1,6 +1,6 @@
-"""quicksand bench handlers: events per second of one handler behind a backlog; a native stack must be up.
+"""`quicksand bench handlers`: the throughput of one event handler with a backlog, on a running native stack.
 
-Three consumers (`shop.bench.wallet`) do the same work in turns, each on a new database and new queues.
+Three consumers (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
 """
 
 import asyncio
@@ -50,7 +50,7 @@ RESULTS = {
 
 
 def backlog(events: int) -> list[Envelope]:
-    """Debits of random wallets. Every call gives the same wallets and amounts."""
+    """Build debit events for random wallets. Every call gives the same wallets and amounts."""
     random = Random(0)  # noqa: S311  no secret
     return [
         Envelope(
@@ -69,7 +69,7 @@ def backlog(events: int) -> list[Envelope]:
 
 
 def expected(events: Sequence[Envelope]) -> dict[str, list[tuple[UUID, int]]]:
-    """The rows of `RESULTS` if each event is applied once, in order."""
+    """Return the rows that the `RESULTS` queries must give if each event is applied once, in order."""
     balances, steps = dict.fromkeys(WALLETS, BALANCE_CENTS), []
     for event in sorted(events, key=lambda each: each.subject):
         balances[event.subject] -= event.data["cents"]
@@ -78,7 +78,7 @@ def expected(events: Sequence[Envelope]) -> dict[str, list[tuple[UUID, int]]]:
 
 
 def measure(stack: NativeStack, style: str, events: int) -> float:
-    """Events per second, without the process' startup. Raises `StackError` if it stalls, or a result is wrong."""
+    """Return a style's events per second, excluding startup. Raises `StackError` on a stall or a wrong result."""
     with workspace.prepared(stack) as (database, broker):
         return uvloop.run(_drain(stack, style, backlog(events), database, broker))
 
@@ -106,7 +106,7 @@ async def _drain(
 
 
 async def _publish(events: Sequence[Envelope], broker: BrokerSettings) -> None:
-    """One message for each event, as a backlog has that grew slowly."""
+    """Publish one message per event, unbatched, as in a backlog that has built up slowly."""
     async with await plain.connect(broker) as connection:
         exchange = await (await connection.channel()).get_exchange(EXCHANGE, ensure=False)
         async with asyncio.TaskGroup() as confirms:
@@ -116,7 +116,7 @@ async def _publish(events: Sequence[Envelope], broker: BrokerSettings) -> None:
 
 
 def table(rounds: Sequence[Mapping[str, float]]) -> Iterator[str]:
-    """Each style's rate, and its ratio to the plain consumer of the same round."""
+    """Yield the table's lines: each style's rate, and its ratio to the plain consumer in the same round."""
     yield f"{f'median (range) of {len(rounds)} rounds':30}{'events/s':>22}{'relative to plain':>24}"
     for style, name in STYLES.items():
         rate = median_and_range((each[style] for each in rounds), 0)

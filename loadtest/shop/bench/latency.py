@@ -21,7 +21,7 @@ from shop.bench.shop import Order, Shop
 from shop.bench.watch import MailWatch, Watch
 
 RATES = (2.0, 20.0, 50.0, 100.0, 200.0)  # orders/s
-ORDERS = 300  # at each rate in a round, but within the following limits
+ORDERS = 300  # per rate and round, within the limits below
 LEAST_SECONDS, MOST_SECONDS = 4, 20
 MOST_ORDERS = 5000  # their emails are read in one page
 MAX_GROWTH = 0.15  # seconds by which the latency may grow per second of load; more means a growing backlog
@@ -49,7 +49,7 @@ class Sample:
 
 
 def orders_at(rate: float, most: int) -> int:
-    """How many orders a round places at this rate."""
+    """Return the number of orders that a round places at this rate."""
     wanted = min(max(ORDERS, rate * LEAST_SECONDS), rate * MOST_SECONDS)
     return max(1, min(round(wanted), most, MOST_ORDERS))
 
@@ -84,7 +84,7 @@ async def curve(
 
 
 async def _place_at(shop: Shop, due: Sequence[float]) -> list[Order]:
-    """Place an order at each of these times of the wall clock, whether or not the earlier ones have a response."""
+    """Place an order at each of these Unix times, without waiting for earlier responses."""
     idle = [shop.customer()]
 
     async def place() -> Order:
@@ -109,7 +109,7 @@ async def _place_at(shop: Shop, due: Sequence[float]) -> list[Order]:
 
 
 async def _emails(shop: Shop, ids: Sequence[UUID]) -> dict[UUID, float]:
-    """When the mail server received the first email about each of these orders, which are the newest ones."""
+    """Return the Unix time at which each order's first email arrived. The orders must be the most recent ones."""
     async with session() as client:
         page = await ask(client, "GET", f"{shop.mailsink}/api/v1/messages", limit=2 * len(ids) + 1)
     received = {  # the newest come first, so the oldest about an order is kept

@@ -1,6 +1,6 @@
-"""The limit: the same saga's SQL alone, under pgbench, on the same primary with its synchronous replica.
+"""Measures the upper limit of throughput: only the saga's SQL, run by pgbench with synchronous replication.
 
-It runs in a scratch database with copies of the services' own tables, so it cannot drift from what they use.
+It runs in a scratch database with copies of the services' tables, so the schema cannot drift from theirs.
 """
 
 import re
@@ -20,14 +20,14 @@ SECONDS = 4
 
 @dataclass(frozen=True)
 class Limit:
-    """What pgbench reached, and the CPU milliseconds a saga cost Postgres, both nodes together."""
+    """The throughput under pgbench, and the CPU milliseconds per saga on both Postgres nodes together."""
 
     sagas_per_second: float
     postgres_ms: float
 
 
 def measure(stack: Stack) -> Limit:
-    """Run pgbench. Raises `StackError` with its last words if it fails."""
+    """Run pgbench. Raises `StackError` with the end of its output if it fails."""
     saga = (files("shop.bench") / "sql" / "saga.sql").read_text()
     with _scratch(stack):
         before = cpu.sample(stack.cpu_seconds())
@@ -40,7 +40,7 @@ def measure(stack: Stack) -> Limit:
 
 @contextmanager
 def _scratch(stack: Stack) -> Iterator[None]:
-    """A database with all services' tables, a schema each; dropped at the end."""
+    """Create a temporary database with each service's tables in a separate schema."""
     stack.sql(f"DROP DATABASE IF EXISTS {SCRATCH} WITH (FORCE)")
     stack.sql(f"CREATE DATABASE {SCRATCH}")
     try:

@@ -1,7 +1,7 @@
-"""quicksand bench reads: reads of a product per second from each place that can answer; the stack must be up.
+"""`quicksand bench reads`: product reads per second from the edge cache, Redis, the replica and the primary.
 
-One after the other in turns, so that whatever else the machine does strikes all alike. The edge is asked at its own
-address, everything behind it at one instance of the order service: an edge that waits for a service measures that.
+The sources take turns, so that other load on the host affects all equally. All but the edge cache are read directly
+from one instance of the order service, so that the edge's overhead is not measured.
 """
 
 import asyncio
@@ -22,14 +22,14 @@ from shop.skus import tool_sku
 SKU = tool_sku("bench-reads")
 CONNECTIONS = 8
 TURNS = 5
-AT_MOST = 15_000  # reads of each place: the edge lets one address ask 20,000 times in ten seconds
+AT_MOST = 15_000  # reads per source, below the edge's limit of 20,000 per address in ten seconds
 PRODUCT = {"name": "Bench", "price_cents": 1000, "stocked": 1}
-PRIMARY = {"x_consistency_token": "primary"}  # no token of anybody's: the primary, please
+PRIMARY = {"x_consistency_token": "primary"}  # this special token routes a read to the primary
 
 
 @dataclass(frozen=True)
 class Place:
-    """Somewhere to read from. A page of one product is what neither cache behind the edge keeps."""
+    """A source of reads, and a request that it serves. The product list bypasses the caches."""
 
     name: str
     component: str
@@ -45,7 +45,7 @@ PLACES = (
 
 
 async def measure(stack: NativeStack, seconds: float) -> dict[str, float]:
-    """Answers per second, by place."""
+    """Return the responses per second, by source."""
     edge = await connect(stack.url("edge"))
     await edge.request(request("PUT", f"/products/{SKU}", PRODUCT, **Tokens.load(stack.name).header("admin")))
     edge.close()

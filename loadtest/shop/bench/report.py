@@ -1,4 +1,4 @@
-"""The results as a person reads them."""
+"""Formats the benchmark's results for the terminal."""
 
 import os
 from collections import Counter
@@ -40,13 +40,13 @@ def lines(results: Results, concurrency: int) -> Iterator[str]:
 
 
 def _refusals(load: Load) -> str:
-    """What the others were told, if there are others: they do not count."""
+    """Summarise the statuses of rejected orders, which do not count towards the results."""
     refused = Counter(str(order.status) for order in load.orders if order.id is None)
     return "".join(f"; {count} more got status {status}" for status, count in refused.most_common())
 
 
 def _rates(results: Results) -> Iterator[str]:
-    """Throughput: the median of the rounds, and their range."""
+    """Yield the rows for throughput: the median of the rounds, and their range."""
     columns = zip(*((each.load, each.usual, each.limit, each.minimal) for each in results.rounds), strict=True)
     rates = [[each.sagas_per_second for each in column if each] for column in columns]
     yield _line("orders/s, from first POST to last email", *(f"{median(r):.0f}" if r else NOTHING for r in rates))
@@ -73,7 +73,7 @@ def _costs(results: Results, load: Load) -> Iterator[str]:
 
 
 def _ratios(results: Results) -> Iterator[str]:
-    """Each is the median of the rounds' ratios, so that a change of the host's speed affects both sides."""
+    """Yield the comparisons. Ratios are taken within each round, so a change in host speed affects both sides."""
     if pairs := [(each.load, each.minimal) for each in results.rounds if each.minimal]:
         yield from _compared("minimal saga", pairs)
     if pairs := [(each.load, each.usual) for each in results.rounds if each.usual]:
@@ -97,7 +97,7 @@ def _compared(name: str, pairs: list[tuple[Load, Load]]) -> Iterator[str]:
 
 
 def median_and_range(ratios: Iterable[float], digits: int = 1) -> str:
-    """The median, with the range."""
+    """Format the values as "median (min to max)"."""
     found = sorted(ratios)
     return f"{median(found):.{digits}f} ({found[0]:.{digits}f} to {found[-1]:.{digits}f})"
 

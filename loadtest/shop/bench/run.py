@@ -1,4 +1,4 @@
-"""One run: single orders; then Quicksand, the baseline, the minimal saga and the SQL alone, in turns."""
+"""Runs the benchmark: single orders first, then rounds of Quicksand, the baseline, the minimal saga and pgbench."""
 
 import asyncio
 import time
@@ -33,7 +33,7 @@ USUAL_SHARE = 3  # a baseline gets a third of the orders, so that its turns take
 
 @dataclass(frozen=True)
 class Load:
-    """What the load showed; seconds throughout. `to_last_mail` and `to_rest` count from the first POST."""
+    """The result of one load. `to_last_mail` and `to_rest` are seconds from the first POST; `cpu` is in seconds."""
 
     orders: list[Order]
     to_last_mail: float
@@ -42,6 +42,7 @@ class Load:
 
     @classmethod
     def of(cls, turns: "Sequence[Load]") -> "Load":
+        """Add up several loads."""
         used = {name: sum(turn.cpu[name] for turn in turns) for name in turns[0].cpu}
         seconds = (sum(turn.to_last_mail for turn in turns), sum(turn.to_rest for turn in turns))
         return cls([order for turn in turns for order in turn.orders], *seconds, used)
@@ -52,23 +53,23 @@ class Load:
 
     @property
     def sagas_per_second(self) -> float:
-        """Orders carried all the way, from the first POST to the last mail."""
+        """End-to-end throughput, from the first POST to the last email."""
         return self.accepted / self.to_last_mail
 
     @property
     def cpu_ms(self) -> float:
-        """CPU milliseconds that an order cost, without what others on the machine used."""
+        """CPU milliseconds per order, excluding unrelated processes on the host."""
         return 1000 * sum(seconds for name, seconds in self.cpu.items() if name != cpu.ELSEWHERE) / self.accepted
 
     @property
     def relative_cpu(self) -> float:
-        """The same, in units of what the outside world needed for it. It does not depend on the machine's speed."""
+        """CPU time relative to that of the edge, simulators and generator, which cancels out the host's speed."""
         return self.cpu_ms * self.accepted / 1000 / sum(self.cpu[name] for name in cpu.OUTSIDE)
 
 
 @dataclass(frozen=True)
 class Round:
-    """One turn of each system. `usual`, the dual write, and `minimal` are `None` beside a stack in containers."""
+    """One turn of each system. `usual` (the dual-write baseline) and `minimal` are `None` on a container runtime."""
 
     load: Load
     usual: Load | None
@@ -81,12 +82,12 @@ class Round:
 
 @dataclass(frozen=True)
 class Results:
-    """Everything one run measured."""
+    """The results of a run. `lone` and `completions` are order latencies in seconds, when idle and at saturation."""
 
     lone: list[float]
     rounds: list[Round]
     completions: list[float]
-    edge: bool = True  # whether Quicksand's orders passed it
+    edge: bool = True  # whether Quicksand's orders went through the edge
 
     @property
     def curves(self) -> dict[str, list[list[latency.Sample]]]:
@@ -104,7 +105,7 @@ async def run(
 ) -> tuple[Results, list[Line | None]]:
     """Measure saturation, and latency at these `rates`. Returns the results and the whole client history.
 
-    Every second round goes backwards, so that a machine that becomes slower favours nobody.
+    Every second round runs in reverse order, so that a drift in the host's speed favours no system.
     """
     shop = Shop(stack, None if edge else _without_edge(stack))
     await shop.stock()
@@ -168,7 +169,7 @@ def _without_edge(stack: Stack) -> dict[str, str]:
 async def _baseline(
     kind: type[Baseline], stack: Stack, orders: int, concurrency: int, rates: Sequence[float], *, seed: int
 ) -> tuple[Load, list[latency.Sample]]:
-    """The same load for a baseline. The stack's services are frozen meanwhile, because idle ones use CPU, too."""
+    """Measure a baseline. The stack's services are frozen meanwhile, because idle ones use CPU too."""
     with kind.running(stack) as baseline:
         baseline.stock(SHELF, PRICE_CENTS)
         shop = Shop(stack, baseline.addresses)
@@ -186,7 +187,7 @@ async def _baseline(
 
 
 async def settled(shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int) -> list[Order]:
-    """Place so many and wait until all is at rest; nothing is measured."""
+    """Place orders and wait until the system is quiescent, without measuring."""
     watch.mark()
     placed = await shop.place(orders, concurrency)
     await watch.rest(len(_accepted(placed)))
@@ -194,7 +195,7 @@ async def settled(shop: Shop, watch: Watch | MailWatch, orders: int, concurrency
 
 
 async def _lone(shop: Shop, watch: Watch) -> tuple[list[float], list[Order]]:
-    """Orders one at a time, each with the whole stack to itself."""
+    """Place orders one at a time on the idle stack. Return their latencies in seconds, and the orders."""
     seconds, placed = [], []
     for _ in range(LONE_ORDERS):
         watch.mark()
@@ -209,7 +210,7 @@ async def _lone(shop: Shop, watch: Watch) -> tuple[list[float], list[Order]]:
 async def under_load(
     stack: Stack | Baseline, shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int
 ) -> Load:
-    """The same, measured."""
+    """Place orders, wait until the system is quiescent, and measure the elapsed time and CPU."""
     watch.mark()
     before, started = cpu.sample(stack.cpu_seconds()), time.time()
     placed = await shop.place(orders, concurrency)
@@ -220,7 +221,7 @@ async def under_load(
 
 
 def _accepted(orders: list[Order]) -> list[UUID]:
-    """Those that were accepted. Raises `StackError` if that is none."""
+    """Return the ids of the accepted orders. Raises `StackError` if there are none."""
     accepted = [order.id for order in orders if order.id is not None]
     if not accepted:
         answers = ", ".join(sorted({str(order.status) for order in orders}))
@@ -229,7 +230,7 @@ def _accepted(orders: list[Order]) -> list[UUID]:
 
 
 def verify(stack: Stack, told: Iterable[Line | None]) -> int:
-    """Check every invariant with what clients were told, and print the report. Returns the exit status of `verify`."""
+    """Check every invariant against the client history, print the report, and return `verify`'s exit status."""
     record = Record(line for line in told if line)
     report = asyncio.run(checks.run(Addresses.load(stack.name), record))
     print("", *report.lines, sep="\n")
@@ -238,7 +239,7 @@ def verify(stack: Stack, told: Iterable[Line | None]) -> int:
 
 @contextmanager
 def own_stack(name: str) -> Iterator[NativeStack]:
-    """A native stack of a measurement's own, removed at the end. Raises `StackError` if there is one of this name."""
+    """Yield a new native stack, not yet started, and delete it afterwards. Raises `StackError` if the name is taken."""
     stack = NativeStack(name, base_port=free_base())
     if stack.exists:
         raise StackError(f"'{name}' is there already: quicksand down --stack {name} --volumes, or --stack another")

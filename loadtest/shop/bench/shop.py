@@ -1,4 +1,4 @@
-"""What the bench does to the shop: it puts products on the shelf, slows the provider down, and places orders."""
+"""The benchmark's client of the shop: it stocks products, adds latency to the provider, and places orders."""
 
 import asyncio
 import time
@@ -25,21 +25,21 @@ PROVIDER_LATENCY_MS = 5
 
 
 class Wanted(NamedTuple):
-    """What a customer wants; `key` is the order's idempotency key."""
+    """An order to place. `key` is its idempotency key."""
 
     key: str
     customer: str
     sku: str
     quantity: int = 1
-    payment_token: str = "tok_ok"  # noqa: S105  of the provider's tests
+    payment_token: str = "tok_ok"  # noqa: S105  a test token
 
 
 class Order(Exchange):
-    """An order as its client saw it; `sent` is the clock on the wall."""
+    """The request and response of `POST /orders`. `sent` and `at` are Unix times."""
 
     @property
     def id(self) -> UUID | None:
-        """`None` where it was not accepted."""
+        """The order's id, or `None` if it was not accepted."""
         return UUID(self.answer["id"]) if self.answer else None
 
     @property
@@ -48,7 +48,7 @@ class Order(Exchange):
 
 
 class Customer:
-    """Places orders, one at a time, on one connection. One that broke is opened anew for the next order."""
+    """Places orders one at a time on one connection, and reconnects for the next order if it breaks."""
 
     def __init__(self, edge: str, tokens: Tokens) -> None:
         self._edge = edge
@@ -56,7 +56,7 @@ class Customer:
         self._connection = Connection()
 
     async def place(self, wanted: Wanted) -> Order:
-        """Ask once. Raises `StackError` where nobody listens."""
+        """Send the order once, without retries. Raises `StackError` if it cannot connect."""
         items = [{"sku": wanted.sku, "quantity": wanted.quantity}]
         email = f"{wanted.customer}@customers.example"
         body = {"items": items, "payment_token": wanted.payment_token, "email": email}
@@ -71,18 +71,18 @@ class Customer:
             answer = await self._connection.request(content)
             status, document = answer.status, answer.json() if answer.status == ACCEPTED else None
         except BrokenOffError:
-            pass  # nobody knows what became of it
+            pass  # recorded as a timeout: the outcome is unknown
         at = sent + time.perf_counter() - began
         asked: dict[str, Any] = {"body": body, "customer": wanted.customer, "key": wanted.key}
         return Order("POST", "/orders", sent, at, status, document, **asked)
 
     def leave(self) -> None:
-        """Hang up. An order that is not answered yet will not be."""
+        """Close the connection, abandoning a request in flight."""
         self._connection.close()
 
 
 class Shop:
-    """A shop from outside: the stack's edge, or what answers at other addresses."""
+    """A client of the stack's edge, or of a baseline at `addresses`."""
 
     def __init__(self, stack: Stack, addresses: Mapping[str, str] | None = None) -> None:
         addresses = addresses or stack.addresses
@@ -90,10 +90,10 @@ class Shop:
         self.mailsink = addresses["MAILSINK_URL"]
         self._tokens = Tokens.load(stack.name)
         self._run, self._numbers = uuid4().hex[:12], count()
-        self.told: list[Line] = []  # what was put on the shelf
+        self.told: list[Line] = []  # the client history of `stock`
 
     async def stock(self, shelf: Mapping[str, int] = SHELF) -> None:
-        """Put so many pieces of each on the shelf. Raises `StackError` with the shop's own words if it refuses."""
+        """Set the stock, given as units by SKU. Raises `StackError` with the response if the shop rejects it."""
         connection = await connect(self._edge)
         for sku, pieces in shelf.items():
             product = {"name": "Bench", "price_cents": PRICE_CENTS, "stocked": pieces}
@@ -106,21 +106,20 @@ class Shop:
         connection.close()
 
     def slow_provider(self) -> AbstractAsyncContextManager[None]:
-        """Inside, each call to the provider takes 5 ms; outside, what it was before."""
+        """Add 5 ms to each call to the provider, for the duration of the block."""
         return provider_faults(self._provider, latency_ms=PROVIDER_LATENCY_MS)
 
     async def place(self, orders: int, concurrency: int) -> list[Order]:
-        """Place so many orders, so many at a time, each client the next one as soon as it is answered."""
+        """Place orders in a closed loop: each of `concurrency` clients sends its next one after a response."""
         left = iter(range(orders))
         clients = (self._client(left) for _ in range(concurrency))
         return [order for placed in await asyncio.gather(*clients) for order in placed]
 
     def customer(self) -> Customer:
-        """A client with a connection of its own."""
         return Customer(self._edge, self._tokens)
 
     def next_wanted(self) -> Wanted:
-        """The next order. Customers and products take turns."""
+        """Build the next order, cycling through customers and products."""
         number = next(self._numbers)
         return Wanted(f"{self._run}-{number}", f"bench-{number % CUSTOMERS}", SKUS[number % len(SKUS)])
 

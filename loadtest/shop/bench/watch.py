@@ -1,6 +1,6 @@
-"""Watching the databases, as `verifier`: is everything at rest, and when did what happen.
+"""Waits for the benchmark's orders to finish, and reads their timings from the databases as the role `verifier`.
 
-Cheap enough to ask under load: two looks into partial indexes a database, no counting before these are empty.
+Polling is cheap enough under load: two lookups in partial indexes per database, and no counting until they are empty.
 """
 
 import asyncio
@@ -30,8 +30,8 @@ MOVING = {
     "payments": (OPEN, UNPUBLISHED),
     "notifications": (OPEN, UNPUBLISHED),
 }
-# Distinct: an order that is cancelled after it was paid has three mails, and would stand for others that have none yet.
-# An order whose customer is at the bank has gone as far as the services can take it.
+# DISTINCT, because a refunded order has three emails, which would make up for orders that have none yet. An order that
+# awaits its customer's confirmation counts as finished, since the services can take it no further.
 RECORDED = """
     SELECT count(DISTINCT subject) + (SELECT count(*) FROM orders WHERE id > $1 AND action IS NOT NULL)
     FROM inbox WHERE id > $1 AND type LIKE 'notification.%'
@@ -48,18 +48,18 @@ LAST_MAIL = "SELECT max(created_at) FROM outbox WHERE id > $1 AND type LIKE 'not
 
 
 class Watch(Reading):
-    """Counts from when it was made."""
+    """Watches the orders that were placed since its creation, or since the last `mark`."""
 
     def __init__(self, stack: Stack) -> None:
         super().__init__(stack)
         self._since = uuid7()
 
     def mark(self) -> None:
-        """Count from here on."""
+        """Ignore all orders placed before now."""
         self._since = uuid7()
 
     async def rest(self, orders: int) -> None:
-        """Wait until this many orders since the mark have gone all their way. Raises `StackError` if they do not."""
+        """Wait until this many orders since the mark have finished. Raises `StackError` on a timeout."""
         deadline = time.monotonic() + PATIENCE_SECONDS
         while not await self._resting(orders):
             if time.monotonic() > deadline:
@@ -79,7 +79,7 @@ class Watch(Reading):
         return recorded >= orders and not any([found async for found in parked])
 
     async def results(self, seconds: float) -> None:
-        """Wait until no payment since the mark waits for a confirmation or a refund, but no longer than this."""
+        """Wait up to `seconds` until no payment since the mark awaits a confirmation or a refund."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
             if not await self._connections["payments"].fetchval(WAITING, self._since):
@@ -93,17 +93,17 @@ class Watch(Reading):
             await asyncio.sleep(LONE_POLL_SECONDS)
 
     async def completions(self, order_ids: list[UUID]) -> list[float]:
-        """Seconds from each order's creation to its end."""
+        """Return the seconds from each order's creation to its confirmation or cancellation."""
         return [row[0] for row in await self._connections["orders"].fetch(COMPLETION, order_ids)]
 
     async def last_mail(self) -> datetime:
-        """When the last mail since the mark was settled."""
+        """Return the time at which the last email since the mark was recorded as sent or failed."""
         found: datetime = await self._connections["notifications"].fetchval(LAST_MAIL, self._since)
         return found
 
 
 class MailWatch:
-    """Watches the usual way's mail server: the mail is an order's last step."""
+    """The counterpart of `Watch` for a baseline. It polls the mail server, since the email is an order's last step."""
 
     def __init__(self, client: aiohttp.ClientSession, addresses: Mapping[str, str]) -> None:
         self._client = client
@@ -111,10 +111,10 @@ class MailWatch:
         self._before = 0
 
     def mark(self) -> None:
-        """Nothing to do: `rest` counts from the last one."""
+        """Do nothing, because `rest` counts from its previous call."""
 
     async def rest(self, orders: int) -> None:
-        """Wait until this many more mails are there. Raises `StackError` if they do not come."""
+        """Wait until this many more emails have arrived. Raises `StackError` on a timeout."""
         deadline = time.monotonic() + PATIENCE_SECONDS
         while (arrived := (await self._newest())["total"] - self._before) < orders:
             if time.monotonic() > deadline:

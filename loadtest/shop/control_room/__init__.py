@@ -1,4 +1,4 @@
-"""The shop in the control room: its order form, its list of orders, its words. `page` has its map's layout."""
+"""The shop's extension of the control room: order form, order list and texts. `page/` has the map's layout."""
 
 from quicksand.control_room.extension import Extension
 from shop.control_room import simulators

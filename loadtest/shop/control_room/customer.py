@@ -1,4 +1,4 @@
-"""The customer who orders tickets from the page."""
+"""Places the ticket orders that a user starts from the control room."""
 
 import random
 from typing import Literal
@@ -15,7 +15,7 @@ from shop.skus import tool_sku
 
 Card = Literal["pays", "declined", "slow", "answer lost"]
 
-# Sold by nobody else: `verify` knows from the client history how many there must be.
+# Only the control room sells these, so `verify` can derive their stock from the client history.
 PRODUCTS = (
     Product(tool_sku("room-concert"), "Concert", 2_500),
     Product(tool_sku("room-festival"), "Festival", 4_000),
@@ -40,7 +40,7 @@ class Customer(Client):
     def __init__(self, http: aiohttp.ClientSession, places: Places, recorder: Recorder) -> None:
         super().__init__(http, places, recorder)
         self._shop = Shop(http, places.edge, recorder, places.tokens(), EMAIL)
-        self._stocked = 0  # orders for which the stock is enough
+        self._stocked = 0  # the number of orders until the next restocking
 
     async def prepare(self) -> None:
         if self._stocked == 0:

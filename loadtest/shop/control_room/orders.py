@@ -1,4 +1,4 @@
-"""What the shop's own tables and its provider add to the list of orders, to the totals, and to an order's history."""
+"""The control room's data about orders: descriptions, totals, and the details of one order."""
 
 import json
 from collections import Counter
@@ -23,7 +23,7 @@ COUNTS = "SELECT status, count(*) AS number FROM orders GROUP BY status"
 # An order with an action waits for its customer: it is neither slow nor stuck.
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending' AND action IS NULL"
 OVERDUE = f"{PENDING} AND action_required_at IS NULL AND created_at < now() - make_interval(secs => $1)"
-REQUESTS = {"after": -1000, "limit": 1000}  # the provider's log cannot be searched, so only its end is read
+REQUESTS = {"after": -1000, "limit": 1000}  # only the end of the provider's log is read
 MAILS = "SELECT kind, status, coalesce(reason, '') AS reason FROM notifications WHERE order_id = $1"
 
 
@@ -33,26 +33,26 @@ class Orders(Subjects):
         self._names: dict[str, str] = {}  # by SKU
 
     def ends(self) -> Collection[str]:
-        """The duration that the page shows is that of a successful order."""
+        """Return the events that end a timed saga. The page shows the duration of successful orders only."""
         return ("order.confirmed",)
 
     async def describe(self, subjects: Sequence[UUID]) -> dict[UUID, str]:
-        """What was bought, as its customer reads it."""
+        """Describe each order's items, with quantities and product names."""
         items = {row["id"]: json.loads(row["items"]) for row in await self.databases.ask("order", ITEMS, subjects)}
         await self._learn(item["sku"] for bought in items.values() for item in bought)
         return {order: self._words(bought) for order, bought in items.items()}
 
     async def count(self) -> dict[str, int]:
-        """All orders, by status."""
+        """Count all orders by status."""
         return {row["status"]: row["number"] for row in await self.databases.ask("order", COUNTS)}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
-        """Orders that are neither confirmed nor cancelled; and with those whose email is not sent."""
+        """Count the pending orders, and then those plus the orders whose email is still to be sent."""
         [(pending,)] = await self.databases.ask("order", PENDING)
         return pending, pending + flow.todo.get("mail", 0) + flow.queued("order>notification")
 
     async def overdue(self) -> int:
-        """An order is also late if none of its events or effects waits, as when a webhook is lost."""
+        """Count late orders, including those without a waiting event or effect, as after a lost webhook."""
         [(orders,)] = await self.databases.ask("order", OVERDUE, SLOW_SECONDS)
         return max(int(orders), await super().overdue())
 
@@ -73,7 +73,7 @@ class Orders(Subjects):
 
 
 async def details(databases: Databases, http: aiohttp.ClientSession, places: Places, order: UUID) -> dict[str, Any]:
-    """Its emails, and the provider's view: the charge (`None` if unknown), and each request as a step."""
+    """Return an order's emails, its charge (`None` if unknown), and its requests to the provider as steps."""
     mails = [dict(row) for row in await databases.ask("notification", MAILS, order)]
     url = f"{places.simulators['provider']}/v1"
     charge, log = await _read(http, f"{url}/charges/{order}"), await _read(http, f"{url}/requests", **REQUESTS)
@@ -91,7 +91,7 @@ async def _read(http: aiohttp.ClientSession, url: str, **query: int) -> Any:
 
 
 def _attempts(requests: Iterable[dict[str, Any]]) -> Iterator[Step]:
-    """The provider logs a request at its end, so one that timed out may come after its retry."""
+    """Yield a step per request, sorted by start. The log is in order of completion, so a retry may come first."""
     ended = [(datetime.fromisoformat(one["at"]).timestamp(), one) for one in requests]
     numbers: Counter[str] = Counter()
     for end, one in sorted(ended, key=lambda pair: pair[0] - pair[1]["seconds"]):

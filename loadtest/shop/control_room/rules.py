@@ -1,7 +1,4 @@
-"""The shop's invariants, in a few words each, and in a sentence: docs/reference/invariants.md says it all.
-
-They are added to those of every project, and reword some of them.
-"""
+"""The control room's texts for the shop's invariants (docs/reference/invariants.md). They override built-in ones."""
 
 from quicksand.control_room.rules import Rule
 

@@ -1,4 +1,4 @@
-"""What an outage means for the shop's customers."""
+"""The control room's status messages, which explain what each outage means for the shop's customers."""
 
 from collections.abc import Iterator, Mapping
 from typing import ClassVar
@@ -13,7 +13,7 @@ class ShopSentences(Sentences):
     called: ClassVar[Mapping[str, str]] = {"provider": "the card provider", "mailsink": "the mail server"}
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:
-        """First what stops orders, then what stops emails, then services that were added to the shop."""
+        """Yield outages by importance: those that stop orders, those that stop emails, then those of added services."""
         flow = seen.flow
         if words := service(seen, "order"):
             yield Sentence(f"Order {words}.", "New orders fail; accepted ones are kept.")

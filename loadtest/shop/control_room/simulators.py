@@ -1,4 +1,4 @@
-"""Which fault each simulator plays at the moment, in words."""
+"""Describes each simulator's active fault for the control room, or returns "" if there is none."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ async def provider(http: aiohttp.ClientSession, url: str) -> str:
 
 
 async def mail_server(http: aiohttp.ClientSession, url: str) -> str:
-    """Both our simulator and Mailpit report how often they reject on purpose."""
+    """Read the chaos triggers, which both our simulator and Mailpit report."""
     async with http.get(f"{url}/api/v1/chaos") as answer:
         found = await answer.json() if answer.status == 200 else {}
     refuses = any(isinstance(each, dict) and each.get("Probability") for each in found.values())

@@ -1,4 +1,4 @@
-"""What `quicksand demo` plays: orders that end in every way an order can. They take about half a minute."""
+"""The script of `quicksand demo`: one order for each way in which an order can end, in about half a minute."""
 
 from contextlib import nullcontext
 

@@ -1,8 +1,7 @@
-"""What is done to the machines for an order that really expires. Nothing that runs is changed for good.
+"""Lets the demo show an order that expires, without reconfiguring the running stack.
 
-No customer can choose an order's deadline, and the usual two minutes are long to watch. So one more instance of the
-order service is started, with a short time to live: an order placed with it is like any other, only expires soon.
-Meanwhile the payment service is frozen, so that nobody answers.
+A client cannot choose an order's deadline, and the default of two minutes is too long to watch. So the demo starts an
+extra instance of the order service with a short TTL, places the order there, and freezes the payment service.
 """
 
 import asyncio
@@ -21,14 +20,14 @@ POLL_SECONDS = 0.1
 
 @dataclass(frozen=True)
 class HastyOrders:
-    """One more instance of the order service, whose orders expire soon."""
+    """An extra instance of the order service, whose orders expire after `TTL_SECONDS`."""
 
     url: str
     internal_port: int
     extra: Extra
 
     async def ready(self) -> None:
-        """Wait until it takes orders. Raises `StackError`."""
+        """Wait until the instance is ready. Raises `StackError`."""
         deadline = time.monotonic() + START_SECONDS
         while not await asyncio.to_thread(probes.http_ok, self.internal_port, "/readyz"):
             if not await asyncio.to_thread(self.extra.runs) or time.monotonic() > deadline:
@@ -38,7 +37,7 @@ class HastyOrders:
 
 @asynccontextmanager
 async def hasty_orders(stack: Stack) -> AsyncIterator[HastyOrders]:
-    """Started, not yet ready; gone after the block."""
+    """Start the instance without waiting for it to be ready, and remove it after the block."""
     port = free_base(ASIDE)
     internal_port = port + 1
     settings = {"QS_ORDER_TTL_SECONDS": str(TTL_SECONDS)}

@@ -1,4 +1,4 @@
-"""A customer for whom every unexpected answer is a `StackError`. What the shop says is written down for `verify`."""
+"""The demo's client. It records a history for `verify`, and raises `StackError` on any unexpected response."""
 
 import asyncio
 import time
@@ -19,7 +19,7 @@ from shop.history.lines import ACCEPTED
 
 CUSTOMER = "demo"
 EMAIL = "demo@mail.example"
-SPARE = 1_000  # on the shelf beside what earlier runs have sold
+SPARE = 1_000  # units to stock beyond those that earlier runs have sold
 POLL_SECONDS = 0.02
 PATIENCE_SECONDS = 60
 
@@ -40,7 +40,7 @@ class Shop:
         self._email = email
 
     async def stock_up(self, product: Product) -> None:
-        """Offer a product, with enough of it for this run."""
+        """Create or update a product, with enough stock for this run."""
         stock = await self._call("GET", f"/products/{product.sku}/stock", wanted=(200, 404))
         gone = stock.get("reserved", 0) + stock.get("sold", 0)
         body = {"name": product.name, "price_cents": product.price_cents, "stocked": gone + SPARE}
@@ -49,7 +49,7 @@ class Shop:
     async def place(
         self, items: dict[str, int], payment_token: str, at: str | None = None, customer: str = CUSTOMER
     ) -> UUID:
-        """Order these; `at` is an order service's own address, past the edge."""
+        """Place an order. `at` is the URL of an order service instance, to bypass the edge."""
         asking = self._client.post_order(
             customer, items, payment_token=payment_token, email=self._email, headers={KEY: str(uuid4())}
         )
@@ -60,11 +60,11 @@ class Shop:
         await self._call("POST", f"/orders/{order_id}/cancel")
 
     def broken(self, name: str) -> None:
-        """From now on something is broken on purpose: that stands in the record, too."""
+        """Record in the client history that a fault is being injected."""
         self._recorder.add(Fault(at=time.time(), name=name))
 
     async def wait_until(self, order_id: UUID, status: str, customer: str = CUSTOMER) -> None:
-        """Look at the order until it has this status."""
+        """Poll the order until it has this status."""
         deadline = time.monotonic() + PATIENCE_SECONDS
         while (found := (await self._call("GET", f"/orders/{order_id}", customer=customer))["status"]) != status:
             if time.monotonic() > deadline:

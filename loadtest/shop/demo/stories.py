@@ -1,4 +1,7 @@
-"""The stories: each places one order, does to it what its title says, and returns it when its end has come."""
+"""The demo's scenarios. Each places one order, drives it to an outcome, and returns its id.
+
+The demo prints a scenario's docstring as its title.
+"""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
@@ -19,12 +22,12 @@ PRODUCTS = (
     Product(FESTIVAL, "Festival, one day", 12_900),
 )
 SLOW_MS = 1500
-"""Longer than it takes to change one's mind, shorter than the payment service waits."""
+"""Long enough to cancel during the charge, but below the payment service's timeout."""
 
 
 @dataclass(frozen=True)
 class Stage:
-    """What the stories are played with; `provider` is its URL. Without `stack` and `hasty` nothing can be frozen."""
+    """The context of a scenario. `provider` is a URL. Only `expired` needs `stack` and the extra order instance."""
 
     shop: Shop
     provider: str

@@ -1,1 +1,1 @@
-"""Each experiment measures one design decision: docs/concepts/alternatives.md. The shop needs none of them."""
+"""Experiments that each measure one design decision of docs/concepts/alternatives.md. The shop needs none."""

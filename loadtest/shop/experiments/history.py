@@ -1,7 +1,7 @@
-"""`quicksand history`: whether a million past orders make new ones slower.
+"""`quicksand history`: measure whether a million past orders make new ones slower.
 
-It measures two native stacks of its own in turns, because a machine may become slower or faster within a minute. The
-second one has past orders in all of its large tables. The run ends with `verify` for both.
+Two temporary native stacks are measured in turn, because the host's speed can change within a minute. The second has
+past orders in all of its large tables. The run ends with `verify` for both.
 """
 
 import sys
@@ -19,7 +19,7 @@ from shop.experiments.scaling import loaded
 
 TURNS = 6
 LINE = "{:>12}{:>17}{:>18}"
-DAYS = 6  # the outbox keeps seven
+DAYS = 6  # the outbox's retention is seven days
 # One row for each past order, with an identifier that begins with its time (RFC 9562, version 7).
 PAST = """
     CREATE TEMPORARY TABLE past AS
@@ -80,7 +80,7 @@ DROP_DAYS = """
 
 
 class Measured:
-    """A stack, its turns, and what its customers were told."""
+    """A stack with its measurements and its client history."""
 
     def __init__(self, stack: NativeStack) -> None:
         self.stack = stack
@@ -98,26 +98,26 @@ class Measured:
 
 
 def add(stack: NativeStack, orders: int) -> None:
-    """So many past orders, spread over the last days."""
+    """Insert past orders, spread over the last `DAYS` days."""
     for service, rows in ADD.items():
         _run(stack, service, PAST.format(days=DAYS, orders=orders) + EVENTS + rows)
 
 
 def remove(stack: NativeStack) -> None:
-    """Them again, and the outbox and inbox of all days but today."""
+    """Delete the past orders, and the outbox and inbox partitions of the seven days before today."""
     for service, rows in REMOVE.items():
         _run(stack, service, rows + DROP_DAYS)
 
 
 def _run(stack: NativeStack, service: str, script: str) -> None:
-    """Change a service's database, and let the planner know."""
+    """Run a script on a service's database, then refresh the planner's statistics."""
     database = SERVICES[service].database
     stack.sql(script, database)
     stack.sql("VACUUM (ANALYZE)", database)
 
 
 def compare(empty: Measured, full: Measured, orders: int, past: int) -> None:
-    """Print a line for each, and the ratio."""
+    """Measure both stacks, and print their results and the ratio of their throughputs."""
     began = time.monotonic()
     add(full.stack, past)
     print(f"added {past:,} past orders in {time.monotonic() - began:.0f} s", flush=True)

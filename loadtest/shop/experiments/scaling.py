@@ -23,8 +23,8 @@ from shop.bench.shop import Shop
 from shop.bench.watch import Watch
 
 ROOT = Path("/sys/fs/cgroup")
-PERIOD_US = 20_000  # short, so that a process that has used its part goes on soon
-ENDED_SECONDS = 5.0  # in which the kernel removes a process that has ended from its group
+PERIOD_US = 20_000  # short, so that a throttled process resumes soon
+ENDED_SECONDS = 5.0  # the time allowed for the kernel to remove an exited process from its cgroup
 REPLICAS = (1, 2, 4)
 CONCURRENCY = 64
 POLL_SECONDS = 0.1
@@ -39,8 +39,8 @@ LINE = "{:>8}{:>17}{:>24}"
 
 @contextmanager
 def limited(pids: Iterable[int], cores: float) -> Iterator[None]:
-    """Inside, each of these processes gets at most so much of the CPUs. Raises `StackError` if that cannot be set."""
-    old = ROOT / "cpu"  # version 1 has a tree of groups for each resource
+    """Limit each process to `cores` CPUs during the block, using cgroups. Raises `StackError` if that fails."""
+    old = ROOT / "cpu"  # cgroup v1 has a separate hierarchy for each resource
     quota = int(cores * PERIOD_US)
     if old.is_dir():
         parent, limits = old, {"cpu.cfs_period_us": f"{PERIOD_US}", "cpu.cfs_quota_us": f"{quota}"}
@@ -67,7 +67,7 @@ def _limit(pid: int, group: Path, limits: dict[str, str]) -> None:
 
 
 def _release(pid: int, group: Path, parent: Path) -> None:
-    """Remove the group. Its process goes on without a limit."""
+    """Remove the cgroup. Its process continues without a limit."""
     with suppress(ProcessLookupError):  # it has ended
         (parent / "cgroup.procs").write_text(str(pid))
     deadline = time.monotonic() + ENDED_SECONDS
@@ -81,14 +81,14 @@ def _release(pid: int, group: Path, parent: Path) -> None:
 
 
 def shares(stack: NativeStack) -> dict[str, list[int]]:
-    """How many partitions each live replica of a service has."""
+    """Return, by service, the number of partitions that each live instance holds."""
     return {name: sorted(map(int, stack.sql(SHARES, each.database).split())) for name, each in SERVICES.items()}
 
 
 def even(stack: NativeStack, replicas: int) -> float:
-    """Wait until so many replicas of each service have as many partitions as the others. Returns the seconds.
+    """Wait until `replicas` instances of each service share its partitions evenly, and return the seconds waited.
 
-    Raises `StackError` if it takes too long.
+    Raises `StackError` on a timeout.
     """
     began = time.monotonic()
     while any(len(each) != replicas or each[-1] - each[0] > 1 for each in shares(stack).values()):
@@ -106,7 +106,7 @@ def pids(stack: NativeStack) -> list[int]:
 
 
 async def loaded(stack: NativeStack, orders: int) -> tuple[Load, list[Line | None]]:
-    """What a load showed after a warm-up, and what clients were told."""
+    """Warm up, then measure a load. Return the result and the client history."""
     shop = Shop(stack)
     await shop.stock()
     async with Watch(stack) as watch, shop.slow_provider():
@@ -116,7 +116,7 @@ async def loaded(stack: NativeStack, orders: int) -> tuple[Load, list[Line | Non
 
 
 def measure(stack: NativeStack, orders: int, cores: float) -> Iterator[Line | None]:
-    """Print a line for each number of replicas, and what happens when one is lost. Returns what clients were told."""
+    """Print the throughput for each number of instances, then the rebalancing times. Yield the client history."""
     print(LINE.format("replicas", "orders a second", "even shares after"), flush=True)
     for replicas in REPLICAS:
         stack.up(replicas=replicas, patroni=False)

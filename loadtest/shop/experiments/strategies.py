@@ -1,6 +1,6 @@
-"""`quicksand strategies`: how evenly each partitioning strategy spreads orders, and how long they take.
+"""`quicksand strategies`: simulate how evenly each partitioning strategy spreads orders, and their latency.
 
-First with even customers, then with a few who order most; before and after a partition is added. Nothing has to run.
+Each is tried with uniform and with skewed customers, before and after a partition is added. No stack is needed.
 """
 
 import argparse
@@ -18,17 +18,17 @@ from quicksand.load.statistics import percentile
 ORDERS = 20_000
 CUSTOMERS = 1_000
 LOAD = 0.7
-SERVICE_SECONDS = 0.02  # of a partition, for one order
-SAMPLE_SECONDS = 1.0  # between two measurements of the depths
+SERVICE_SECONDS = 0.02  # the time that a partition needs for one order
+SAMPLE_SECONDS = 1.0  # the interval at which queue depths are sampled
 PARTITIONS = 4
 HEAD = "strategy      customers  partitions   skew    median       p99  one partition each   moved"
 
-Arrival = tuple[float, UUID, str]  # of an order: when, which, and whose
+Arrival = tuple[float, UUID, str]  # an order's time, id and customer
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """`skew` is the largest partition's number of orders, relative to the average."""
+    """A simulation's result. `skew` is the busiest partition's number of orders, relative to the average."""
 
     skew: float
     median_seconds: float
@@ -37,7 +37,7 @@ class Outcome:
 
 
 def arrivals(partitions: int, *, skewed: bool) -> Iterator[Arrival]:
-    """The same orders every time. If they are skewed, customer n orders 1/n as often as the first (Zipf's law)."""
+    """Yield a reproducible series of orders. If `skewed`, customer n orders 1/n as often as the first (Zipf's law)."""
     chance = random.Random(partitions)  # noqa: S311  a simulation that can be repeated
     names = [f"{chance.choice('abcdefghijklmnopqrstuvwxyz')}{number}" for number in range(CUSTOMERS)]
     weights = list(accumulate(1 / (number + 1) if skewed else 1 for number in range(CUSTOMERS)))
@@ -48,10 +48,10 @@ def arrivals(partitions: int, *, skewed: bool) -> Iterator[Arrival]:
 
 
 def simulate(partitions: Partitions, orders: Iterator[Arrival]) -> Outcome:
-    """Let these orders arrive. Each partition finishes one after the other, at a fixed pace.
+    """Simulate each partition as a queue that processes its orders one at a time, at a fixed rate.
 
-    Together they are busy for `LOAD` of the time. So an order waits only where the strategy, or chance, sends too many
-    to the same partition.
+    The average utilization is `LOAD`, so an order waits only if the strategy, or chance, sends too many to its
+    partition.
     """
     free_at = [0.0] * partitions.count
     counts: Counter[int] = Counter()
@@ -83,7 +83,7 @@ def row(name: str, partitions: int, before: Outcome | None, *, skewed: bool) -> 
 
 
 def _moved(before: Outcome, after: Outcome) -> float:
-    """The share of customers whose new orders go elsewhere."""
+    """Return the share of customers whose partition has changed."""
     return sum(before.homes[customer] != homes for customer, homes in after.homes.items()) / len(after.homes)
 
 

@@ -1,4 +1,4 @@
-"""What the shop adds to drills and chaos: the project's module `faults`."""
+"""The shop's fault kinds and scenarios for drills and chaos runs (the extension point `faults`)."""
 
 from quicksand.drill.extension import Scenario
 from quicksand.drill.gray import Buggy

@@ -1,4 +1,4 @@
-"""A gray failure of the shop: one customer behaves unlike the others."""
+"""A gray failure in which one customer's traffic differs from everybody else's."""
 
 import asyncio
 import time
@@ -27,10 +27,10 @@ POLL_SECONDS, POLLS = 0.5, 20
 
 
 class Customer(Fault):
-    """One more customer places so many orders a second with this card, in an open loop, and reads each `reads` times.
+    """An extra customer who places `orders` orders per second in an open loop, and reads each one `reads` times.
 
-    The orders are for a product of their own, and are not in the load's client history. If the bank asks, the
-    customer confirms. One who `cancels` does so when the order is confirmed.
+    The orders use a separate product, and are not in the load's client history. The customer pays with `card`, confirms
+    at the bank if asked, and with `cancels` cancels each order once it is no longer pending.
     """
 
     customer: str
@@ -54,7 +54,7 @@ class Customer(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[set[UUID]]:
-        """Gives this customer's accepted orders. The set grows, and is complete after the block."""
+        """Place orders during the block. Yields the set of accepted ids, which is complete after the block."""
         target, over = await asyncio.to_thread(Target.of, stack), asyncio.Event()
         await shelve(target, {SKU: PLENTY})
         accepted: set[UUID] = set()
@@ -97,7 +97,7 @@ class Customer(Fault):
                 await client.ask("POST", f"{path}/cancel", customer=self.customer)
 
     async def _wait(self, client: Client, path: str, field: str = "") -> dict[str, Any]:
-        """The order, once it has ended or has this field. Empty if that takes too long."""
+        """Poll the order until it has ended or has this field, and return it. Return {} on a timeout."""
         for _ in range(POLLS):
             await asyncio.sleep(POLL_SECONDS)
             seen = await client.ask("GET", path, customer=self.customer)

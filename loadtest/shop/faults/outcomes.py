@@ -1,4 +1,4 @@
-"""What has become of the load's orders, read from the databases."""
+"""Reads the outcomes and latencies of a load's orders from the databases."""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -32,7 +32,7 @@ class Orders(Reading):
         return {id_: End(*rest) for id_, *rest in await self._connections["orders"].fetch(ENDS, ids)}
 
     async def unsettled(self, ids: Collection[UUID]) -> set[UUID]:
-        """Those without an outcome, with a payment that does not match it yet, or with a parked event."""
+        """Return the orders that have no outcome, a payment that does not match it yet, or a parked event."""
         orders = await self._connections["orders"].fetch(STATUSES, ids)
         payments = {row["id"]: row["status"] for row in await self._connections["payments"].fetch(PAYMENTS, ids)}
         found = {id_ for id_, status in orders if (status, payments.get(id_)) not in SETTLED}

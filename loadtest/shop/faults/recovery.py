@@ -1,4 +1,4 @@
-"""The shop's recovery is measured with the load's own orders, so a drill places no others."""
+"""Measures the shop's recovery in a drill. It follows the load's orders, so the drill places none itself."""
 
 import asyncio
 import time
@@ -17,7 +17,7 @@ COMPLETION_SECONDS = 2 * USUAL_SECONDS  # some of the load's cards are slow on p
 
 
 class OrderRecovery(Recovery):
-    """Follows the newest order with a good card, at the edge."""
+    """Samples recovery by polling the newest order with a good card through the edge."""
 
     pause_seconds = POLL_SECONDS
 
@@ -29,7 +29,7 @@ class OrderRecovery(Recovery):
         return Sample(plain[-1].at, await self._is_completed(plain[-1])) if plain else None
 
     async def completed(self, begun: float, over: float) -> Sequence[bool]:
-        """For each order of the load: whether it was accepted, and ended in time as its card or customer decided."""
+        """Return, for each order sent in this period, whether it ended in time as its card or customer decided."""
         await asyncio.sleep(over + COMPLETION_SECONDS - time.time())
         requests = await asyncio.to_thread(requests_since, self._told, begun)
         placed = [one for one in requests if isinstance(one, Placed) and one.sent < over]
@@ -38,7 +38,7 @@ class OrderRecovery(Recovery):
         return [any(seconds <= COMPLETION_SECONDS for seconds in latencies([one], ends)) for one in placed]
 
     async def _is_completed(self, placed: Placed) -> bool:
-        """Whether it is confirmed in the usual time, or its customer has cancelled it."""
+        """Poll until the order is confirmed, or cancelled by its customer. Return False after `USUAL_SECONDS`."""
         url, headers = f"{self.target.edge}/orders/{placed.order_id}", self.target.tokens.header(placed.customer)
         async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(USUAL_SECONDS)) as http:
             while time.time() < placed.at + USUAL_SECONDS:

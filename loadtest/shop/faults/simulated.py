@@ -1,4 +1,4 @@
-"""The outside world fails: the card provider and the mail server are simulators that do so when they are asked."""
+"""Injects faults into the simulated card provider and mail server, through their HTTP APIs."""
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
@@ -12,7 +12,7 @@ from quicksand.drill.faults import Fault, marked
 from quicksand.stack import Stack, StackError
 
 FAULTS_AT = {"provider": ("PROVIDER_URL", "/faults"), "mailsink": ("MAILSINK_URL", "/api/v1/chaos")}
-LEASE_SECONDS, RENEW_SECONDS = 30, 5  # the simulator itself ends the fault of a drill that was killed
+LEASE_SECONDS, RENEW_SECONDS = 30, 5  # the fault expires in the simulator if the drill is killed
 PROVIDER_DOES = {
     "down": "is down",
     "latency_ms": "responds {} ms late",
@@ -31,7 +31,7 @@ PROVIDER_DOES = {
 
 
 class Simulated(Fault):
-    """The card provider or the mail server fails as its README says: `faults` is the body of the request for that."""
+    """A fault of the provider or the mail server. `faults` is the request body, as in the simulator's README."""
 
     simulator: Literal["provider", "mailsink"]
     faults: dict[str, Any]
@@ -49,7 +49,7 @@ class Simulated(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        # The provider itself tells Prometheus of its faults.
+        # The provider exports its own metric of active faults.
         mark = nullcontext() if self.simulator == "provider" else marked(stack, "errors", "mailsink")
         over = asyncio.Event()
         try:

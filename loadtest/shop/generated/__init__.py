@@ -1,4 +1,4 @@
-"""The shop's own generated files: the project's module `generated`."""
+"""The files that `quicksand generate` writes for the shop (the extension point `generated`)."""
 
 from shop.generated import capacity, drills, measurements, style
 

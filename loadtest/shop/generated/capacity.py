@@ -1,4 +1,4 @@
-"""The page on capacity planning, computed from the measured CPU time per order."""
+"""Generates the page on capacity planning from the measured CPU time per order."""
 
 import math
 import re
@@ -22,7 +22,7 @@ UTILIZATION = 0.6
 
 @dataclass(frozen=True)
 class Size:
-    """What `rate` orders/s need."""
+    """The cores and instances that are needed for `rate` orders/s. `cpu_ms` is per order, by component."""
 
     rate: int
     cpu_ms: dict[str, float]
@@ -36,7 +36,7 @@ class Size:
 
 
 def files() -> dict[str, str]:
-    """Raises `StackError` if the source lacks a component's row."""
+    """Render the page. Raises `StackError` if the measurements lack a component's row."""
     source = (CHECKOUT / SOURCE).read_text()
     cpu_ms = {name: _cpu_ms(source, name) for name in (*SERVICES, *SERVERS)}
     sizes = [Size(rate, cpu_ms) for rate in RATES]

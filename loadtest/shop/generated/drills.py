@@ -8,7 +8,7 @@ from shop.generated.markdown import render
 from shop.isolation import table
 
 GUIDE, CATALOGUE, ISOLATION = "docs/how-to/drills.md", "docs/reference/drills.md", "docs/concepts/fault-isolation.md"
-PATTERNS = [GUIDE, CATALOGUE, ISOLATION, "docs/drills.md"]  # a merge can bring back the last one, which releases had
+PATTERNS = [GUIDE, CATALOGUE, ISOLATION, "docs/drills.md"]  # the last is a released path, which a merge can bring back
 
 
 def files() -> dict[str, str]:

@@ -14,7 +14,7 @@ SOURCE = CHECKOUT / "docs" / "measurements.yml"
 
 
 class Run(BaseModel):
-    """Results as Markdown, with their origin."""
+    """The results of one measurement as Markdown, with the command, hardware and commit that produced them."""
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
@@ -25,7 +25,7 @@ class Run(BaseModel):
 
 
 def files() -> dict[str, str]:
-    """Raises `StackError` naming the entry of the results file that is incomplete."""
+    """Render the page. Raises `StackError` naming an incomplete entry of the measurements."""
     chapters = declarations.validated(dict[str, dict[str, list[Run]]], declarations.load(SOURCE), SOURCE)
     known, rows = drills(), table.rows()
     page = render(

@@ -1,4 +1,4 @@
-"""The simulators' pages have the style of the edge's. Their images have only services/, so they get a copy."""
+"""Copies the edge's stylesheet for the simulators' pages, because their images contain only services/."""
 
 from quicksand.base.checkout import CHECKOUT
 

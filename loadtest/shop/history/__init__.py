@@ -1,4 +1,4 @@
-"""The shop's lines of the client history: orders, cancellations, products, and what reads have shown."""
+"""The shop's entries in the client history: orders, cancellations, product updates, and reads."""
 
 from shop.history.exchange import line
 from shop.history.lines import LINES

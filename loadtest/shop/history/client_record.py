@@ -1,4 +1,4 @@
-"""The shop's client history in memory, by kind of line."""
+"""The shop's client history in memory, grouped by kind of line."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -19,7 +19,7 @@ Price = tuple[int, str]  # cents and currency
 
 
 class Record:
-    """All lines, and by kind, each in the order in which they were written."""
+    """The history's lines, all together and by kind, in the order in which they were written."""
 
     def __init__(self, given: Iterable[Line] = ()) -> None:
         self.lines = list(given)
@@ -40,7 +40,7 @@ class Record:
 
     @cached_property
     def accepted(self) -> dict[UUID, Placed]:
-        """What was first told of each order that was accepted; `sent` is when it was first asked for."""
+        """The first accepting response of each order, with `sent` moved back to the first attempt with its key."""
         found: dict[UUID, Placed] = {}
         first: dict[tuple[str, str], float] = {}
         for placed in self.placed:
@@ -55,14 +55,14 @@ class Record:
         return Shelf(self.products_put)
 
     def disturbed(self, at: float) -> bool:
-        """Whether something had been broken on purpose by then."""
+        """Whether a fault had been injected by this time."""
         return any(fault.at <= at for fault in self.faults)
 
 
 class Shelf:
-    """What administrators put on the shelf: which price and how many pieces held when.
+    """The prices and stock that administrators have set, over time.
 
-    Requests overlap, and some had no answer, so there may be several values of which one held: all of them are given.
+    Requests can overlap or time out, so the value at a given time may be uncertain. Methods return all possible values.
     """
 
     def __init__(self, products_put: Iterable[ProductPut]) -> None:
@@ -73,34 +73,35 @@ class Shelf:
 
     @property
     def skus(self) -> list[str]:
-        """The products of which it is known what was put on the shelf last."""
+        """The SKUs with at least one acknowledged update."""
         return [sku for sku, puts in self._puts.items() if any(put.status == OK for put in puts)]
 
     def prices(self, sku: str, sent: float, at: float) -> set[Price]:
-        """What the product may have cost at some time from `sent` until `at`; empty where that is not known."""
+        """Return the prices that the product may have had from `sent` until `at`; empty if they are unknown."""
         return {(put.price_cents, put.currency) for put in self._between(sku, sent, at)}
 
     def pieces(self, sku: str) -> set[int]:
-        """How many may have been put on the shelf in the end."""
+        """Return the possible final values of the product's `stocked`."""
         return {put.stocked for put in self._between(sku, float("inf"), float("inf"))}
 
     def ever(self, sku: str, at: float) -> set[Price]:
-        """Every price that was asked for until then."""
+        """Return every price that was submitted until `at`."""
         return {(put.price_cents, put.currency) for put in self._puts.get(sku, ()) if put.sent <= at}
 
     def covers(self, sku: str, since: float) -> bool:
-        """Whether the record has every price that a cache may hold: its first one was there this early."""
+        """Whether an update was acknowledged by `since`, so that the history has every price that a cache may hold."""
         return any(put.status == OK and put.at <= since for put in self._puts.get(sku, ()))
 
     def _between(self, sku: str, sent: float, at: float) -> list[ProductPut]:
+        """Return the updates that may have been in effect at some time from `sent` until `at`."""
         puts = self._puts.get(sku, [])
         done = [put for put in puts if put.status == OK and put.at <= sent]
         if not done:
-            return []  # it may have been on the shelf before the record began
-        newest = max(put.sent for put in done)  # what ended before this one began holds no more
+            return []  # the product may be older than the history
+        newest = max(put.sent for put in done)  # updates that ended before this one began are overwritten
         return [put for put in puts if put.sent <= at and (put.at >= newest or unknown(put.status))]
 
 
 def read(file: Path) -> Record:
-    """The record, in memory. Raises `StackError` naming the line that is wrong."""
+    """Load a history file. Raises `StackError` naming an invalid line."""
     return Record(stream(file))

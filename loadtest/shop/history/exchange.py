@@ -1,4 +1,4 @@
-"""From an HTTP exchange with the shop to its line of the client history, so that every client writes the same."""
+"""Converts an HTTP exchange with the shop to a line of the client history, in the same way for all clients."""
 
 from dataclasses import fields
 from typing import Any
@@ -12,14 +12,14 @@ from shop.history.lines import ACCEPTED, OK
 
 __all__ = ["CURRENCY", "TOKEN", "Exchange", "line"]  # releases had `TOKEN` and `Exchange` here
 
-CURRENCY = "EUR"  # of a product that names none
+CURRENCY = "EUR"  # the default for a product
 ROUTES = ("orders", "products", "payments", "notifications")
 
 
 def line(exchange: Exchange) -> Line | None:
-    """The line for an exchange; `None` if it has nothing that is checked.
+    """Return the line for an exchange, or `None` if no invariant concerns it.
 
-    Raises `ValidationError` where an answer is not what the shop promises.
+    Raises `ValidationError` if a successful response does not match the shop's API.
     """
     kind: type[Line]
     path, _, query = exchange.path.partition("?")
@@ -38,7 +38,7 @@ def line(exchange: Exchange) -> Line | None:
             kind, asked = lines.StockSeen, {"sku": unquote(sku)}
         case "GET", parts if _said(exchange) and (overview := _overview(_said(exchange), parts, query)) is not None:
             kind, asked = lines.Overview, overview
-        case method, [first, *_]:  # only the commands of a service that was added to the shop
+        case method, [first, *_]:  # of the rest, only commands to services that a user has added are recorded
             return None if method in READING or first in ROUTES else default_line(exchange)
     return _made(kind, _told(exchange) | asked, exchange.status)
 
@@ -49,11 +49,11 @@ def _made(kind: type[Line], known: dict[str, Any], status: Status) -> Line | Non
     except ValidationError:
         if status in (OK, ACCEPTED):
             raise
-        return None  # the request was wrong
+        return None  # the request itself was invalid
 
 
 def _overview(said: dict[str, Any], path: list[str], query: str) -> dict[str, Any] | None:
-    """The fields that are not in the response under their own names; `None` for another path."""
+    """Return the fields of an `Overview` that the response lacks or names differently; `None` for another path."""
     match path:
         case ["orders"]:
             return {}
@@ -66,7 +66,7 @@ def _overview(said: dict[str, Any], path: list[str], query: str) -> dict[str, An
 
 
 def _order(exchange: Exchange) -> dict[str, Any]:
-    """What is ordered; nothing where the body is no order: what is wrong with it is not verify's affair."""
+    """Extract the order from the request. A malformed body gives {}, because `verify` does not judge it."""
     try:
         items = {line["sku"]: line["quantity"] for line in exchange.body["items"]}
         card = {"email": exchange.body["email"], "payment_token": exchange.body["payment_token"]}
@@ -76,12 +76,12 @@ def _order(exchange: Exchange) -> dict[str, Any]:
 
 
 def _said(exchange: Exchange) -> dict[str, Any]:
-    """The document of a successful response."""
+    """Return the JSON body of a successful response, otherwise {}."""
     return exchange.answer if exchange.status in (OK, ACCEPTED) and isinstance(exchange.answer, dict) else {}
 
 
 def _told(exchange: Exchange) -> dict[str, Any]:
-    """What any line may hold of an exchange, with all that its answer says."""
+    """Collect all fields that a line of any kind may take from the exchange and its response."""
     said, headers = _said(exchange), exchange.headers or {}
     return {
         **said,

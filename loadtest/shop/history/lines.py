@@ -1,4 +1,4 @@
-"""The shop's lines of the client history: one for each request, with what was sent and what was received."""
+"""The kinds of line in the shop's client history. Each records one request and its response."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import AfterValidator, Field, model_validator
 from pydantic.dataclasses import dataclass
 
-from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  releases had them here
+from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  released names
 from shop.history.spellings import meant
 
 ACCEPTED, OK = 202, 200
@@ -19,7 +19,7 @@ Currency = Annotated[Code, AfterValidator(str.upper)]
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Placed(Request):
-    """POST /orders. What a 202 said stands in the fields from `order_id` on; `replayed`: it answered a repetition."""
+    """POST /orders. The fields from `order_id` on come from a 202; `replayed` marks a stored response to a retry."""
 
     kind: Literal["placed"] = "placed"
     key: Name
@@ -45,25 +45,25 @@ class Placed(Request):
 
     @property
     def indeterminate(self) -> bool:
-        """Whether the client cannot know if there is an order."""
+        """Whether the client cannot know if an order was created."""
         return unknown(self.status)
 
     @property
     def identity(self) -> tuple[str, str]:
-        """Whose key it is: keys are each customer's own."""
+        """The idempotency key with its customer, since keys are scoped to a customer."""
         return self.customer, self.key
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionShown:
-    """What the customer must do. Its `client_secret` is not recorded."""
+    """The action that an order asks of its customer. Its `client_secret` is not recorded."""
 
     url: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderShown:
-    """An order in a response. Fields that are not named here are dropped, as in the next two."""
+    """An order in a response. Other fields are dropped, as in `PaymentShown` and `NotificationShown`."""
 
     id: UUID
     status: str
@@ -99,7 +99,7 @@ class NotificationShown:
 class Cancelled(Request):
     """POST /orders/{id}/cancel, or /orders/staff/{id}/cancel with a member of staff as `customer`.
 
-    `shown`: the order's status in the answer. `order`: all of the answer.
+    `order` is the response's body, and `shown` its status.
     """
 
     kind: Literal["cancelled"] = "cancelled"
@@ -111,9 +111,9 @@ class Cancelled(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class OrderSeen(Request):
-    """GET /orders/{id}. `token`: it carried the consistency token of all that its client was answered before.
+    """GET /orders/{id}. `order` is the response's body, and `shown` its status.
 
-    `served_by`: the node that the answer came from, as it says itself. `order`: all of the answer.
+    `token` says whether the request had the client's latest consistency token. `served_by` names the database node.
     """
 
     kind: Literal["order_seen"] = "order_seen"
@@ -129,7 +129,7 @@ class OrderSeen(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Overview(Request):
-    """A response of 200 to GET /orders, which has no `order_id`; or to the timeline, /payments or /notifications."""
+    """A 200 response to GET /orders (without `order_id`), an order's timeline, /payments or /notifications."""
 
     kind: Literal["overview"] = "overview"
     customer: Name
@@ -139,7 +139,7 @@ class Overview(Request):
     notifications: tuple[NotificationShown, ...] = ()
 
     def by_order(self) -> "list[tuple[UUID, Overview]]":
-        """A line for each order that it is about."""
+        """Split the line into one line per order."""
         if self.order_id:
             return [(self.order_id, self)]
         return [(order.id, replace(self, order_id=order.id, orders=(order,))) for order in self.orders]
@@ -147,7 +147,7 @@ class Overview(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class ProductPut(Request):
-    """PUT /products/{sku}: a price, and how many were ever stocked."""
+    """PUT /products/{sku}. `stocked` is the total number of units ever stocked."""
 
     kind: Literal["product_put"] = "product_put"
     sku: Code

@@ -1,4 +1,4 @@
-"""The shop's client history on disk, by order."""
+"""Stores the shop's client history in a spool on disk, indexed by order, so that `verify` can read it in slices."""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID
@@ -14,7 +14,7 @@ ATTEMPTS = TypeAdapter(list[Placed])
 
 
 def store(lines: Sequence[Line], spool: Spool) -> None:
-    """Add these lines, each under its order."""
+    """Add these lines to the spool, each under its order."""
     spool.add(row for line in lines for row in _rows(line))
     placed = (line for line in lines if isinstance(line, Placed) and line.accepted)
     spool.own((key_name(*line.identity), line.order_id) for line in placed if line.order_id)
@@ -33,26 +33,26 @@ def _rows(line: Line) -> Iterator[Row]:
             yield Row(line.order_id.bytes, "line", dump(line))
         case Overview():
             yield from (Row(id_.bytes, "line", dump(part)) for id_, part in line.by_order())
-        case ProductSeen() | StockSeen():  # about no order: any slice can check it
+        case ProductSeen() | StockSeen():  # these concern no order, so any slice can check them
             yield Row(subject_of(str(line.at)), "line", dump(line))
 
 
 def read_common(spool: Spool) -> Record:
-    """What concerns all orders: the faults and the PUTs of products. Call `spool.sort` first."""
+    """Read the lines that concern all orders: faults and product updates. Call `spool.sort` first."""
     return Record(map(parse, spool.read(Slice(FIRST, FIRST))["common"]))
 
 
 def read(spool: Spool, subjects: Slice | list[UUID], common: Record) -> tuple[Record, list[Placed]]:
-    """The history of these orders, and all requests under their idempotency keys. Call `spool.sort` first.
+    """Read the history of these orders, and all requests with their idempotency keys. Call `spool.sort` first.
 
-    The requests under one key are in one slice, even if they were answered with different orders or with none.
+    All requests with one key are in the same slice, even if their responses name different orders, or none.
     """
     found = spool.read(subjects)
     attempts = ATTEMPTS.validate_json(array(found["attempt"]))
-    unaccepted = (line for line in attempts if not line.accepted)  # an order costs what it did at the first one
+    unaccepted = (line for line in attempts if not line.accepted)  # a first attempt may have fixed the price
     return Record([*common, *unaccepted, *map(parse, found["line"])]), attempts
 
 
 def key_name(customer: str, key: str) -> str:
-    """What the spool calls an idempotency key."""
+    """Return the spool's name for an idempotency key."""
     return ascii((customer, key))

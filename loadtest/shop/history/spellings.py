@@ -1,4 +1,4 @@
-"""What clients sent, in the spelling that the shop has to store: somebody may have typed it with a blank behind it."""
+"""Normalizes SKUs, tokens and email addresses as clients typed them, to the form that the shop must store."""
 
 import re
 import unicodedata
@@ -6,12 +6,12 @@ import unicodedata
 import idna
 
 TYPOGRAPHIC = str.maketrans("\u2010\u2019\u201c\u201d", '-\'""')
-JOINERS = "\u200c\u200d"  # they belong to some scripts
+JOINERS = "\u200c\u200d"  # zero-width joiners, which some scripts need
 QUOTED = re.compile(r'"((?:[^"\\]|\\.)*)"')  # a local part of RFC 5321 in quotation marks
 
 
 def meant(text: str) -> str:
-    """A code, or another text in ASCII, without invisible characters and the blanks around it."""
+    """Apply NFKC, and remove invisible characters and surrounding whitespace."""
     if text.isascii():
         return text.strip()
     same = unicodedata.normalize("NFKC", text).translate(TYPOGRAPHIC).strip()
@@ -21,7 +21,7 @@ def meant(text: str) -> str:
 
 
 def address(text: str) -> str:
-    """An email address to compare: its domain in ASCII, its local part without quotation marks and escapes."""
+    """Normalize an email address for comparison: an ASCII domain, and a local part without quotes or escapes."""
     name, _, domain = meant(text).rpartition("@")
     domain = domain if domain.isascii() else idna.encode(domain, uts46=True).decode()
     if quoted := QUOTED.fullmatch(name):
@@ -30,5 +30,5 @@ def address(text: str) -> str:
 
 
 def shows(shown: str, wanted: str) -> bool:
-    """Whether a mail server's API shows this `address()`. The mail sink shows it as sent, Mailpit already unquoted."""
+    """Whether a mail server's recipient matches a normalized address. Mailpit unquotes it; the mail sink does not."""
     return wanted in (shown, address(shown))

@@ -1,6 +1,6 @@
-"""Amounts as a mail or a report has to write them. The decimals are here again: the services' own are what is checked.
+"""Formats amounts as emails and reports must show them, independently of the services' code, which is under test.
 
-Source: ISO 4217, list one of 2026-01-01, column "Minor unit". What it does not list there has two.
+Source: ISO 4217, list one of 2026-01-01, column "Minor unit". Currencies without an entry there have two decimals.
 """
 
 DECIMALS = {
@@ -13,12 +13,12 @@ USUAL_DECIMALS = 2
 
 
 def written(units: int, currency: str | None) -> str:
-    """5000 JPY, 50.00 EUR."""
+    """Format an amount in minor units: 5000 gives "5000 JPY" or "50.00 EUR"."""
     return with_decimals(units, currency, DECIMALS.get(currency or "", USUAL_DECIMALS))
 
 
 def with_decimals(units: int, currency: str | None, decimals: int) -> str:
-    """An amount whose last so many digits are behind the point."""
+    """Format an amount in minor units with this number of decimals."""
     sign, figures = "-" * (units < 0), f"{abs(units):0{decimals + 1}d}"
     point = len(figures) - decimals
     return f"{sign}{figures[:point]}{'.' * (decimals > 0)}{figures[point:]} {currency or '(no currency)'}"

@@ -1,7 +1,7 @@
-"""Payments whose result comes later: a confirmation at the bank (3-D Secure), or a refund that is pending or fails.
+"""Checks payments with a delayed result: a confirmation at the bank (3-D Secure), or a pending or failed refund.
 
 A payment may wait for minutes or days, and the provider may know its result before the service does. That is no
-violation while the service keeps asking the provider, and has not ignored a response.
+violation as long as the service keeps polling the provider, and has not ignored a response.
 """
 
 import json
@@ -14,9 +14,9 @@ from urllib.parse import urlsplit
 from quicksand.verify.report import Result
 from shop.invariants.rows import CLOCKS, Facts, Order, Payment
 
-POLLS = ("poll", "check")  # the timer and the effect with which a waiting payment asks the provider
+POLLS = ("poll", "check")  # the timer and the effect with which a waiting payment polls the provider
 WAITING = {"requires_action": "waiting for the customer", "refund_pending": "refunds pending"}
-POSSIBLE = {  # by the status of a waiting payment, those that its charge may have
+POSSIBLE = {  # for each status of a waiting payment, the statuses that its charge may have
     "requires_action": ("requires_action", "captured", "declined", "voided"),
     "refund_pending": ("refund_pending", "refund_failed", "refunded", "voided"),
 }
@@ -24,7 +24,7 @@ ROUNDING = timedelta(milliseconds=1)
 
 
 def check_waiting(facts: Facts) -> Result:
-    """3. A payment waits only for what the provider has yet to report, and its id and its refund are the provider's."""
+    """Invariant 3: a payment waits only for an unreported result, and its id and refund match the provider's."""
     counts = Counter(WAITING[row.status] for row in facts.payments.values() if row.status in WAITING)
     for order in facts.orders.values():
         counts.update(_noteworthy(facts, order))
@@ -35,6 +35,7 @@ def check_waiting(facts: Facts) -> Result:
 
 
 def _noteworthy(facts: Facts, order: Order) -> Iterator[str]:
+    """Yield the labels under which the report counts this order."""
     if charge := facts.charge(order.id):
         yield from ["failed refunds"] * charge.failed_refunds
     if order.id not in facts.challenges:
@@ -84,7 +85,7 @@ def _payment(facts: Facts, payment: Payment) -> str:
 
 
 def check_actions(facts: Facts) -> Result:
-    """16. A customer is asked to confirm only if the bank has asked, gets the bank's page, and has the time for it."""
+    """Invariant 16: a customer confirms only if the bank asked, and gets the bank's URL and the published time."""
     result = Result(16, "statements")
     judged = (order for order in facts.orders.values() if not facts.excused(order.id))
     result.judge(judged, partial(_action_faults, facts), _order)

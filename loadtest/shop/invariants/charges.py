@@ -1,4 +1,4 @@
-"""The simulator's list of charges. It has what its ledger lacks: their ids, and refunds that are pending or failed."""
+"""Reads the provider simulator's list of charges, which has what the ledger lacks: ids, and unfinished refunds."""
 
 from collections.abc import Callable
 
@@ -15,7 +15,7 @@ SPOOLED = TypeAdapter(list[tuple[str, Charge]])
 
 
 async def read(client: aiohttp.ClientSession, url: str, spool: Spool, advance: Callable[[int], None]) -> bool:
-    """Copy the list to the spool. Returns whether there is one: an older simulator has none. Raises `StackError`."""
+    """Copy the list to the spool. Return False if the simulator is too old to have one. Raises `StackError`."""
     after: str | None = ""
     while after is not None:
         try:
@@ -33,5 +33,5 @@ def encoded(listed: dict[str, object]) -> bytes:
 
 
 def parse(spooled: list[bytes]) -> dict[str, Charge]:
-    """By key."""
+    """Parse the spooled charges, by key."""
     return dict(SPOOLED.validate_json(array(spooled)))

@@ -1,4 +1,4 @@
-"""All of the shop's checks on one snapshot, or on the window of a live run."""
+"""Runs all of the shop's checks, on a snapshot or on the window of a live run."""
 
 from collections import Counter
 from collections.abc import AsyncGenerator, AsyncIterator, Iterator, Sequence
@@ -49,23 +49,23 @@ PENDING = f"SELECT count(*) FROM ({UNFINISHED}) AS unfinished"  # noqa: S608  a 
 
 
 async def pending(databases: Node) -> int:
-    """How many orders are neither confirmed nor cancelled, and do not wait for their customer."""
+    """Count the pending orders, except those that are waiting for their customer."""
     count: int = await databases["order"].fetchval(PENDING)
     return count
 
 
 async def unfinished(databases: Node, subjects: Sequence[UUID] | None) -> dict[UUID, datetime]:
-    """The same orders, and since when each waits for the services."""
+    """Return the orders that `pending` counts, each with the time since which it has waited for the services."""
     return {row[0]: row[1] for row in await Scoped(databases["order"], subjects, {"orders": "id"}).fetch(UNFINISHED)}
 
 
 def check(snapshot: Snapshot) -> AsyncIterator[Result]:
-    """Raises `StackError` if the provider's address is not known."""
+    """Check a snapshot. Raises `StackError` if the provider's address is not known."""
     return _worded(_check_all(snapshot), snapshot.addresses)
 
 
 def check_live(window: Window) -> AsyncIterator[Result]:
-    """Likewise."""
+    """Check the window of a live run. Raises `StackError` if the provider's address is not known."""
     return _worded(_check_window(window), window.addresses)
 
 
@@ -80,7 +80,7 @@ async def _worded(results: AsyncGenerator[Result], addresses: Addresses) -> Asyn
 
 @dataclass
 class Totals:
-    """What is checked across the slices."""
+    """Accumulates the data for the checks that span all slices."""
 
     waits: Liveness
     paid: Counter[str] = field(default_factory=Counter)
@@ -112,7 +112,7 @@ async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
 
 async def _check_window(window: Window) -> AsyncGenerator[Result]:
     window.unseen += live.UNSEEN
-    window.timeless.add(4)  # the stock
+    window.timeless.add(4)  # the stock is always checked as a whole
     async with live.reading(window) as reading:
         with liveness(window.bounds, recorded=window.recorded) as waits:
             totals = Totals(waits)
@@ -123,7 +123,7 @@ async def _check_window(window: Window) -> AsyncGenerator[Result]:
                 results = _check_slice(found, losses, window.addresses)
                 return [*results, emitted.check_forgotten(found.whole), check_statements(found.whole)]
 
-            for result in await check_batch(nothing := await window.batch({}, window.now)):  # names every invariant
+            for result in await check_batch(nothing := await window.batch({}, window.now)):  # lists every invariant
                 yield result
             async for result in window.judge(check_batch):
                 yield result

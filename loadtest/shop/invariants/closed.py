@@ -1,4 +1,4 @@
-"""Whether anybody can order now: every invariant may hold while the shop is closed."""
+"""Checks whether the shop accepts orders now, since every invariant can hold while it is down."""
 
 from dataclasses import replace
 
@@ -8,7 +8,7 @@ from quicksand.verify.report import Report
 
 
 async def conclude(report: Report, addresses: Addresses) -> Report:
-    """The report, with why the shop is closed, and with what could not be seen of it."""
+    """Add to the report why the shop is down, if it is, and what could not be checked."""
     unseen = [*report.unseen]
     if not addresses.simulators["mailsink"]:
         unseen.append("the emails were not checked, because MAILSINK_URL is not set")
@@ -21,5 +21,5 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
 
 
 async def reason(edge: str) -> str:
-    """Why nobody can. Empty if an order gets through to the order service, which rejects it for want of a token."""
+    """Return why orders fail, or "" if a probe reaches the order service, which rejects it for lack of a token."""
     return await outage.reason(edge, "POST", "/orders", "an order")

@@ -1,7 +1,7 @@
-"""What a recipient reads in an email: its text part, and the visible text of its HTML part.
+"""Extracts what a recipient reads in an email: its text part, and the visible text of its HTML part.
 
-A list of emails has only a snippet of each, and Mailpit takes that from the HTML part. So the sources are read. That
-does not mark an email as read.
+The API's listing has only snippets, which Mailpit takes from the HTML part, so the raw emails are fetched. That does
+not mark them as read.
 """
 
 import asyncio
@@ -20,12 +20,12 @@ from quicksand.clients.http import NotThereError, ask
 
 CONNECTIONS = 8
 INVISIBLE = re.compile(r"<!--.*?-->|<(head|style|script)\b.*?</\1\s*>", re.DOTALL | re.IGNORECASE)
-INLINE_TAG = re.compile(r"</?(?:a|b|code|em|font|i|small|span|strong|u)\b[^>]*>", re.IGNORECASE)  # these part no words
+INLINE_TAG = re.compile(r"</?(?:a|b|code|em|font|i|small|span|strong|u)\b[^>]*>", re.IGNORECASE)  # no word breaks
 TAG = re.compile(r"<[a-zA-Z/!][^>]*>")
 
 
 class Content(NamedTuple):
-    """Both with single blanks. `html` is `None` if there is no such part."""
+    """An email's text and visible HTML, with whitespace collapsed. `html` is `None` if there is no such part."""
 
     text: str
     html: str | None
@@ -51,16 +51,16 @@ def _decoded(part: Message) -> str:
 
 
 async def read_sources(client: aiohttp.ClientSession, url: str, ids: Sequence[str]) -> dict[str, bytes]:
-    """Of a run of emails in the server's list, newest first. One that was deleted is left out. Raises `StackError`."""
+    """Fetch raw emails with consecutive IDs, given newest first. Deleted ones are omitted. Raises `StackError`."""
     try:
         together = await ask(client, "GET", f"{url}/api/v1/sources", first=ids[-1], last=ids[0])
-    except NotThereError:  # Mailpit gives one at a time
+    except NotThereError:  # Mailpit has no bulk endpoint
         return await read_each(client, url, ids)
     return {id_: source.encode("latin-1") for id_, source in together.items()}
 
 
 async def read_each(client: aiohttp.ClientSession, url: str, ids: Sequence[str]) -> dict[str, bytes]:
-    """Likewise of any emails, from Mailpit."""
+    """Fetch raw emails from Mailpit, one request each. Deleted ones are omitted. Raises `StackError`."""
     connections = asyncio.Semaphore(CONNECTIONS)
     found = await asyncio.gather(*(_source(client, f"{url}/api/v1/message/{id_}/raw", connections) for id_ in ids))
     return {id_: source for id_, source in zip(ids, found, strict=True) if source is not None}

@@ -1,4 +1,4 @@
-"""The shop's part of invariant 10: what was emitted is in the outbox, and what is in the inbox took effect."""
+"""The shop's part of invariant 10: every emitted event is in the outbox, and every event in the inbox took effect."""
 
 from collections import Counter
 from uuid import UUID
@@ -8,7 +8,7 @@ from shop.invariants.rows import Facts, Whole
 
 
 def check_forgotten(whole: Whole) -> Result:
-    """10. What is in an inbox was not forgotten, where a later expiry would hide it; unless its order is excused."""
+    """Invariant 10: report handled events that had no effect, which the order's later expiry would hide."""
     result = Result(10, "deliveries")
     result.blame_each(
         (words, name) for words, name in whole.forgotten if name.removeprefix("order ") not in whole.excused
@@ -17,7 +17,7 @@ def check_forgotten(whole: Whole) -> Result:
 
 
 def check_versions(facts: Facts) -> Result:
-    """10. An aggregate counts what it emitted; fewer events than that have been lost before they were published."""
+    """Invariant 10: the outbox has as many events as each aggregate's `version` says that it emitted."""
     result = Result(10, "deliveries")
     emitted = {
         "order": Counter({row.id: row.version for row in facts.orders.values()}),

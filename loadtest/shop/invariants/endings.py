@@ -1,4 +1,4 @@
-"""Every order has ended, and for the reason it gives, by a witness other than the services."""
+"""Invariants 2 and 12: every order has ended, and a source independent of the services confirms the reason."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -12,14 +12,14 @@ from shop.invariants.rows import CLOCKS, Facts, Order
 
 REQUESTED = ("customer_request", "staff_request")
 REASONS = (*REQUESTED, "expired", "payment_declined", "provider_unavailable")
-IN_TIME = timedelta(seconds=5)  # for an answer to get from the provider to the order
-NOTICED = timedelta(seconds=30)  # likewise a confirmation whose webhook is lost: polls are 20 s apart at most
-FAILED_BEFORE = timedelta(minutes=5)  # a breaker stays open for other orders' failures
-STAGED_EXPIRY = "demo-expiry"  # the customer whose order the demo lets expire; a later run knows it by that
+IN_TIME = timedelta(seconds=5)  # the time allowed for the provider's response to reach the order
+NOTICED = timedelta(seconds=30)  # the same for a confirmation whose webhook is lost: polls are up to 20 s apart
+FAILED_BEFORE = timedelta(minutes=5)  # other orders' failures can keep the circuit breaker open
+STAGED_EXPIRY = "demo-expiry"  # the customer whose order the demo lets expire, so that later runs recognise it
 
 
 def check_terminal(facts: Facts) -> Result:
-    """2. Every order is terminal, or waits for its customer: accepted = confirmed + cancelled + at the bank."""
+    """Invariant 2: every order has ended or awaits its customer: accepted = confirmed + cancelled + at the bank."""
     states = Counter(order.status for order in facts.orders.values())
     counts = {"accepted": len(facts.orders), "confirmed": states["confirmed"], "cancelled": states["cancelled"]}
     result = Result(2, "terminal", counts)
@@ -37,7 +37,7 @@ def _is_at_the_bank(facts: Facts, order: Order) -> bool:
 
 
 def check_endings(facts: Facts) -> Result:
-    """12. A cancel that was answered 200 holds; declined, unavailable and expired are what the outside world saw."""
+    """Invariant 12: an acknowledged cancellation holds, and each reason agrees with the clients and the provider."""
     cancelled = [order for order in facts.orders.values() if order.status == "cancelled"]
     cancels = facts.record.cancelled
     result = Result(12, "endings", {"cancelled": len(cancelled)})
@@ -53,7 +53,7 @@ def _order_faults(facts: Facts, wished: set[tuple[UUID, str]], order: Order) -> 
     placed, requests = facts.record.accepted.get(order.id), facts.requests(order.id)
     ended = facts.ended(order.id).cancelled_at
     told = placed.expires_at if placed and placed.expires_at else order.expires_at
-    if order.action_required_at:  # invariant 16 checks how far that has moved it
+    if order.action_required_at:  # the expiry was extended; invariant 16 checks by how much
         told = max(told, order.expires_at)
     expired = ended is None or ended >= told - CLOCKS
     if order.reason not in REASONS:
@@ -80,7 +80,7 @@ def _order_faults(facts: Facts, wished: set[tuple[UUID, str]], order: Order) -> 
 
 
 def _unheeded(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:
-    """What should have kept the order from expiring."""
+    """Yield a violation if the provider had a result early enough to prevent the order's expiry."""
     if order.action_required_at:
         if (decided := facts.decided_at(order.id)) and decided < expiry - NOTICED:
             yield "expired, although its customer had confirmed or rejected the payment in time"

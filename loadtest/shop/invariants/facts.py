@@ -1,4 +1,7 @@
-"""Reads the shop from a snapshot and from the outside world: first what concerns all orders, then slice by slice."""
+"""Reads the data for the checks from a database snapshot, the provider and the mail server.
+
+Data that concerns all orders (`Whole`) is read first, and then the orders slice by slice (`Facts`), to bound memory.
+"""
 
 import asyncio
 from collections import Counter
@@ -29,7 +32,7 @@ from shop.invariants.stripe_account import account_of
 from shop.invariants.witnesses import Witnesses
 
 SLICE = 1_000  # orders
-ROWS_EACH = 10  # a slice also ends where one source has so many rows for each order, as when the orders were deleted
+ROWS_EACH = 10  # a slice also ends once a source has this many rows per order, as when the orders were deleted
 ROWS_AT_A_TIME = 2_000
 
 NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
@@ -75,7 +78,7 @@ NOTIFICATIONS = """
     WHERE order_id BETWEEN $1 AND $2
 """
 
-# The rest is about all orders.
+# The remaining queries concern all orders.
 STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
 MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
@@ -91,9 +94,9 @@ STOCK = """
     FROM stock FULL JOIN ordered USING (sku) GROUP BY sku
 """
 
-# Events that are in the inbox although nothing was done about them. Expiry hides it: the order is cancelled and all
-# else looks fine. A payment that began as a tombstone must not have handled order.placed before; an order that heard of
-# its payment in time must not have expired (with room for a handler that waited for the order's lock).
+# Events that are in the inbox but had no effect. An expiry hides this: the order is cancelled, and all else looks fine.
+# A payment that began as a tombstone must not have handled order.placed before. An order that received its payment's
+# result in time must not have expired (with a margin for a handler that waited for the order's lock).
 FORGOTTEN_PAYMENTS = """
     SELECT 'payment has handled order.placed, but has no payment for it', 'order ' || placed.subject
     FROM payments JOIN inbox AS placed ON placed.subject = payments.id AND placed.type = 'order.placed.v1'
@@ -122,7 +125,7 @@ FORGOTTEN_ACTIONS = """
 
 
 class Outside(NamedTuple):
-    """What the provider and the mail server have about some orders."""
+    """The provider's and the mail server's records of some orders."""
 
     charges: list[bytes]
     entries: list[outside.Document]
@@ -133,14 +136,14 @@ class Outside(NamedTuple):
 
 @dataclass(frozen=True)
 class Reading:
-    """The shop at one moment."""
+    """An open snapshot, with the external records copied to `spool`."""
 
     whole: Whole
     snapshot: Snapshot
     spool: Spool
 
     async def slices(self) -> AsyncIterator[Facts]:
-        """All slices in turn. There is at least one."""
+        """Yield the facts of each slice in turn. There is at least one slice."""
         async for events in self.snapshot.slices(self._end, SLICE * ROWS_EACH):
             spooled = self.spool.read(events.subjects)
             documents = (from_json(array(spooled[kind])) for kind in ("entry", "request", "mail", "unheard"))
@@ -154,7 +157,7 @@ class Reading:
 
 
 async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Outside, keys: list[bytes]) -> Facts:
-    """The slice of these events; in a live run, the snapshot's subjects. `keys` are spooled idempotency keys."""
+    """Read the facts of these events' slice, or of a live run's subjects. `keys` are spooled idempotency keys."""
     subjects = events.subjects
     order, payment, notification = (_scoped(snapshot, name) for name in ("order", "payment", "notification"))
     orders, payments, notifications = await asyncio.gather(
@@ -185,7 +188,7 @@ async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Out
 
 
 async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Whole:
-    """`given` has the fields that a live run reads in another way."""
+    """Read the data that concerns all orders. `given` has the fields that full and live runs read differently."""
     order, payment, since = _scoped(snapshot, "order"), _scoped(snapshot, "payment"), snapshot.since
     return Whole(
         record=record,
@@ -207,7 +210,7 @@ async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Whole:
 
 
 def spool_keys(page: list[asyncpg.Record], spool: Spool, history: History) -> None:
-    """Idempotency keys have no index by order. The requests under a key belong to its order."""
+    """Spool idempotency keys by order, since their table has no such index, and assign their requests to it."""
     spool.add(map(_key, page))
     history.spool.own((on_disk.key_name(customer, key), id_) for customer, key, id_, _ in page)
 
@@ -218,7 +221,7 @@ def _scoped(snapshot: Snapshot, service: str) -> Scoped:
 
 @asynccontextmanager
 async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
-    """The outside world is read after the snapshot was taken, so it has all that the snapshot has."""
+    """Read the external systems after the snapshot was taken, so that they have everything that the snapshot has."""
     primary, history = snapshot.databases, snapshot.history
     order, payment, simulators = primary["order"], primary["payment"], snapshot.addresses.simulators
     async with session() as client, AsyncExitStack() as stack:

@@ -1,4 +1,4 @@
-"""The part of invariant 5 that needs no access to the mail server: an email fails only for a fault of its own."""
+"""The part of invariant 5 that needs no mail server: emails do not fail in bulk, or because of the sender."""
 
 import re
 from collections import deque
@@ -14,14 +14,14 @@ ADVICE = "repair the cause, then run quicksand resend"
 
 
 class FailedMails:
-    """Collects the slices, which come in the sequence of their orders."""
+    """Accumulates failed emails from the slices, which arrive oldest first."""
 
     def __init__(self) -> None:
         self._recent = deque[Notification](maxlen=RECENT)
         self._of_sender: list[str] = []
 
     def add(self, facts: Facts) -> None:
-        """The confirmation of a cancelled order is left out, because it is never resent."""
+        """Add a slice's finished emails, except the confirmations of cancelled orders, which are never resent."""
         rows = sorted(facts.notifications.values(), key=lambda row: (row.order_id, row.kind))
         outdated = {(row.order_id, "order_confirmed") for row in rows if row.kind == "order_cancelled"}
         ended = [row for row in rows if row.status != "waiting" and (row.order_id, row.kind) not in outdated]
@@ -29,7 +29,7 @@ class FailedMails:
         self._of_sender += (
             _name(row)
             for row in ended
-            # Without attempts, retention has deleted the email's content, so nobody can resend it.
+            # No attempts means that retention has deleted the email's content, so it cannot be resent.
             if row.status == "failed"
             and row.email != ERASED
             and row.attempts

@@ -1,4 +1,4 @@
-"""Reads the shop for a live run: the outside world by key or by time, and never from its beginning."""
+"""Reads the data for `verify --live`. External systems are queried by key or by time, never in full."""
 
 from collections import Counter
 from collections.abc import AsyncIterator
@@ -28,11 +28,12 @@ UNSEEN = (
     "the units sold were not compared with the confirmed orders",
     "emails that belong to no notification were not searched for",
 )
-CLOCKS = timedelta(minutes=1)  # by which a key may be older than its order
+CLOCKS = timedelta(minutes=1)  # the margin by which an idempotency key may be older than its order
 KEYS = f"{facts.KEYS} AND created_at >= $1 AND created_at < $2"
 INTENTS = "SELECT id::text, provider_id FROM payments WHERE id = ANY($1) AND starts_with(provider_id, 'pi_')"
 NOTIFICATIONS = "SELECT id FROM notifications WHERE order_id = ANY($1)"
-# One statement, and so one snapshot. The confirmed orders are the whole history, so `sold` stands for them.
+# One statement, so one snapshot. Summing the confirmed orders would read the whole history, so `sold` replaces that
+# sum.
 STOCK = """
     SELECT sku, coalesce(stocked, 0), coalesce(available, 0), coalesce(reserved, 0), coalesce(sold, 0),
            coalesce(sold, 0), coalesce(pending, 0)
@@ -44,7 +45,7 @@ STOCK = """
 
 @dataclass
 class Reading:
-    """`keys` has the window's idempotency keys, and `intents` its entries at Stripe, by order."""
+    """The state of a live run. `keys` has the window's idempotency keys, and `intents` its Stripe entries by order."""
 
     window: Window
     client: aiohttp.ClientSession
@@ -59,7 +60,7 @@ class Reading:
         return self.window.addresses.simulators["provider"]
 
     async def facts(self, batch: Batch) -> Facts:
-        """The outside world is read after the snapshot was taken, so it has all that the snapshot has."""
+        """Read a batch's facts. External systems are read after its snapshot, so they have all that it has."""
         told = facts.Outside([], await self._at_stripe(batch), [], [], [])
         if self._simulator:
             wanted = {"keys": [*map(str, batch.subjects)]}
@@ -79,7 +80,7 @@ class Reading:
         return replace(await self._whole(batch), stock=[*map(Stock._make, await batch.databases["order"].fetch(STOCK))])
 
     async def check_strangers(self) -> tuple[Result, Result]:
-        """3 and 15. The provider's recent keys have a payment and an order: both are committed before a call."""
+        """Invariants 3 and 15: each recent key at the provider has a payment and an order, since both commit first."""
         entries = await self._without("payment", [entry for entries in self.intents.values() for entry in entries])
         requests = []
         if self._simulator:
@@ -95,7 +96,7 @@ class Reading:
         return money, calls
 
     async def _without(self, service: str, page: list[Document]) -> list[Document]:
-        """Those of these rows whose key the service does not know."""
+        """Return the rows whose key the service does not know."""
         ids = [UUID(row["key"]) for row in page if UUIDS.fullmatch(row["key"])]
         known = {str(row[0]) for row in await self.window.databases[service].fetch(facts.STORED[service], ids)}
         return [row for row in page if row["key"] not in known]
@@ -114,7 +115,7 @@ class Reading:
         )
 
     async def _at_stripe(self, batch: Batch) -> list[Document]:
-        """One request lists a hundred intents. Only a suspect's, and one older than the window, is read by itself."""
+        """Return the batch's Stripe entries from the listing. Fetch an intent only for a recheck, or if unlisted."""
         stored = dict(map(tuple, await batch.databases["payment"].fetch(INTENTS, batch.subjects)))
         if self.stripe is None:
             if stored:
@@ -130,7 +131,7 @@ class Reading:
         return entries
 
     async def _read_failures(self, read: Facts) -> None:
-        """Another order's failure may justify `provider_unavailable`. The log is read only if none is known yet."""
+        """Read the provider's log if no known failure, of any order, justifies a `provider_unavailable` yet."""
         unjustified = [
             order.created_at - FAILED_BEFORE
             for order in read.orders.values()
@@ -147,7 +148,7 @@ class Reading:
 
 @asynccontextmanager
 async def reading(window: Window) -> AsyncIterator[Reading]:
-    """Reads what has no index by order. The window's subjects are known by now, so none of their keys is missed."""
+    """Preload the data that has no index by order. The window's subjects are fixed by now, so no key is missed."""
     async with session() as client:
         with spooling() as keys:
             for period in periods(window.since - CLOCKS, window.now):

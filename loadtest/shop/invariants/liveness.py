@@ -1,6 +1,6 @@
 """Invariant 11: unexpected cancellations, and the longest time without an accepted or a confirmed order.
 
-Of the orders in the record; without one, of all orders, and the times are not known.
+It covers the orders in the client history. Without a history it covers all orders, and measures no gaps.
 """
 
 from collections import Counter
@@ -16,12 +16,12 @@ from shop.invariants.endings import IN_TIME, REQUESTED, STAGED_EXPIRY
 from shop.invariants.money import NEVER_PAY
 from shop.invariants.rows import Ends, Facts, Order
 
-# After a bad end, a wait that begins so soon continues the gap.
+# After a failed wait, another one that begins within this time continues the same gap.
 PAUSE_SECONDS = {"accepted": RETRY_SECONDS, "confirmed": 0.0}
 
 
 class Liveness:
-    """Collects the slices. The waits are sorted on disk, because those of different slices overlap."""
+    """Accumulates the slices' liveness data. Waits are sorted on disk, because those of different slices overlap."""
 
     def __init__(self, waits: Waits, bounds: Bounds, *, recorded: bool) -> None:
         self._waits = waits
@@ -45,11 +45,11 @@ class Liveness:
             self._waits.add("confirmed", (wait for order in judged for wait in _beside_the_bank(order, facts)))
 
     def add_requests(self, placed: Iterable[Placed]) -> None:
-        """A request ends well if it is accepted, or rejected for a fault of its own."""
+        """Record each request's wait. It succeeds if the request is accepted, or rejected as invalid."""
         self._waits.add("accepted", ((line.sent, line.at, served(line.status)) for line in placed))
 
     def add_orders(self, orders: Iterable[Order], ends: dict[UUID, Ends]) -> None:
-        """An order ends well if it is confirmed."""
+        """Record each order's wait. It succeeds if the order is confirmed."""
         waits = []
         for order in orders:
             confirmed, cancelled = ends.get(order.id, Ends())
@@ -58,7 +58,7 @@ class Liveness:
         self._waits.add("confirmed", waits)
 
     def gap(self, what: str) -> float:
-        """The longest time in seconds in which somebody waited and no order was "accepted", or "confirmed"."""
+        """Return the longest time in seconds in which a client waited, and no order was "accepted" or "confirmed"."""
         return self._waits.gap(what, PAUSE_SECONDS[what])
 
     def result(self) -> Result:
@@ -84,7 +84,7 @@ def liveness(bounds: Bounds, *, recorded: bool) -> Iterator[Liveness]:
 
 
 def _beside_the_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float, bool]]:
-    """If its customer was asked to confirm: the waits before and after the time that they took."""
+    """For an order that needed confirmation, yield the waits before and after the customer's time at the bank."""
     confirmed, cancelled = facts.ended(order.id)
     if order.action_required_at and (ended := confirmed or cancelled):
         yield order.created_at.timestamp(), order.action_required_at.timestamp(), False
@@ -92,7 +92,7 @@ def _beside_the_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float,
 
 
 def _unasked(order: Order, facts: Facts) -> str:
-    """Why it ended badly, if that was not requested, or due to the card or to what its customer did at the bank."""
+    """Return the reason of an unexpected cancellation, or "" if a request, the card or the customer caused it."""
     placed, decided = facts.record.accepted.get(order.id), facts.decided_at(order.id)
     abandoned = order.reason == "expired" and (decided is None or decided > order.expires_at - IN_TIME)
     if order.action_required_at and (abandoned or order.reason == "payment_declined"):

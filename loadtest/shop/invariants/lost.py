@@ -1,7 +1,7 @@
-"""What a restore has lost, once somebody has explained it: orders that only the outside world still knows.
+"""Excludes orders that a restore has lost, once an operator has explained them with `--explained`.
 
-Such an order is set aside only if no database has it, and the provider keeps none of its money. Everything else about
-it would break several invariants for ever, and hide what breaks them anew.
+Such an order is excluded only if no database has it, and the provider keeps none of its money. Otherwise its external
+records would violate several invariants for ever, and hide new violations.
 """
 
 from dataclasses import replace
@@ -12,7 +12,7 @@ from shop.invariants.rows import Facts, Mail
 
 
 def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
-    """The slice without the explained losses, and their counts, if there are any."""
+    """Return the slice without the explained losses, and their counts, if there are any."""
     explained, absent = facts.whole.explained, facts.whole.absent
     if not explained:
         return facts, {}

@@ -1,7 +1,7 @@
-"""Invariant 5: each mail that the orders and the payments call for was sent once, and no other.
+"""Invariant 5: each email that the orders and payments require was sent once, and no other.
 
-The ids are computed here again, on purpose: what is checked does not say itself what to expect. What speaks against a
-mail's own row: the address its customer gave, its text, the mail server's log of refusals.
+The ids are recomputed here on purpose, so that the service under test does not define what is expected. Each
+notification is compared with the customer's address, the delivered text, and the mail server's log of rejections.
 """
 
 import re
@@ -18,23 +18,23 @@ from shop.invariants.amounts import USUAL_DECIMALS, with_decimals, written
 from shop.invariants.rows import ERASED, Facts, Mail, Notification, Order
 
 DOMAIN = "quicksand.example"
-ON_CALL = f"on-call@{DOMAIN}"  # alerts come by mail, too
+ON_CALL = f"on-call@{DOMAIN}"  # the recipient of alerts, which use the same mail server
 EVENTS_UNLESS_CONFIRMED = 2  # placed and cancelled: an order with one more was confirmed in between
 SENT = "notification.sent.v1"
 SMTP_REFUSAL = re.compile(r"5\d\d\b")
-WORDS = {  # what a mail of each kind says in its subject or its text
+WORDS = {  # the word that an email of each kind must have in its subject or text
     "order_confirmed": "confirmed",
     "order_cancelled": "cancelled",
     "payment_refunded": "refunded",
 }
-REASONS = {  # what the mail about a cancellation says for each reason
+REASONS = {  # the phrase that a cancellation email must have for each reason
     "customer_request": "you asked for it",
     "staff_request": "our staff did this",
     "expired": "not paid in time",
     "provider_unavailable": "could not be reached",
     "payment_declined": "card was declined",
 }
-CLAIMS: dict[str, Collection[str]] = {  # where each is true: kinds of mail, and for a cancellation its reasons
+CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or reasons for which it is true
     **{words: {reason} for reason, words in REASONS.items()},
     "is confirmed": {"order_confirmed"},
     "We have received": {"order_confirmed"},
@@ -47,21 +47,20 @@ CLAIMS: dict[str, Collection[str]] = {  # where each is true: kinds of mail, and
 ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 NUMBER = r"\d+(?:[.,]\d+)*"
 AMOUNT = re.compile(rf"[-+]?{NUMBER} [A-Z]{{3}}\b")
-LATE = timedelta(seconds=1)  # less than any lease that is in use: the first call may have waited for its turn
+LATE = timedelta(seconds=1)  # shorter than any lease in use, because the first call may have been queued
 
-Expected = dict[UUID, tuple[Order, str]]  # an order and a kind of mail, by the notification's id
+Expected = dict[UUID, tuple[Order, str]]  # an order and a kind of email, by the notification's id
 
 
 def message_id(notification_id: UUID) -> str:
-    """The same for every attempt at the same mail."""
+    """Return a notification's Message-ID, which is the same for every attempt."""
     return f"{notification_id}@{DOMAIN}"
 
 
 def check_mails(facts: Facts) -> Result:
-    """5. The expected mails were each sent once, to whoever ordered, or refused by the mail server; no copies.
+    """Invariant 5: each expected email was sent once to the customer, or rejected by the mail server.
 
-    Those of an order that is excused may not have been asked for yet, or not have been sent.
-    An erased address gets none.
+    An excused order's emails may not have been requested or sent yet. An erased address gets none.
     """
     result = Result(5, "mails")
     expected, mails, notifications = _expected(facts), facts.mails, facts.notifications
@@ -101,7 +100,7 @@ def check_mails(facts: Facts) -> Result:
 
 
 def _expected(facts: Facts) -> Expected:
-    """Every mail that should be."""
+    """Return every email that should exist."""
     return {uuid5(order.id, kind): (order, kind) for order in facts.orders.values() for kind in _kinds(facts, order)}
 
 
@@ -118,7 +117,7 @@ def _kinds(facts: Facts, order: Order) -> Iterator[str]:
 
 
 def _published_unsent(facts: Facts) -> list[str]:
-    """Orders of which more was published as sent than the mail server has."""
+    """Return the orders with more `notification.sent` events than emails at the mail server."""
     told = Counter(event.subject for event in facts.published["notification"] if event.type == SENT)
     arrived = Counter(row.order_id for row in facts.notifications.values() if message_id(row.id) in facts.mails)
     return [
@@ -129,10 +128,10 @@ def _published_unsent(facts: Facts) -> list[str]:
 
 
 def _unwitnessed(facts: Facts) -> set[UUID]:
-    """Mails that failed, and of which the mail server's log has no refusal with their code for their recipient.
+    """Return the failed notifications for which the mail server logged no rejection with that code and recipient.
 
-    A refusal of the sender came before a recipient was named: it may be anybody's, but of one mail only. None where the
-    server did not always keep a log: the mails of that time have no text here. Uses up the refusals that it finds.
+    A rejection of the sender has no recipient, so it can match any email. Each rejection is consumed by its first
+    match. The result is empty if the server has not always kept a log.
     """
     log = facts.whole.mail_log
     if log is None or not log.complete:
@@ -168,7 +167,7 @@ def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notif
     explained = disturbed or not facts.whole.mail_log or extra <= facts.unheard[message_id(row.id)] + _late(copies)
     if row.attempts is not None and extra > row.attempts - 1:
         yield "more duplicates than its attempts explain"
-    elif placed and not explained:  # what others ordered may have been broken before the record began
+    elif placed and not explained:  # other clients' orders may have met faults before the history began
         yield "an unexplained duplicate"
     if not facts.has_address(row.order_id, row.email, given):
         yield "requested for an address other than the customer's"
@@ -184,21 +183,21 @@ def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notif
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
-    """How a mail may write an amount."""
+    """Return the acceptable spellings of an amount in an email."""
     usual = [] if exact else [with_decimals(units, currency, USUAL_DECIMALS)]
     return [written(units, currency), *usual]
 
 
 def _late(copies: list[Mail]) -> int:
-    """How many came so long after the one before that its lease may have ended before its result was written."""
+    """Count the copies that came so long after the previous one that its lease may have expired in between."""
     return sum(later.arrived - mail.arrived >= LATE for mail, later in pairwise(copies))
 
 
 def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | None = None) -> Iterator[str]:
-    """What a mail about this order has to say and does not, and what it says that is false.
+    """Yield each required statement that the email lacks, and each false one that it makes.
 
-    Any of the amounts is the true one. `reason` is why the order was cancelled. A recipient sees either the text or
-    the HTML part, so each must say everything.
+    Any of `amounts` is correct. `reason` is why the order was cancelled. A recipient sees either the text or the HTML
+    part, so each must be complete.
     """
     if mail.text is None:
         return
@@ -216,7 +215,7 @@ def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | N
 def _untold(
     text: str, *, subject: str, kind: str, case: str | None, name: str, amounts: Collection[str]
 ) -> Iterator[str]:
-    said = " ".join(word for word in f"{subject} {text}".split() if "@" not in word)  # an address states nothing
+    said = " ".join(word for word in f"{subject} {text}".split() if "@" not in word)  # ignore words inside addresses
     if name not in text:
         yield "its text does not name the order"
     if {*ORDER_ID.findall(said.lower())} - {name}:
@@ -235,7 +234,7 @@ def _untold(
 
 
 def _has_false_amount(said: str, amounts: Collection[str]) -> bool:
-    """Of an amount in another notation, such as €25.00 or EUR 25.00, only the number is compared."""
+    """Whether the text names another amount. In other notations (€25.00, EUR 25.00), only the number is compared."""
     numbers = {amount.partition(" ")[0] for amount in amounts}
     unit = "|".join(["[€$£¥]", *(re.escape(amount.partition(" ")[2]) for amount in amounts)])
     others = re.findall(rf"(?:{unit}) ?({NUMBER})|({NUMBER}) ?(?:{unit})", said)

@@ -1,4 +1,4 @@
-"""Money follows the orders, in the payments database and in the provider's own ledger and log."""
+"""Invariants 3 and 15: the payments, the provider's ledger and its request log all agree with the orders."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -10,17 +10,17 @@ from shop.invariants.asynchronous import WAITING
 from shop.invariants.rows import Facts, Order, Payment
 
 ENDED = ("captured", "declined", "voided", "refunded")
-TOMBSTONE_CURRENCY = "XXX"  # a payment called off before it was asked for: the provider never heard of it
-NEVER_PAY = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # the provider's own test tokens
+TOMBSTONE_CURRENCY = "XXX"  # marks a payment that was cancelled before its charge, so the provider never saw it
+NEVER_PAY = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # test tokens that are always declined
 NO_PAYMENT = "in the provider's ledger, but without a payment"
 NO_ORDER = "a request to the provider for an order that does not exist"
 
 
 def check_money(facts: Facts) -> Result:
-    """3. Confirmed: captured exactly once, not refunded; cancelled: captures = refunds; the ledger says the same.
+    """Invariant 3: a confirmed order is captured once and not refunded; a cancelled one has captures = refunds.
 
-    Of an order that is excused the payment may not be there yet, or not have ended. Nothing excuses a second charge,
-    or money that the provider keeps of a cancelled order, unless its refund is pending.
+    An excused order's payment may be missing or unfinished. Nothing excuses a second charge, or money that the provider
+    keeps for a cancelled order without a pending refund.
     """
     result = Result(3, "money")
     orders, payments, ledger = facts.orders, facts.payments, facts.ledger
@@ -94,7 +94,7 @@ def _payment(facts: Facts, payment: Payment) -> str:
 
 
 def check_charges(facts: Facts) -> Result:
-    """15. Each request at the provider is for an order, over its total, with its customer's card."""
+    """Invariant 15: each request at the provider is for an order, with its total and its customer's card."""
     requests = list(chain.from_iterable(facts.asked.values()))
     result = Result(15, "charges", {"requests": len(requests), "failed there": sum(row.failed for row in requests)})
     unknown = set(facts.asked) - set(map(str, facts.orders))

@@ -1,6 +1,4 @@
-"""What the outside world says of itself: the provider's ledger and log of requests; the mails that arrived, and the log
-of those that were refused. Each is read page by page.
-"""
+"""Pages through the external records: the provider's ledger and request log, and the mail server's emails and log."""
 
 from collections import defaultdict
 from collections.abc import AsyncIterator, Iterable
@@ -32,15 +30,15 @@ def request_pages(client: aiohttp.ClientSession, url: str, since: datetime | Non
 
 
 def reply_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    """The mail server's log. Raises `NotThereError` where it keeps none, as Mailpit does not.
+    """Page through the mail server's reply log. Raises `NotThereError` if it has none, as with Mailpit.
 
-    It has refusals, and (not `heard`) replies for mails whose sender had left before them.
+    The log has rejections, and (with `heard` false) acceptances that the sender may not have read.
     """
     return _pages(client, f"{url}/api/v1/log", "replies")
 
 
 async def mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    """The newest first. `Text` is only a snippet. One that arrives meanwhile makes others come twice."""
+    """Page through the emails, newest first. `Text` is only a snippet. New arrivals can make an email appear twice."""
     start, total = 0, 1
     while start < total:
         page = await ask(client, "GET", f"{url}/api/v1/messages", start=start, limit=PAGE)
@@ -52,7 +50,7 @@ async def mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
 
 
 async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    """Likewise, with the whole `Text` and `HTML`, as `mails_of` needs them.
+    """Like `mail_pages`, but with the full `Text` and `HTML` that `mails_of` needs.
 
     An email that the first release's simulator has stored has no snippet, and its content is not checked.
     """
@@ -64,7 +62,7 @@ async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
 
 
 async def whole_mails(client: aiohttp.ClientSession, url: str, notification_ids: Iterable[object]) -> list[Document]:
-    """Likewise the emails of these notifications."""
+    """Return the emails of these notifications, with their full `Text` and `HTML`."""
     listed = await mailbox.look_up(client, url, notification_ids)
     sources = {mail["ID"]: mail["Source"].encode("latin-1") for mail in listed if mail.get("Source")}
     sources |= await read_each(client, url, [mail["ID"] for mail in listed if "Source" not in mail])
@@ -79,7 +77,7 @@ def _whole(mail: Document, source: bytes | None) -> Document:
 
 
 def usual_id(message_id: str, sender: str) -> str:
-    """A Message-ID has the domain of its sender, which is a setting. It is compared with the default domain instead."""
+    """Replace the sender's domain in a Message-ID by the default one, since the sender is configurable."""
     name, _, domain = message_id.rpartition("@")
     return f"{name}@{DOMAIN}" if name and domain == sender.rpartition("@")[2] else message_id
 
@@ -92,7 +90,7 @@ def _essentials(mail: Document) -> Document:
 
 
 def ledger_of(entries: Iterable[Document]) -> dict[str, list[Entry]]:
-    """By key, oldest line first."""
+    """Group ledger entries by key, oldest first."""
     ledger: defaultdict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
         ledger[entry["key"]].append(Entry(entry["kind"], entry["amount_cents"], entry["currency"]))
@@ -100,7 +98,7 @@ def ledger_of(entries: Iterable[Document]) -> dict[str, list[Entry]]:
 
 
 def requests_of(requests: Iterable[Document]) -> dict[str, list[Asked]]:
-    """By key, oldest first."""
+    """Group logged requests by key, oldest first."""
     asked: defaultdict[str, list[Asked]] = defaultdict(list)
     for request in requests:
         fields = request | {"at": datetime.fromisoformat(request["at"])}
@@ -113,7 +111,7 @@ def failures_of(requests: Iterable[Document]) -> list[datetime]:
 
 
 def mails_of(newest_first: Iterable[Document]) -> dict[str, list[Mail]]:
-    """By Message-ID, the oldest first: more than one where it arrived more than once."""
+    """Group emails by Message-ID, with the oldest copy first."""
     mails: defaultdict[str, list[Mail]] = defaultdict(list)
     for row in reversed({mail["ID"]: mail for mail in newest_first}.values()):
         arrived = datetime.fromisoformat(row["Created"])
@@ -122,12 +120,12 @@ def mails_of(newest_first: Iterable[Document]) -> dict[str, list[Mail]]:
 
 
 async def read_ledger(client: aiohttp.ClientSession, url: str) -> dict[str, list[Entry]]:
-    """The whole ledger in memory, for a stack with few orders."""
+    """Read the whole ledger into memory. Use this only for a stack with few orders."""
     return ledger_of([entry async for page in ledger_pages(client, url) for entry in page])
 
 
 async def read_mails(client: aiohttp.ClientSession, url: str) -> dict[str, list[Mail]]:
-    """All mails in memory, for a stack with few orders."""
+    """Read all emails into memory. Use this only for a stack with few orders."""
     return mails_of([mail async for page in whole_mail_pages(client, url) for mail in page])
 
 

@@ -1,4 +1,4 @@
-"""What clients were told is so, and what they could not be told is looked up, never guessed."""
+"""Invariants 1 and 9: acknowledged orders are stored as acknowledged, and requests without a response are atomic."""
 
 import json
 from collections import Counter, defaultdict
@@ -17,7 +17,7 @@ OTHER_ADDRESS = "the order's email address differs from the one in the request"
 
 
 def check_told(facts: Facts) -> Result:
-    """1. Every order id a client got with 202 exists; one order per idempotency key."""
+    """Invariant 1: every order that was acknowledged with a 202 exists, and each idempotency key has one order."""
     result = Result(1, "told", {"keys": len(facts.keys)})
     _check_keys(facts, result)
     if not facts.whole.recorded:
@@ -35,11 +35,11 @@ def check_told(facts: Facts) -> Result:
 
 
 def check_indeterminate(facts: Facts) -> Result:
-    """9. A request without an answer is indeterminate until it is looked up."""
+    """Invariant 9: a request without a response either created its order in full, or had no effect."""
     if not facts.whole.recorded:
         return Result(9, "indeterminate", asked=False, remark=NO_RECORD)
     placed = facts.attempts
-    answered = {told.identity for told in placed if told.accepted}  # a refusal of a later request says nothing of it
+    answered = {told.identity for told in placed if told.accepted}  # a rejected retry would prove nothing
     unanswered = {told.identity: told for told in placed if told.indeterminate}
     unknown = {identity: told for identity, told in unanswered.items() if identity not in answered}
     found = [(told, facts.keys[identity].order_id) for identity, told in unknown.items() if identity in facts.keys]
@@ -61,7 +61,7 @@ def check_indeterminate(facts: Facts) -> Result:
 
 
 def _check_keys(facts: Facts, result: Result) -> None:
-    """What the database alone can tell."""
+    """Check the stored idempotency keys against the orders. This needs no client history."""
     orders, keys = facts.orders, facts.keys.values()
     lost = {key.order_id for key in keys if key.order_id not in orders}
     result.blame("the idempotency key is stored, but there is no such order", lost)
@@ -78,6 +78,7 @@ def _check_keys(facts: Facts, result: Result) -> None:
 
 
 def _strays(key: Key) -> bool:
+    """Whether the key's stored response is unreadable, or names another order."""
     try:
         return UUID(json.loads(key.answer)["id"]) != key.order_id
     except (ValueError, TypeError, KeyError, AttributeError):
@@ -89,7 +90,7 @@ def _name(key: Key) -> str:
 
 
 def _contradictions(accepted: Iterable[Placed]) -> Iterator[tuple[str, str]]:
-    """How the answers to requests under the same key differ."""
+    """Yield the differences between responses to requests with the same key."""
     answers: defaultdict[tuple[str, str], list[Placed]] = defaultdict(list)
     for told in accepted:
         answers[told.identity].append(told)
@@ -111,7 +112,7 @@ def _said(told: Placed) -> tuple[object, ...]:
 
 
 def _differences(told: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
-    """How the answer and what is stored contradict each other, and the order's name."""
+    """Yield each difference between an acknowledgement and the stored order, as a message and the order's name."""
     if None in _said(told):
         yield "acknowledged (202) without a total, a currency or an expiry time", str(told.order_id)
     order = facts.orders.get(told.order_id) if told.order_id else None

@@ -1,4 +1,4 @@
-"""Invariant 14: what clients were shown was so, and no read that carried a token showed less than its bearer wrote."""
+"""Invariant 14: reads returned true values, and a read with a consistency token showed the client's own writes."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -14,15 +14,15 @@ from shop.invariants.promises import NO_RECORD
 from shop.invariants.responses import had_status
 from shop.invariants.rows import Facts
 
-STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}  # an order only ever goes on
-CACHED_SECONDS = 600  # what was put before the record began may be in a cache for so long, at the most
+STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}  # an order's status only moves forward
+CACHED_SECONDS = 600  # the longest that a price from before the history may stay in a cache
 
 PRICE = "shown at a price that was never set"
 STALE = "shown at an older price than the reader's token covers"
 
 
 def check_reads(facts: Facts) -> Result:
-    """14. Orders, prices and stock were shown as they were; a token's bearer was shown all that it wrote."""
+    """Invariant 14: orders, prices and stock were shown correctly, and reads with a token saw earlier writes."""
     if not facts.whole.recorded:
         return Result(14, "reads", asked=False, remark=NO_RECORD)
     record = facts.record
@@ -45,7 +45,7 @@ def check_reads(facts: Facts) -> Result:
 
 
 def _order_faults(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderSeen]) -> Iterator[str]:
-    """Of all reads of one order; `cancelled`: when clients were told that an order is."""
+    """Check all reads of one order. `cancelled` has the time at which each cancellation was first acknowledged."""
     id_ = reads[0].order_id
     placed, order = facts.record.accepted.get(id_), facts.orders.get(id_)
     for seen in reads:
@@ -67,9 +67,9 @@ def _order_faults(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderS
 
 
 def _went_back(facts: Facts, reads: list[OrderSeen]) -> bool:
-    """Whether a read showed less than one that was answered before it was sent.
+    """Whether a read showed an earlier status than another read that had completed before it was sent.
 
-    A token is of what was written, not of what was read: the replica may still show what the primary shows no more.
+    A token covers writes, not reads, so the replica may still show a status that the primary has already left.
     """
     return any(
         earlier.at <= later.sent

@@ -1,7 +1,7 @@
 """Part of invariant 14: every field of an order, a payment or a notification in a response is true.
 
-A response may be old, so a status is true if it leads to the final one. An order's action and expiry change
-when the bank asks for a confirmation. All other fields are written once.
+A response may be old, so any status on the way to the final one is valid. An order's action and expiry change when the
+bank asks for a confirmation. All other fields are written once.
 """
 
 import json
@@ -13,7 +13,7 @@ from quicksand.verify.report import Result
 from shop.history.lines import ActionShown, Cancelled, NotificationShown, OrderSeen, OrderShown, Overview, PaymentShown
 from shop.invariants.rows import ERASED, Facts, Notification, Order, Payment
 
-BEFORE = {  # by the status of a payment or a notification, those that it may have had before
+BEFORE = {  # for each status of a payment or a notification, the statuses that can precede it
     "requires_action": ("pending",),
     "captured": ("pending",),
     "declined": ("pending",),
@@ -25,15 +25,15 @@ BEFORE = {  # by the status of a payment or a notification, those that it may ha
     "sent": ("waiting",),
     "failed": ("waiting",),
 }
-UNDECIDED = ("pending", "requires_action", "waiting")  # they have no reason yet
+UNDECIDED = ("pending", "requires_action", "waiting")  # statuses without a reason
 SHOWN = {"requires_action": ("pending", "customer"), "refund_pending": ("refunding", "refund")}  # status, waiting_for
 RETURNING = ("refunding", "refund_pending", "refunded")
 
-Found = Iterator[tuple[str, str]]  # what is wrong, and with whom
+Found = Iterator[tuple[str, str]]  # each violation's message, and the order that it concerns
 
 
 def check_responses(facts: Facts) -> Result:
-    """14. Of an order that is excused nothing is checked: a restore may have given it another end."""
+    """Invariant 14: check each field. Excused orders are skipped, since a restore may have changed their outcome."""
     record = facts.record
     result = Result(14, "reads")
     single: list[OrderSeen | Cancelled] = [*record.orders_seen, *record.cancelled]
@@ -80,7 +80,7 @@ def _order_faults(facts: Facts, order: Order, shown: OrderShown) -> Found:
 
 
 def _action_as_it_was(facts: Facts, order: Order, shown: OrderShown) -> dict[str, object]:
-    """A pending order has either no action and its first expiry, or the published action and its last expiry."""
+    """Return the expected action and expiry: none with the first expiry, or the published one with the last."""
     if shown.status != "pending" or not order.action_required_at:
         return {"action": None}
     if shown.action is None:
@@ -100,7 +100,7 @@ def _payment_faults(facts: Facts, id_: UUID, shown: PaymentShown) -> Found:
 
 
 def _detours(facts: Facts, payment: Payment) -> Iterator[str]:
-    """The statuses beside `BEFORE` that this payment may have had."""
+    """Yield the earlier statuses that this payment may have had, besides those in `BEFORE`."""
     if payment.id in facts.challenges:
         yield "requires_action"
     if payment.status not in RETURNING:
@@ -120,7 +120,7 @@ def _notification_faults(id_: UUID, row: Notification | None, shown: Notificatio
 
 
 def _as_it_was(row: Payment | Notification, status: str, *detours: str) -> dict[str, object]:
-    """The row when it had this status; as it is now if it never had."""
+    """Return the row's fields as they were in this status, or its current ones if it never had that status."""
     if status not in (*BEFORE.get(row.status, ()), *detours):
         return row._asdict()
     return row._asdict() | {"status": status, "reason": None if status in UNDECIDED else row.reason}

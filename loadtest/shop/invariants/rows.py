@@ -1,4 +1,4 @@
-"""The rows that the invariants are about, as read from the three databases, the provider and the mail server."""
+"""The data that the invariants check, as read from the three databases, the provider and the mail server."""
 
 from collections import Counter
 from collections.abc import Iterable, Set
@@ -17,7 +17,7 @@ from shop.history.spellings import address
 from shop.invariants.amounts import written
 
 ERASED = "[erased]"
-CLOCKS = timedelta(seconds=1)  # what hosts' clocks may differ
+CLOCKS = timedelta(seconds=1)  # the tolerated clock skew between hosts
 
 
 class Order(NamedTuple):
@@ -40,14 +40,14 @@ class Order(NamedTuple):
 
     @property
     def total(self) -> str:
-        """The total as people read it."""
         return written(self.total_cents, self.currency)
 
 
 class Payment(NamedTuple):
-    """A payment; its id is its order's.
+    """A payment, which has the id of its order.
 
-    Only if it waits for the provider: whether a poll is scheduled or in flight, and when its last finished check began.
+    The last two fields are set only while it waits for the provider. `polled` says whether a poll is scheduled or in
+    flight, and `checked_at` when its last finished check began.
     """
 
     id: UUID
@@ -62,14 +62,13 @@ class Payment(NamedTuple):
 
     @property
     def amount(self) -> str:
-        """The amount as people read it."""
         return written(self.amount_cents, self.currency)
 
 
 class Notification(NamedTuple):
-    """A mail that was asked for; `attempts` at sending it, `None` where that was too long ago to be known.
+    """A requested email. `attempts` is `None` once retention has deleted its effects.
 
-    `exact`: by a release that knows how many decimals its currency has. Others wrote two for every one.
+    `exact` says whether its release used each currency's own number of decimals. Older ones always wrote two.
     """
 
     id: UUID
@@ -84,7 +83,7 @@ class Notification(NamedTuple):
 
 
 class Key(NamedTuple):
-    """An idempotency key of placing an order: the order it was used for, and the stored answer as text."""
+    """An idempotency key of `POST /orders`, with its order and the stored response as text."""
 
     customer: str
     key: str
@@ -93,7 +92,7 @@ class Key(NamedTuple):
 
 
 class Stock(NamedTuple):
-    """A product's stock, and what the orders say about it: quantities in confirmed and in pending orders."""
+    """A product's stock counters, and the units in its `confirmed` and `pending` orders."""
 
     sku: str
     stocked: int
@@ -105,7 +104,7 @@ class Stock(NamedTuple):
 
 
 class Ends(NamedTuple):
-    """When an order was confirmed and cancelled, by the times of its events in the outbox."""
+    """The times at which an order was confirmed and cancelled, from its events in the outbox."""
 
     confirmed_at: datetime | None = None
     cancelled_at: datetime | None = None
@@ -120,7 +119,7 @@ class Challenge(NamedTuple):
 
 
 class Charge(NamedTuple):
-    """A charge as the provider lists it: when its status last changed, and when it was captured or declined."""
+    """A charge as the provider lists it. `decided_at` is the time of its capture or decline."""
 
     id: str | None
     status: str
@@ -129,12 +128,12 @@ class Charge(NamedTuple):
     decided_at: datetime | None
 
     def changed_before(self, moment: datetime | None) -> bool:
-        """Whether it had its status at this time of another clock."""
+        """Whether it already had its status at `moment`, allowing for clock skew."""
         return moment is not None and self.changed_at is not None and self.changed_at + CLOCKS < moment
 
 
 class Entry(NamedTuple):
-    """A line of the provider's ledger."""
+    """An entry of the provider's ledger."""
 
     kind: str
     amount_cents: int
@@ -142,17 +141,15 @@ class Entry(NamedTuple):
 
     @property
     def amount(self) -> str:
-        """The amount as people read it."""
         return written(self.amount_cents, self.currency)
 
     @property
     def moves(self) -> bool:
-        """Whether money moved."""
         return self.kind in ("capture", "refund")
 
 
 class Asked(NamedTuple):
-    """A request as the provider logged it: what was sent, the HTTP status, the charge after it, the fault if any."""
+    """A request in the provider's log. `status` is the HTTP status, and `outcome` the charge's status afterwards."""
 
     command: str
     amount_cents: int
@@ -166,25 +163,24 @@ class Asked(NamedTuple):
 
     @property
     def amount(self) -> str:
-        """The amount as people read it."""
         return written(self.amount_cents, self.currency)
 
     @property
     def failed(self) -> bool:
-        """Whether the merchant could not learn of the outcome, or only late."""
+        """Whether the merchant got a server error, no response, or a late one."""
         return self.status >= 500 or self.fault == "lost_answer_rate" or self.seconds >= SLOW_SECONDS
 
     @property
     def declined(self) -> bool:
-        """Whether it says that the card does not pay, or that the request is no charge."""
+        """Whether the charge was declined, or rejected as an invalid request."""
         return self.command == "charge" and (self.outcome == "declined" or 400 <= self.status < 500)
 
 
-SLOW_SECONDS = 0.5  # the least that any stack's services wait for the provider
+SLOW_SECONDS = 0.5  # the shortest timeout that any stack uses for the provider
 
 
 class Mail(NamedTuple):
-    """A mail at the mail server. `text` is `None` where the server does not say; `html` is that part's visible text."""
+    """An email at the mail server. `text` is `None` if the server has none; `html` is that part's visible text."""
 
     recipients: frozenset[str]
     subject: str
@@ -194,7 +190,7 @@ class Mail(NamedTuple):
 
 
 class Failures:
-    """When requests failed at the provider: the first and the last failure of each minute."""
+    """The times of failed requests at the provider. Only the first and the last of each minute are kept."""
 
     def __init__(self) -> None:
         self._minutes: dict[int, tuple[datetime, datetime]] = {}
@@ -205,7 +201,7 @@ class Failures:
             self._minutes[_minute(at)] = min(first, at), max(last, at)
 
     def between(self, begin: datetime, end: datetime) -> bool:
-        """Whether one failed in this period, which must be a minute or longer."""
+        """Whether a request failed in this period, which must be a minute or longer."""
         minutes = range(_minute(begin), _minute(end) + 1)
         return any(begin <= at <= end for minute in minutes for at in self._minutes.get(minute, ()))
 
@@ -215,7 +211,7 @@ def _minute(at: datetime) -> int:
 
 
 class MailLog(NamedTuple):
-    """`refusals`: the permanent ones by recipient and code. `complete`: the server has kept its log from the start."""
+    """The mail server's permanent rejections by recipient and code. `complete` is true if it has always logged them."""
 
     refusals: Counter[tuple[str, str]]
     complete: bool
@@ -223,48 +219,48 @@ class MailLog(NamedTuple):
 
 @dataclass(frozen=True)
 class Whole:
-    """What concerns all orders, and what Postgres has found wrong."""
+    """The data that concerns all orders, including the violations that SQL queries have found."""
 
-    record: Record  # only its faults and PUTs of products
-    recorded: bool  # whether there is a record: without one, that above is empty
-    explained: Set[str]  # ids of what is as it is on purpose
-    excused: Set[str]  # those, and the orders of which an explained event is parked
-    absent: Set[str]  # the explained ones that are neither an order nor a payment
+    record: Record  # only the client history's faults and product updates
+    recorded: bool  # whether a client history was given; otherwise `record` is empty
+    explained: Set[str]  # the ids of `--explained`, whose violations are expected
+    excused: Set[str]  # `explained`, plus the orders that have an explained parked event
+    absent: Set[str]  # the explained ids that are neither an order nor a payment
     now: datetime
-    since: UUID  # the least event id from which on nothing may have been dropped
+    since: UUID  # retention has dropped no event from this id on
     orders: int
     stock: list[Stock]
     failures: Failures
     charges_listed: bool  # whether the provider lists its charges, as the simulator does
-    mail_log: MailLog | None  # `None` where the mail server keeps none
-    forgotten: list[asyncpg.Record]  # what is wrong, in words, and whom it concerns
-    statements: list[asyncpg.Record]  # likewise
-    erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that one covers
-    at_stripe: bool = False  # then no log has the provider's requests, and a void can leave no ledger entry
+    mail_log: MailLog | None  # `None` if the mail server keeps no log
+    forgotten: list[asyncpg.Record]  # violations of invariant 10, each as a message and an order
+    statements: list[asyncpg.Record]  # violations of invariant 16, in the same form
+    erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that an erasure covers
+    at_stripe: bool = False  # Stripe has no request log, and a void may leave no ledger entry
     keys_since: datetime | None = None  # in a live run, older idempotency keys are not read
 
 
 @dataclass(frozen=True)
 class Facts:
-    """Everything about one slice of orders. What has a dictionary by service comes from its own database."""
+    """All data about one slice of orders."""
 
     whole: Whole
-    record: Record  # what clients were told
+    record: Record  # the client history
     attempts: list[Placed]  # every request under the idempotency keys of this slice
     orders: dict[UUID, Order]
     payments: dict[UUID, Payment]
     notifications: dict[UUID, Notification]
     keys: dict[tuple[str, str], Key]
-    published: dict[str, list[Event]]  # by service, from `since` on
+    published: dict[str, list[Event]]  # by service, from `whole.since` on
     ends: dict[UUID, Ends]
     challenges: dict[UUID, Challenge]
-    first_expiries: dict[UUID, datetime]  # as order.placed.v1 has it, of the orders whose customer was asked to confirm
+    first_expiries: dict[UUID, datetime]  # from order.placed.v1, for the orders that needed confirmation
     refunds: dict[UUID, datetime]  # when payment.refunded.v1 was last published
     ledger: dict[str, list[Entry]]  # by key, which is the order's id
-    charges: dict[str, Charge]  # likewise
-    asked: dict[str, list[Asked]]  # likewise
+    charges: dict[str, Charge]  # by key
+    asked: dict[str, list[Asked]]  # the provider's request log, by key
     mails: dict[str, list[Mail]]  # by Message-ID, the oldest copy first
-    unheard: Counter[str]  # by Message-ID, the replies whose sender had left
+    unheard: Counter[str]  # by Message-ID, the acceptances that the sender may not have read
 
     def is_erasing(self, order_id: UUID) -> bool:
         """Whether an erasure covers the order. Only then may a service have `ERASED` for its address."""
@@ -281,11 +277,11 @@ class Facts:
         return self.ends.get(order_id, Ends())
 
     def requests(self, order_id: UUID) -> list[Asked]:
-        """What the provider was asked for an order."""
+        """Return the provider's logged requests for an order."""
         return self.asked.get(str(order_id), [])
 
     def entries(self, order_id: UUID) -> list[Entry]:
-        """The lines of the provider's ledger for an order."""
+        """Return the provider's ledger entries for an order."""
         return self.ledger.get(str(order_id), [])
 
     def charge(self, order_id: UUID) -> Charge | None:
@@ -296,7 +292,7 @@ class Facts:
         return self.first_expiries.get(order.id) if order.action_required_at else order.expires_at
 
     def decided_at(self, order_id: UUID) -> datetime | None:
-        """When the provider captured or declined the charge, if that is known."""
+        """Return the time at which the provider captured or declined the charge, if it is known."""
         charge = self.charge(order_id)
         return charge.decided_at if charge else None
 
@@ -306,7 +302,7 @@ class Facts:
         return {event.subject for event in self.published["payment"] if event.type == "payment.captured.v1"}
 
     def kept(self, order_id: UUID) -> bool:
-        """Whether the provider has an order's money, and no refund of it is pending."""
+        """Whether the provider holds an order's money, and no refund of it is pending."""
         if not self.paid(order_id):
             return False
         payment, charge = self.payments.get(order_id), self.charge(order_id)

@@ -1,7 +1,7 @@
-"""Invariant 16: each state was asked for and published, what was published is so, and no answer was left lying.
+"""Invariant 16: each state change was published accurately, and each external call was requested and applied.
 
-What a service never says, or says otherwise, is hidden by expiry and by refunds: what the others make of it is
-consistent with what they were told.
+Expiries and refunds hide a missing or wrong event, because the other services stay consistent with what they received.
+So each service's rows are compared with its own outbox and effects, by SQL that is generated from `STATED`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -15,26 +15,26 @@ from shop.invariants.rows import Facts, Whole
 
 
 class States(NamedTuple):
-    """Where a service keeps its states: table, the column with the order, each state's event, what its events tell."""
+    """The rules for one service. `order` is the column of `table` with the order's id. Conditions are SQL."""
 
     table: str
     order: str
-    published: Mapping[str, str]  # by event type: in which states there must have been one
-    told: Mapping[str, Sequence[str]]  # by event type: the columns that the event tells
-    asked: Mapping[str, str] = {}  # by kind of call: in which states it must have been asked for
-    moved: Mapping[str, str] = {}  # by kind of call: in which states the row must be, once the call came back
-    same: str = "true"  # which of an order's rows an event is about
-    outdated: str = "false"  # which events tell of a state that the row has rightly left
+    published: Mapping[str, str]  # by event type: the rows for which it must have been published
+    told: Mapping[str, Sequence[str]]  # by event type: the columns that its payload must match
+    asked: Mapping[str, str] = {}  # by kind of effect: the rows for which it must have been requested
+    moved: Mapping[str, str] = {}  # by kind of effect: what the row must satisfy once it has finished
+    same: str = "true"  # matches an event to one of its order's rows
+    outdated: str = "false"  # matches events about a state that the row has validly left
 
 
-CALLED_OFF = "status = 'voided' AND currency <> 'XXX'"  # not a tombstone, of which nobody hears
+CALLED_OFF = "status = 'voided' AND currency <> 'XXX'"  # excludes tombstones, which publish no event
 LATE = "status = 'declined' AND reason = 'expired'"
 GIVEN_UP = "reason = 'provider_unavailable'"
-# Both events were handled in one transaction: the void took the place of a charge that was never written.
+# Both events were handled in one transaction, so the void replaced a charge effect that was never written.
 AT_ONCE = """EXISTS (
     SELECT FROM inbox AS placed JOIN inbox AS cancelled USING (subject, handled_at)
     WHERE subject = state.id AND placed.type = 'order.placed.v1' AND cancelled.type = 'order.cancelled.v1')"""
-# A void that finds the charge captured starts a refund: neither was the capture published, nor the refund requested.
+# A void that finds the charge captured starts a refund, without a captured event or a refund effect.
 VOID = "EXISTS (SELECT FROM effects AS void WHERE void.subject = state.id AND void.kind = 'void')"
 RETURNING = "status IN ('refunding', 'refund_pending', 'refunded')"
 # Each request of an email ends with one event. An operator may request a failed one again.
@@ -95,13 +95,13 @@ STATED: Mapping[str, States] = {
 
 
 async def read_statements(connection: Scoped, service: str, since: object) -> list[asyncpg.Record]:
-    """What a service did not publish, and what it published that is not so; of orders from `since` on."""
+    """Return a service's violations of invariant 16, for the orders from `since` on."""
     states = STATED[service]
     queries = [_unpublished(states, *of) for of in states.published.items()]
     queries += [_untrue(states, *of) for of in states.told.items()]
     queries += [_unasked(states, *of) for of in states.asked.items()]
     queries.append(_astray(states))
-    # One by one: the server would keep the hash tables of all parts of a UNION until its end.
+    # Run them one by one: in a UNION, the server would keep the hash tables of all parts until the end.
     found = [row for query in queries for row in await connection.fetch(query, since)]
     return found + [row for of in states.moved.items() for row in await connection.fetch(_unmoved(states, *of))]
 
@@ -111,7 +111,7 @@ def count_statements(facts: Facts) -> Result:
 
 
 def check_statements(whole: Whole) -> Result:
-    """16. Each state was asked for and published, what was published is so, and no answer was left lying."""
+    """Invariant 16: report the violations that `read_statements` has found."""
     result = Result(16, "statements")
     result.blame_each((words, name) for words, name in whole.statements)
     return result
@@ -122,7 +122,7 @@ def _unpublished(states: States, type_: str, condition: str) -> str:
         SELECT 'reached this status, but {type_} was never published', 'order ' || {states.order} || ': ' || status
         FROM {states.table} AS state WHERE ({condition}) AND {states.order} >= $1 AND NOT EXISTS (
             SELECT FROM outbox WHERE subject = state.{states.order} AND type = '{type_}' AND {states.same})
-    """  # noqa: S608  names of this module only
+    """  # noqa: S608  names from this module only
 
 
 def _untrue(states: States, type_: str, columns: Sequence[str]) -> str:
@@ -132,13 +132,13 @@ def _untrue(states: States, type_: str, columns: Sequence[str]) -> str:
         SELECT '{type_} contradicts the stored state', 'order ' || subject || ': ' || {said}
         FROM outbox JOIN {states.table} AS state ON state.{states.order} = subject AND {states.same}
         WHERE type = '{type_}' AND subject >= $1 AND ({others}) AND NOT ({states.outdated})
-    """  # noqa: S608  likewise
+    """  # noqa: S608  names from this module only
 
 
 def _differs(column: str) -> str:
-    """Both sides as text; a time is compared as one, because it can be written in several ways."""
+    """Build the SQL that compares a column with the payload: as text, or as timestamps, whose spelling varies."""
     told = f"outbox.data ->> '{column}'"
-    if column == "expires_at":  # `asynchronous` checks one that a confirmation has moved
+    if column == "expires_at":  # `asynchronous` checks an expiry that a confirmation has extended
         return f"CAST({told} AS timestamptz) IS DISTINCT FROM state.{column} AND state.action_required_at IS NULL"
     return f"{told} IS DISTINCT FROM CAST(state.{column} AS text)"
 
@@ -148,7 +148,7 @@ def _unasked(states: States, kind: str, condition: str) -> str:
         SELECT 'reached this status, but a {kind} was never requested', 'order ' || {states.order} || ': ' || status
         FROM {states.table} AS state WHERE ({condition}) AND {states.order} >= $1 AND NOT EXISTS (
             SELECT FROM effects WHERE aggregate_id = state.id AND subject = state.{states.order} AND kind = '{kind}')
-    """  # noqa: S608  likewise
+    """  # noqa: S608  names from this module only
 
 
 def _unmoved(states: States, kind: str, condition: str) -> str:
@@ -156,13 +156,13 @@ def _unmoved(states: States, kind: str, condition: str) -> str:
         SELECT 'a {kind} finished, but its result was not applied', 'order ' || subject || ': ' || status
         FROM effects JOIN {states.table} AS state ON aggregate_id = state.id
         WHERE effects.kind = '{kind}' AND outcome IN ('done', 'given up') AND ({condition}) IS NOT TRUE
-    """  # noqa: S608  likewise
+    """  # noqa: S608  names from this module only
 
 
 def _astray(states: States) -> str:
-    """What lies in another partition than its order may overtake it."""
+    """Build the query for events outside their order's partition, which could overtake its other events."""
     return f"""
         SELECT 'published in a partition other than that of its order', 'order ' || subject || ': ' || type
         FROM outbox JOIN {states.table} AS state ON state.{states.order} = subject AND {states.same}
         WHERE shard <> state.partition AND subject >= $1
-    """  # noqa: S608  likewise
+    """  # noqa: S608  names from this module only

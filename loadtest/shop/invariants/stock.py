@@ -1,4 +1,4 @@
-"""What administrators put on the shelf is where the orders say, and costs what was put when it was ordered."""
+"""Invariants 4 and 13: the stock agrees with the orders, and each order has the prices of its time."""
 
 import json
 from collections import Counter
@@ -21,7 +21,7 @@ FAULTS: dict[str, Callable[[Stock], bool]] = {
 
 
 def paid_for(facts: Facts) -> Counter[str]:
-    """Units by product, of the orders in the record of which the provider keeps the money."""
+    """Count the units by SKU of the client history's orders whose money the provider keeps."""
     paid: Counter[str] = Counter()
     for id_, placed in facts.record.accepted.items():
         if facts.kept(id_):
@@ -30,9 +30,9 @@ def paid_for(facts: Facts) -> Counter[str]:
 
 
 def check_stock(whole: Whole, paid: Counter[str]) -> Result:
-    """4. Per product stocked = available + reserved + sold, none negative, reserved = 0, sold = what was confirmed.
+    """Invariant 4: stocked = available + reserved + sold, none is negative, and reserved and sold match the orders.
 
-    Where the record covers a product: stocked is what was put, and no more than that was paid for.
+    For a product in the client history, `stocked` must be the value that was set, and no more units may be paid for.
     """
     result = Result(4, "stock", {"products": len(whole.stock), "sold": sum(row.sold for row in whole.stock)})
     result.counts["oversold"] = sum(row.confirmed > row.stocked for row in whole.stock)
@@ -44,7 +44,7 @@ def check_stock(whole: Whole, paid: Counter[str]) -> Result:
 
 
 def _against_record(whole: Whole, paid: Counter[str], result: Result) -> None:
-    """What was put on the shelf is told by the record, and what was paid for by the provider's ledger."""
+    """Compare the stock with the client history's updates, and with the units paid for in the provider's ledger."""
     rows = {row.sku: row for row in whole.stock}
     put = {sku: whole.record.shelf.pieces(sku) for sku in whole.record.shelf.skus}
     result.counts["put by the record"] = len(put)
@@ -66,7 +66,7 @@ def _shown(row: Stock, put: Collection[int] = ()) -> str:
 
 
 def check_prices(facts: Facts) -> Result:
-    """13. The total is the sum of price and quantity; it is what was told, and what the provider took."""
+    """Invariant 13: each total is the sum of its lines, and equals the acknowledged and the charged amount."""
     result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
     if not facts.whole.recorded:
         result.remark = "only the stored prices were checked: give a client history with --told FILE"
@@ -100,7 +100,7 @@ def _price_faults(facts: Facts, order: Order, counts: dict[str, int]) -> Iterato
 
 
 def _totals(prices: dict[str, set[Price]], placed: Placed) -> set[Price]:
-    """Every total that may be right; empty where a product's price is not known."""
+    """Return every total that the possible prices allow; empty if a product's price is unknown."""
     found = set()
     for currency in {currency for some in prices.values() for _, currency in some}:
         sums = {0}

@@ -1,4 +1,4 @@
-"""What `verify` cannot check at Stripe. The account's ledger is read by `payment_ops.stripe_account`."""
+"""Notes in the results what `verify` cannot check at Stripe. `payment_ops.stripe_account` reads its ledger."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ from quicksand.verify.report import Result
 
 __all__ = ["KEY", "StripeAccount", "account_of", "qualified"]
 
-# By invariant, what needs the simulator's request log or its list of charges.
+# By invariant, the checks that need the simulator's request log or its list of charges.
 UNCHECKED = {
     "money": "stored ids, and what a payment waits for",
     "endings": "whether it had failed, or responded in time",
@@ -17,7 +17,7 @@ UNCHECKED = {
 
 
 def qualified(result: Result) -> Result:
-    """The result, with a remark on what was not checked."""
+    """Add a remark to the result on what was not checked."""
     if result.name not in UNCHECKED:
         return result
     return replace(result, asked=result.name != "charges", remark=f"not checked at Stripe: {UNCHECKED[result.name]}")

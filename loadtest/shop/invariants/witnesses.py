@@ -1,4 +1,4 @@
-"""Copies the provider's and the mail server's logs to a spool, and notes what in them concerns all orders."""
+"""Copies the provider's and the mail server's records to a spool, and summarises their failures."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -16,7 +16,7 @@ from shop.invariants.stripe_account import StripeAccount
 
 @dataclass
 class Witnesses:
-    """`advance` is called with the number of rows of each page."""
+    """The reader of external records. `advance` reports progress, and gets the number of rows of each page."""
 
     client: aiohttp.ClientSession
     spool: Spool
@@ -25,7 +25,7 @@ class Witnesses:
     mail_log: MailLog | None = None
 
     async def read_providers(self, simulator_url: str, stripe: StripeAccount | None) -> None:
-        """A stack that has switched to Stripe has its earlier payments at the simulator."""
+        """Read the simulator and Stripe: a stack that has switched to Stripe has earlier payments at the simulator."""
         if simulator_url:
             await self._read_simulator(simulator_url)
         if stripe:
@@ -42,7 +42,7 @@ class Witnesses:
             self._add([Row(subject_of(row["key"]), "entry", to_json(row)) for row in page])
 
     async def read_mail_server(self, url: str) -> None:
-        """A mail is filed under its Message-ID, not under the order that its text names: that is being checked."""
+        """Spool the emails and the reply log by Message-ID. The order id in a text is under test, so it is no key."""
         complete = True
         async for page in outside.whole_mail_pages(self.client, url):
             self._add([_named(row["MessageID"], "mail", row) for row in page])

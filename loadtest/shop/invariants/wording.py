@@ -1,4 +1,4 @@
-"""How the shop's invariants are printed. Their names and the keys of their counts are the interface of `--json`."""
+"""The labels under which `verify` prints the shop's invariants. The keys are the stable names of `--json`."""
 
 from quicksand.verify.report import Wording
 

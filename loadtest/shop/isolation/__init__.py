@@ -1,1 +1,1 @@
-"""What one bad event, row or customer does to healthy orders. See docs/concepts/fault-isolation.md."""
+"""Measures how one bad event, row or customer affects healthy orders. See docs/concepts/fault-isolation.md."""

@@ -1,4 +1,4 @@
-"""Measures the rows of the isolation table beside one load: a calm phase, then each fault until its recovery."""
+"""Measures the rows of the isolation table under one load: a fault-free phase, then each fault and its recovery."""
 
 import asyncio
 import re
@@ -35,18 +35,17 @@ from shop.isolation import table
 from shop.isolation.table import Result, Row
 
 RATE = 20.0
-# No card is slow on purpose, because these would decide every p99. With the customers who cancel, one order in eight
-# is cancelled.
+# No slow cards, because they would dominate every p99. With the customers who cancel, one order in eight is cancelled.
 MIX = {"mix": {"cards": {"tok_ok": 92, "tok_declined": 8}}}
 WARM_SECONDS, CALM_SECONDS = 10.0, 50.0
 RECOVERY_SECONDS = 90.0
-QUIET_SECONDS = 20.0  # at most so long a row waits for the alerts of the one before to end
+QUIET_SECONDS = 20.0  # the longest that a row waits for the previous row's alerts to end
 POLL_SECONDS = 1.0
 IN_FLIGHT_SECONDS = 2.0  # an outage also hits the orders that were placed just before it
 
 
 def first_line(report: Report, before: Report) -> str:
-    """Of `doctor`, without the warnings that an earlier row has left: it reads two minutes of logs and metrics."""
+    """Return `doctor`'s first line, without earlier rows' warnings: it reads two minutes of logs and metrics."""
 
     def gist(finding: Finding) -> tuple[str, str]:
         return finding.where, re.sub(r"[\d.]+", "", finding.what)
@@ -58,7 +57,7 @@ def first_line(report: Report, before: Report) -> str:
 
 @dataclass
 class Injection:
-    """One fault's course, in UNIX times. Orders that are sent during `healthy` are healthy, except for victims."""
+    """The timeline of one fault, in Unix times. Orders sent during `healthy` count as healthy, except for `victims`."""
 
     begun: float
     over: float = 0.0
@@ -69,9 +68,9 @@ class Injection:
 
 
 class Measuring:
-    """`act` runs beside the load and stores each row's result at once; `conclude` adds that of `verify`.
+    """Measures the rows. `act` runs during the load and stores each result; `conclude` adds the result of `verify`.
 
-    Raises `StackError` if the stack cannot have one of the faults.
+    Raises `StackError` if one of the faults cannot be injected into this stack.
     """
 
     def __init__(self, target: Target, rows: Sequence[Row]) -> None:
@@ -102,6 +101,7 @@ class Measuring:
             table.store({row: result.model_copy(update=verified) for row, result in self._results.items()})
 
     async def _calm(self) -> float:
+        """Measure the p99 latency without a fault."""
         await self._recovery.baseline()
         await asyncio.sleep(WARM_SECONDS)
         offset, begun = self._told.stat().st_size, time.time()
@@ -111,7 +111,7 @@ class Measuring:
         return percentile(await self._latencies(placed), 99)
 
     async def _checked(self, row: Row, calm: float) -> Check:
-        """A row that cannot be measured fails, and the others still run."""
+        """Measure a row and compare it with its targets. If that raises, the row fails, and the others still run."""
         print(f"{row.name}: {row.injected}", flush=True)
         try:
             result = self._results[row.name] = await self._measure(row, calm)
@@ -175,10 +175,10 @@ class Measuring:
             pids = asyncio.create_task(asyncio.to_thread(self._pids))  # it must not prolong a short stall
             await asyncio.sleep(active + row.seconds - time.time())
             course.healthy = active, time.time()
-            if not row.afterwards:  # after the measurement, which its CPU time would disturb
+            if not row.afterwards:  # `doctor` runs after the measurement, which its CPU use would disturb
                 await doctor
             course.over = time.time()
-        if row.afterwards:  # an outage lasts until all of it is undone
+        if row.afterwards:  # an outage lasts until the fault is fully removed
             course.over = time.time()
             course.healthy = course.over, course.over + row.afterwards
         course.doctor, course.pids = await doctor, await pids
@@ -189,7 +189,7 @@ class Measuring:
         return first_line(await examine(self._patient), before)
 
     async def _recovered(self, over: float, orders: set[UUID]) -> float | None:
-        """Seconds until these orders were settled, every component served, and new orders completed as usual."""
+        """Return the seconds until these orders settled, all components served, and new orders completed, or `None`."""
         with suppress(TimeoutError):
             async with asyncio.timeout(over + RECOVERY_SECONDS - time.time()):
                 if await self._settled(orders):
@@ -201,7 +201,7 @@ class Measuring:
         return None
 
     async def _settled(self, ids: set[UUID], patience: float = RECOVERY_SECONDS) -> bool:
-        """Wait until these orders are settled. Returns whether they are."""
+        """Wait until these orders are settled. Return False on a timeout."""
         deadline = time.time() + patience
         while ids and time.time() < deadline:
             with self._failures.attempt("Reading the orders", *OUTAGES):
@@ -225,12 +225,12 @@ class Measuring:
         return {one.name: one.pid for one in stack.components() if one.name in instances and one.pid}
 
     def _firing(self) -> set[tuple[Labels, str]]:
-        """Each with the time since which it is active, which tells a new one from one that has not ended yet."""
+        """Return the firing alerts, each with its start time, which distinguishes a new alert from a continuing one."""
         firing = (each for each in self._prometheus.alerts() if each["state"] == "firing")
         return {(frozenset(each["labels"].items()), each["activeAt"]) for each in firing}
 
     async def _quiet(self) -> None:
-        """Alerts on an error budget last for minutes, and are not waited for."""
+        """Wait for the alerts to end, except error-budget alerts, which last for minutes."""
         deadline = time.time() + QUIET_SECONDS
         while time.time() < deadline:
             if all("set" in dict(labels) for labels, _ in await asyncio.to_thread(self._firing)):

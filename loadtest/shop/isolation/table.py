@@ -17,11 +17,11 @@ LATENCY_FACTOR = 2.0
 
 
 class Row(Declared):
-    """A fault, or the name of the drill that has it, and how long it lasts.
+    """One row of the table: a fault, or the name of a drill, and its duration.
 
-    Its victims are the orders that the fault names, and those for the product `sku`. With `afterwards` it is an outage:
-    every order is a victim while it lasts, and healthy orders are those of so many seconds after it. `doctor`: seconds
-    into an outage at which `doctor` runs. `reason`: why the row is known to miss a target.
+    The victims are the orders that the fault names, and those for the product `sku`. A row with `afterwards` is an
+    outage: every order during it is a victim, and those in the following `afterwards` seconds count as healthy.
+    `doctor` is the second of an outage at which `quicksand doctor` runs. `reason` explains a known miss of a target.
     """
 
     name: str
@@ -35,15 +35,16 @@ class Row(Declared):
 
     @property
     def injected(self) -> Fault:
-        """Raises `StackError` if there is no such drill."""
+        """The row's fault. Raises `StackError` if it names an unknown drill."""
         return declared.chosen([self.fault])[0].fault if isinstance(self.fault, str) else self.fault
 
 
 class Result(Declared):
-    """What was measured for a row. Times are seconds.
+    """The measurements of a row. Times are in seconds.
 
     `p99` is `None` if no healthy order completed, `recovery` if the shop did not recover, and `verified` if `verify`
-    did not run. `errors`: responses with status 500. `exits`: unexpected exits. `run`: when, on what, how.
+    did not run. `errors` counts the 500 responses, `exits` lists the instances that exited, and `run` describes the
+    run.
     """
 
     victims: int
@@ -61,7 +62,7 @@ class Result(Declared):
 
     @property
     def share(self) -> str:
-        """Rounded down, so that a miss never reads as 99 %."""
+        """The share of healthy orders that completed, rounded down so that a miss never reads as 99 %."""
         return f"{1000 * self.completed // max(1, self.healthy) / 10:g} % of {self.healthy}"
 
     @property
@@ -75,7 +76,7 @@ class Result(Declared):
 
     @property
     def misses(self) -> list[str]:
-        """The targets that it misses."""
+        """The targets that this result misses."""
         missed = {
             "completion": not self.healthy or self.completed < COMPLETED_SHARE * self.healthy,
             "latency": self.p99 is None or self.p99 > LATENCY_FACTOR * self.calm_p99,
@@ -96,7 +97,7 @@ def rows() -> dict[str, Row]:
 
 
 def chosen(names: Collection[str]) -> list[Row]:
-    """The rows with these names; all, without a name. Raises `StackError` naming those there are."""
+    """Return the rows with these names, or all if none is given. Raises `StackError` for an unknown name."""
     known = rows()
     for name in names:
         if name not in known:
@@ -105,7 +106,7 @@ def chosen(names: Collection[str]) -> list[Row]:
 
 
 def results() -> dict[str, Result]:
-    """By row: the latest result of each that has been measured."""
+    """Return the latest result of each row that has been measured."""
     return _STORED.validate_json(RESULTS.read_bytes()) if RESULTS.exists() else {}
 
 

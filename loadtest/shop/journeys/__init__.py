@@ -1,4 +1,4 @@
-"""The shop's load script: customers browse, or order, wait for the outcome, change their mind and look back."""
+"""The shop's load script. A virtual user browses, or places an order and may cancel, poll or review it."""
 
 from quicksand.base.errors import StackError
 from quicksand.load.session import Session
@@ -15,7 +15,7 @@ REGRET_SECONDS = 0.3
 
 
 def set_up(admin: Session) -> list[str]:
-    """Put the products on the shelf. Returns their SKUs, the hot ones first."""
+    """Create and stock the products. Return their SKUs, the hot ones first."""
     mix = admin.options.mix
     if (mix.confirmations or mix.cards.get(bank.CARD)) and "provider" not in admin.plan.simulators:
         raise StackError("customers cannot confirm payments without the provider's simulator: set PROVIDER_URL")
@@ -49,7 +49,7 @@ def visit(user: Session) -> None:
 
 
 def probe(user: Session) -> bool:
-    """Whether an order with a good card is confirmed."""
+    """Place an order with a good card, and return whether it is confirmed."""
     wanted = wish(user.plan, user.number)
     user.name = wanted.customer
     order = _place(user, wanted, "tok_ok")

@@ -1,4 +1,4 @@
-"""What a customer does when the bank asks to confirm a payment (3-D Secure)."""
+"""A virtual user's behaviour when the bank asks to confirm a payment (3-D Secure)."""
 
 import json
 from contextlib import closing
@@ -38,19 +38,19 @@ def visit(user: Session, order: str, reaction: Reaction) -> None:
             break
         user.wait(RETRY_SECONDS)
     if reaction.endswith("cancels"):
-        user.wait(0)  # the bank's time is not the next request's latency
+        user.wait(0)  # so that the bank's time does not count as the next request's latency
         user.post("/orders/{id}/cancel", id=order)
 
 
 def page(url: str, provider: str) -> str:
-    """The bank's page at our own address of the provider: in a container, its public address is unreachable."""
+    """Rebase the bank's URL on our address of the provider, since its public one is unreachable from a container."""
     return provider.rstrip("/") + urlsplit(url).path
 
 
 def decide(url: str, *, confirmed: bool) -> bool:
-    """Whether the bank gave a final response; it is 409 for a charge that was voided. Blocks.
+    """Send the decision, blocking. Return False if it should be retried; a 409 for a voided charge is final.
 
-    The bank is not the system under test, so the request is in no statistics.
+    The bank is not under test, so this request is left out of the statistics.
     """
     place = urlsplit(url)
     connect = HTTPSConnection if place.scheme == "https" else HTTPConnection

@@ -1,4 +1,4 @@
-"""The shop's fields of a load profile: what its customers do, and what there is to buy."""
+"""The shop's options in a load profile: the mix of user behaviour, and the products."""
 
 from dataclasses import field
 from typing import Annotated, Any
@@ -15,10 +15,11 @@ TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}
 
 @dataclass(frozen=True, config=STRICT)
 class Mix:
-    """What visitors do; shares from 0 to 1.
+    """The behaviour of the virtual users.
 
-    `cards`: payment tokens and how often each is used. `watched`: of the orders, those polled to their end.
-    `confirmations`: of the orders, those with a card that needs the customer's confirmation, in place of `cards`.
+    `cards` gives the weight of each payment token. The last four fields are shares of the orders, from 0 to 1: those
+    that are polled until they end, those that are cancelled, those whose timeline is read, and those that use a 3-D
+    Secure card instead of one of `cards`.
     """
 
     browses_per_order: NonNegativeFloat = 1.0
@@ -30,15 +31,15 @@ class Mix:
 
     @property
     def looks_per_order(self) -> float:
-        """Requests beside placing the order, about: a visit of three, three polls, and the rest."""
+        """The approximate number of other requests per order, with three per browse and three polls per watch."""
         return 3 * self.browses_per_order + 3 * self.watched + self.cancelled + self.timelines + 2 * self.confirmations
 
 
 @dataclass(frozen=True, config=STRICT)
 class Shelf:
-    """What there is to buy: `hot` of the products get `hot_share` of the orders.
+    """The products on offer. `hot` of them get `hot_share` of the orders.
 
-    `on_sale`: the hot one is new and has pieces for half of the visitors who want one.
+    With `on_sale` there is only one new product, with stock for half of the expected orders.
     """
 
     products: PositiveInt = 20
@@ -51,7 +52,7 @@ class Shelf:
             raise ValueError(f"hot is {self.hot}, and there are only {self.products} products")
 
     def stock(self, run: str, expected_orders: float) -> dict[str, int]:
-        """Pieces by product, the hot ones first. What is on sale is new in each run."""
+        """Return the units by SKU, the hot products first. The product of `on_sale` is new in each run."""
         if self.on_sale:
             return {tool_sku(f"onsale-{run}"): max(1, int(expected_orders / 2))}
         return {tool_sku(f"load-{number}"): PLENTY for number in range(self.products)}
@@ -64,5 +65,5 @@ class Options:
 
 
 def product(sku: str, pieces: int) -> dict[str, Any]:
-    """The body of PUT /products/{sku}; the same however often it is sent."""
+    """Build the body of PUT /products/{sku}. It is deterministic, so a retry sends the same."""
     return {"name": f"Load test {sku}"[:200], "price_cents": 1000, "stocked": pieces}

@@ -1,4 +1,4 @@
-"""Putting products on the shelf outside a load test's set-up."""
+"""Stocks products for tools that run outside a load test's set-up."""
 
 import asyncio
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from shop.journeys.options import product
 
 
 async def shelve(target: Target, stock: Mapping[str, int]) -> None:
-    """So many units of each product. Raises `StackError` if the shop rejects one."""
+    """Set the stock, given as units by SKU. Raises `StackError` if the shop rejects a product."""
 
     def put(admin: Session) -> None:
         for sku, pieces in stock.items():

@@ -1,4 +1,4 @@
-"""What each customer wants."""
+"""Draws each virtual user's choices from the load profile."""
 
 from dataclasses import dataclass, replace
 from random import Random
@@ -11,7 +11,7 @@ MOST_PIECES = 3
 
 @dataclass(frozen=True)
 class Wish:
-    """One visitor. Who only looks has no `card`."""
+    """One virtual user's choices. `card` is `None` for a user who only browses."""
 
     customer: str
     sku: str
@@ -20,7 +20,7 @@ class Wish:
     watches: bool
     regrets: bool
     looks_back: bool
-    reaction: bank.Reaction  # if the bank asks
+    reaction: bank.Reaction  # used only if the bank asks for a confirmation
 
     @property
     def email(self) -> str:
@@ -28,8 +28,8 @@ class Wish:
 
 
 def wish(plan: Plan, number: int) -> Wish:
-    """A function of the seed and the visitor's number, and of nothing that happens meanwhile."""
-    random, mix = Random(f"{plan.seed}/{number}"), plan.options.mix  # noqa: S311  a choice that can be repeated
+    """Draw a user's choices. They depend only on the seed and the user's number, so a run is reproducible."""
+    random, mix = Random(f"{plan.seed}/{number}"), plan.options.mix  # noqa: S311  seeded, and no secret
     orders = random.random() < 1 / (1 + mix.browses_per_order)
     on_sale = plan.options.shelf.on_sale
     wanted = Wish(

@@ -1,5 +1,6 @@
-"""After a restore the provider, the mail server and the clients know more than the databases: docs/how-to/backups.md.
+"""Reconciles the databases with the provider, the mail server and the clients after a restore.
 
-`witnesses` reads what they know, `cases` compares that with an order, `search` does so for all of them, and
-`quicksand reconcile` acts on it. The package `payment_ops`, beside the payment service, reads and refunds the charges.
+`witnesses` reads the external records, `cases` compares them with an order, `search` does so for all orders, and
+`quicksand reconcile` makes the repairs. The payment service's `payment_ops` reads and refunds the charges. See
+docs/how-to/backups.md.
 """

@@ -36,7 +36,7 @@ DONE = {"refund": "paid back now", "cancel": "cancelled now"}
 
 
 async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_seconds: float) -> int:
-    """Print the cases. `spool` has the clients' record. Returns how many of them can still be put right."""
+    """Print the cases, repair them if `apply`, and return how many repairs remain. `spool` has the client history."""
     addresses, tokens, turns = Addresses.load(stack), Tokens.load(stack), asyncio.Semaphore(AT_ONCE)
 
     async def settle(client: aiohttp.ClientSession, case: Case) -> str:
@@ -73,7 +73,7 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
 
 
 async def _cancel(case: Case, shop: Client) -> None:
-    """A cancellation goes through the shop, as its customer's did, so that stock, payment and mails follow."""
+    """Cancel through the shop's API, as the customer did, so that the stock, the payment and the emails follow."""
     answer = await shop.ask("POST", f"/orders/{case.order_id}/cancel", customer=case.customer)
     if answer.status != 200:
         raise StackError(f"the shop has responded {answer.status}")

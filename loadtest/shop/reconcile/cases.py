@@ -1,7 +1,7 @@
-"""Where the databases and the outside world disagree about an order, and what can be done about it.
+"""Classifies the disagreements between the databases and the external records of an order, and picks a remedy.
 
-Money is judged by the provider's ledger and the order's status alone: every charge that the provider keeps belongs to
-a confirmed order, or is paid back. What the payment service believes plays no part, because a restore rewinds that.
+Money is judged only by the provider's ledger and the order's status: a charge without a confirmed order is refunded.
+The payment service's state is ignored, because a restore rewinds it.
 """
 
 from collections.abc import Mapping
@@ -18,7 +18,7 @@ Remedy = Literal["refund", "cancel", "wait", ""]
 
 @dataclass(frozen=True)
 class Case:
-    """`remedy` is empty where only a person can do something: tell the customer. `wait`: compare it again."""
+    """One disagreement. The remedy `wait` means compare again, and "" that an operator must inform the customer."""
 
     order_id: UUID
     words: str
@@ -27,7 +27,7 @@ class Case:
 
 
 def compare(heard: Mapping[UUID, Heard], stored: Mapping[UUID, Stored]) -> list[Case]:
-    """The cases, the oldest order first. Raises `StackError` where orders were deleted, and not lost by a restore."""
+    """Return the cases, oldest order first. Raises `StackError` if orders were deleted, not lost by a restore."""
     if deleted := sorted(id_ for id_, order in stored.items() if not order.status):
         raise StackError(
             f"payment knows orders that order has not, such as {deleted[0]}: they were deleted, so"

@@ -1,4 +1,4 @@
-"""Finds the cases slice by slice, while orders may flow. Only orders that differ stay in memory."""
+"""Compares all orders slice by slice, also under load. Only the orders that differ stay in memory."""
 
 import asyncio
 import time
@@ -22,10 +22,10 @@ IsKept = Callable[[UUID], Awaitable[bool]]
 async def search(
     node: Node, slices: Iterable[dict[UUID, Heard]], is_kept: IsKept, wait_seconds: float
 ) -> tuple[list[Case], int]:
-    """The cases, the oldest order first, and how many orders were compared. Raises `StackError`.
+    """Return the cases, oldest order first, and the number of orders compared. Raises `StackError`.
 
-    Pending orders of which the provider knows are waited for, because their end decides whose the money is. `is_kept`
-    asks the provider whether it keeps an order's money now.
+    A pending order with a charge is waited for, up to `wait_seconds`, because its outcome decides about the refund.
+    `is_kept` asks the provider whether it holds an order's money now.
     """
     cases: list[Case] = []
     pending: dict[UUID, Heard] = {}
@@ -34,7 +34,7 @@ async def search(
     async def examine(heard: dict[UUID, Heard]) -> list[Case]:
         stored = await inside(node, list(heard))
         for id_, order in stored.items():
-            # Since the ledger was read, the payment service may have paid back what was cancelled.
+            # The payment service may have refunded the order since the ledger was read.
             if order.status == "cancelled" and heard[id_].kept_cents:
                 with suppress(StackError):
                     if not await is_kept(id_):

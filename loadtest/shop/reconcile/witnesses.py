@@ -1,4 +1,4 @@
-"""What the provider, the mail server, the clients and the databases know of each order."""
+"""Reads the records of each order from the provider, the mail server, the client history and the databases."""
 
 import json
 from collections import defaultdict
@@ -26,18 +26,18 @@ NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)
 
 @dataclass
 class Heard:
-    """What the outside world knows of one order. `kept_cents`: what the provider has taken and not given back."""
+    """The external records of one order. `kept_cents` is the captured amount minus the refunds."""
 
     kept_cents: int = 0
     currency: str = ""
     refunded: bool = False
-    called_off: bool = False  # the provider would refuse a charge now
-    cancelled: bool = False  # its customer was told so
+    called_off: bool = False  # voided or refunded, so the provider would reject a charge
+    cancelled: bool = False  # a cancellation was acknowledged to the customer
     email: str = ""
     mails: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))  # by Message-ID, its copies
 
     def book(self, kind: str, cents: int, currency: str | None) -> None:
-        """Add a line of the ledger."""
+        """Apply a ledger entry."""
         self.kept_cents += {"capture": 1, "refund": -1}.get(kind, 0) * cents
         self.currency = currency or self.currency
         self.refunded |= kind == "refund"
@@ -45,19 +45,19 @@ class Heard:
 
 
 class Stored(NamedTuple):
-    """An order as the databases have it. `status` is empty where only the other services know it."""
+    """An order as the databases have it. `status` is empty if only the payment service knows it."""
 
     status: str
     customer: str
     mails: frozenset[str]  # their Message-IDs, without the domain
-    aware: bool = True  # whether the payment service allows for a charge: it has a payment that it has not declined
+    aware: bool = True  # whether the payment service has a payment that may have been charged
 
 
 async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.Pages, mailsink: str) -> None:
-    """Add the ledger and the mails. Raises `StackError`."""
+    """Copy the ledger and the emails to the spool. Raises `StackError`."""
     with progress("reading") as advance:
         async for page in ledger:
-            ours = (entry for entry in page if ORDER_ID.fullmatch(entry["key"]))  # it has other merchants' keys, too
+            ours = (entry for entry in page if ORDER_ID.fullmatch(entry["key"]))  # skip other merchants' keys
             spool.add(_row("entry", row["key"], row["kind"], row["amount_cents"], row["currency"]) for row in ours)
             advance(len(page))
         if mailsink:  # a real mail server cannot be read
@@ -67,7 +67,7 @@ async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.P
 
 
 def told(lines: Iterable[Line]) -> Iterator[Row]:
-    """The spool's rows for the clients' record."""
+    """Convert the client history's acknowledged orders and cancellations to spool rows."""
     for line in lines:
         if isinstance(line, Placed) and line.accepted:
             yield _row("placed", str(line.order_id), line.email)
@@ -87,7 +87,7 @@ def _row(kind: str, order_id: str, *values: object) -> Row:
 
 
 def slices(spool: Spool) -> Iterator[dict[UUID, Heard]]:
-    """Every order that the spool names, some thousands at a time, the oldest first."""
+    """Yield the external records of all spooled orders, a few thousand at a time, oldest first."""
     spool.sort()
     low: UUID | None = FIRST
     while low is not None:
@@ -111,7 +111,7 @@ def _heard(rows: dict[str, list[list[Any]]]) -> dict[UUID, Heard]:
 
 
 async def inside(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
-    """Those of them that any database has. An order is written before anybody hears of it, so this is read last."""
+    """Read these orders from the databases. The order's own row is written first, so it is read last."""
     paid = await node["payment"].fetch(PAYMENTS, ids)
     aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)
     for row in await node["notification"].fetch(NOTIFICATIONS, ids):

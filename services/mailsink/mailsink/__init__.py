@@ -1,1 +1,1 @@
-"""A mail server that keeps what it is sent: SMTP in front, the part of Mailpit's HTTP API that checks need behind."""
+"""A simulated mail server. It stores what it receives by SMTP, and serves it through a subset of Mailpit's API."""

@@ -1,4 +1,4 @@
-"""`python -m mailsink`: take mail and show it, in one event loop, until SIGTERM; finish what was accepted, exit 0."""
+"""`python -m mailsink`: serve SMTP and HTTP until SIGTERM, finish the emails in flight, and exit with 0."""
 
 from logging import WARNING, getLogger
 
@@ -25,5 +25,5 @@ async def main(settings: Settings) -> None:
 if __name__ == "__main__":
     settings = Settings.load()
     configure("mailsink", settings.log_level)
-    getLogger("mail.log").setLevel(WARNING)  # aiosmtpd tells every command of every mail at info
+    getLogger("mail.log").setLevel(WARNING)  # aiosmtpd logs every SMTP command at INFO
     uvloop.run(main(settings))

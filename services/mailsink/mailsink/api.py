@@ -1,4 +1,4 @@
-"""The part of Mailpit's HTTP API (v1) that checks need, with its paths, field names and plain-text errors."""
+"""The subset of Mailpit's HTTP API (v1) that `verify` needs, with its paths, field names and plain-text errors."""
 
 import json
 from typing import Any
@@ -22,17 +22,15 @@ DEFAULT_PAGE, LARGEST_PAGE = 50, 10_000
 LARGEST_NUMBER = 2**63 - 1
 BODY_LIMIT_BYTES = 1024 * 1024
 MOST_SOURCES = 1000
-# An email's HTML is a stranger's: it may style itself, but runs nothing, loads nothing, and has its own origin.
+# An email's HTML is untrusted: it may use inline styles, but runs no script, loads nothing, and has its own origin.
 VIEW_POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 
 
 class BadRequest(Exception):  # noqa: N818  the status's own name
-    """The request cannot be answered; the message says why."""
+    """An invalid request. The message becomes the body of the 400 response."""
 
 
 class Api:
-    """The endpoints."""
-
     def __init__(self, mailbox: Mailbox, chaos: Chaos) -> None:
         self._mailbox = mailbox
         self._chaos = chaos
@@ -58,14 +56,14 @@ class Api:
         return self._page(request, EVERYTHING)
 
     async def find(self, request: Request) -> Response:
-        """A page of the mails that match `query`."""
+        """Return a page of the emails that match `query`."""
         try:
             return self._page(request, search.parse(request.query_params.get("query", "")))
         except SearchError as error:
             raise BadRequest(str(error)) from None
 
     async def show(self, request: Request) -> Response:
-        """One mail with its texts, which is thereby read; `latest` is the newest."""
+        """Return one email with its body, and mark it as read. The ID `latest` selects the newest."""
         if (row := self._named(request)) is None:
             return PlainTextResponse("404 page not found", 404)
         body = read_body(self._mailbox.source(row["n"]))
@@ -76,14 +74,14 @@ class Api:
         return JSONResponse(document)
 
     async def view(self, request: Request) -> Response:
-        """A mail's HTML part, for a browser."""
+        """Serve an email's HTML part to a browser."""
         row = self._named(request)
         if row is None or not (html := read_body(self._mailbox.source(row["n"]))["HTML"]):
             return PlainTextResponse("there is no such mail, or it has no HTML part", 404)
         return HTMLResponse(html, headers={"Content-Security-Policy": VIEW_POLICY, "Cache-Control": "no-store"})
 
     async def read_sources(self, request: Request) -> Response:
-        """The mails from the ID `first` to `last` as they came over the wire, a character for each byte."""
+        """Return the raw emails with IDs from `first` to `last`, one character per byte (Latin-1)."""
         first, last = (_number(request.query_params.get(name)) for name in ("first", "last"))
         if not first or not last:
             raise BadRequest("first and last must be IDs of emails")
@@ -91,7 +89,7 @@ class Api:
         return JSONResponse({f"{number:022d}": raw.decode("latin-1") for number, raw in sources.items()})
 
     async def look_up(self, request: Request) -> Response:
-        """The mails whose Message-ID has one of `IDs` before its `@`, with their sources. Mailpit has only a search."""
+        """Return the emails, with sources, whose Message-ID has one of `IDs` before its `@`. Not in Mailpit."""
         if len(wanted := _ids(await request.body())) > MOST_SOURCES:
             raise BadRequest(f"IDs must have at most {MOST_SOURCES} entries")
         rows = self._mailbox.with_local_parts([*map(str, wanted)])
@@ -100,14 +98,14 @@ class Api:
         )
 
     async def delete(self, request: Request) -> Response:
-        """Delete the mails named in `IDs`, or all."""
+        """Delete the emails named in `IDs`, or all emails."""
         body = await request.body()
         wanted = _ids(body) if body else []
         await self._mailbox.delete([_number(one) for one in wanted] if wanted else None)
         return PlainTextResponse("ok")
 
     async def read_log(self, request: Request) -> Response:
-        """A page of what senders were not told was taken; `next` is the following page's `after`. Mailpit has none."""
+        """Return a page of the SMTP reply log; `next` is the `after` of the following page. Not in Mailpit."""
         after = _whole(request, "after", 0, LARGEST_NUMBER)
         limit = _whole(request, "limit", DEFAULT_PAGE, LARGEST_PAGE)
         replies = self._mailbox.replies(after, limit + 1)
@@ -118,7 +116,7 @@ class Api:
         return JSONResponse(self._chaos.triggers.model_dump())
 
     async def set_chaos(self, request: Request) -> Response:
-        """Replace all triggers: one that is left out is off. With `?seconds=`, all end by themselves then."""
+        """Replace the chaos triggers; omitted ones are off. With `?seconds=`, all of them expire after that time."""
         try:
             triggers = Triggers.model_validate_json(await request.body())
             self._expiry.set(request.query_params.get("seconds"))
@@ -135,7 +133,7 @@ class Api:
         return PlainTextResponse("ok")
 
     async def be_ready(self, _: Request) -> Response:
-        """Mail is taken, and the mailbox can be read."""
+        """Respond with 200 if the mailbox can be read. SMTP starts before HTTP, so it is ready too."""
         self._mailbox.count(Filter("false"))
         return PlainTextResponse("ok")
 
@@ -203,7 +201,7 @@ def _whole(request: Request, name: str, default: int, largest: int) -> int:
 
 
 def _number(identifier: object) -> int:
-    """A mail's number by its ID; 0 is nobody's."""
+    """Convert an email's ID to its row number. An invalid ID gives 0, which no email has."""
     known = isinstance(identifier, str) and len(identifier) == 22 and identifier.isascii() and identifier.isdigit()
     return min(int(str(identifier)), LARGEST_NUMBER) if known else 0
 

@@ -1,6 +1,6 @@
-"""Chaos as in Mailpit: with a probability, a command is answered with an error. In memory: a restart ends it.
+"""Fault injection like Mailpit's Chaos: SMTP commands fail with a given probability, until the next restart.
 
-`Authentication` is kept and shown, but never strikes: the sink offers no AUTH.
+The `Authentication` trigger is accepted and shown, but never fires, because the sink offers no AUTH.
 """
 
 import random
@@ -13,7 +13,7 @@ Percent = Annotated[int, Field(ge=0, le=100)]
 
 
 class Trigger(BaseModel):
-    """One error and how likely it is, in percent."""
+    """An SMTP error code and its probability in percent."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
@@ -21,18 +21,18 @@ class Trigger(BaseModel):
     Probability: Percent = 0
 
     def strikes(self) -> bool:
-        """Whether it happens this time."""
+        """Decide at random whether this command fails."""
         return self.Probability > 0 and random.random() * 100 < self.Probability  # noqa: S311  a fault, not a secret
 
 
 class AuthenticationTrigger(Trigger):
-    """The same with its own usual error."""
+    """A trigger whose default error is 535, authentication failed."""
 
     ErrorCode: SmtpError = 535
 
 
 class Triggers(BaseModel):
-    """All of chaos. One that is left out is off."""
+    """The triggers for each SMTP stage. An omitted one is off."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
@@ -42,11 +42,9 @@ class Triggers(BaseModel):
 
 
 class Chaos:
-    """The triggers in force."""
-
     def __init__(self) -> None:
         self.triggers = Triggers()
 
     def end(self) -> None:
-        """Turn all of them off."""
+        """Turn all triggers off."""
         self.triggers = Triggers()

@@ -1,4 +1,4 @@
-"""Reading a mail as it came over the wire. Nothing a client sends makes it fail: what cannot be decoded is replaced."""
+"""Parsing of raw emails. Malformed input never raises: characters that cannot be decoded are replaced."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -12,14 +12,14 @@ from typing import Any
 
 from mailsink.mime import headers_and_text
 
-SNIPPET_LENGTH = 250  # Mailpit's
+SNIPPET_LENGTH = 250  # as in Mailpit
 ADDRESS_HEADERS = {"From": "From", "To": "To", "Cc": "Cc", "Bcc": "Bcc", "Reply-To": "ReplyTo"}
 Address = dict[str, str]
 
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """What a list of mails shows of one. `addresses` by the names the API gives them; `From` has at most one."""
+    """The fields of an email that a listing shows. `addresses` has the API's names as keys, and at most one `From`."""
 
     message_id: str
     subject: str
@@ -28,7 +28,7 @@ class Summary:
 
 
 def summarise(raw: bytes, recipients: list[str]) -> Summary:
-    """The summary of a mail. Recipients that no header names were blind copies. The snippet has single blanks."""
+    """Summarise an email. Recipients that no header names count as Bcc. The snippet's whitespace is collapsed."""
     message, with_text = headers_and_text(raw)
     addresses = {name: _addresses(message, header) for header, name in ADDRESS_HEADERS.items()}
     addresses["From"] = addresses["From"][:1]
@@ -40,7 +40,7 @@ def summarise(raw: bytes, recipients: list[str]) -> Summary:
 
 
 def read_body(raw: bytes) -> dict[str, Any]:
-    """The texts and attachments of a mail, and its date if it has one."""
+    """Return an email's text, HTML and attachments, and its date if it has one."""
     message = message_from_bytes(raw)
     return {**_parts(message), "Date": _date(message)}
 
@@ -60,7 +60,7 @@ def _parts(message: Message) -> dict[str, Any]:
 
 
 def text(value: object) -> str:
-    """Text that can be stored and sent: what is not valid Unicode is replaced."""
+    """Convert to a string that is safe to store and send, replacing invalid Unicode."""
     return str(value).encode("utf-8", "replace").decode()
 
 
@@ -73,13 +73,13 @@ def _addresses(message: Message, name: str) -> list[Address]:
     return [{"Name": _words(name), "Address": text(address)} for name, address in found if address]
 
 
-@lru_cache(maxsize=8)  # every mail has the same sender, and lacks the same headers
+@lru_cache(maxsize=8)  # emails mostly have the same sender, and lack the same headers
 def _parsed_addresses(*values: str) -> tuple[tuple[str, str], ...]:
     return tuple(getaddresses(list(values)))
 
 
 def _words(value: object) -> str:
-    """Header text with its encoded words (RFC 2047) decoded, if they can be."""
+    """Decode a header's encoded words (RFC 2047). If that fails, return the header as it is."""
     if "=?" not in str(value):
         return text(value)
     try:
@@ -117,5 +117,5 @@ def _date(message: Message) -> str | None:
 
 
 def now() -> str:
-    """The time at which a mail is received."""
+    """Return the current UTC time in the format in which it is stored."""
     return datetime.now(UTC).isoformat(timespec="milliseconds")

@@ -1,7 +1,7 @@
-"""The kept mails: one that `keep` has returned for survives a kill -9. Equal Message-IDs are mails of their own.
+"""The SQLite store of emails. A stored email survives a kill -9. Duplicates of a Message-ID are all stored.
 
-Beside them there is a log of what a sender was not told was taken: refusals, and answers to who had left before they
-came. A sender's own word for "it was refused" can be held against it, and so can a second copy of a mail.
+It also logs the SMTP replies after which a sender cannot assume delivery: rejections, and acceptances that the sender
+may not have read. `verify` uses that log to confirm a reported rejection, and to explain a duplicate email.
 """
 
 import asyncio
@@ -44,7 +44,7 @@ Row = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """One answer to MAIL, RCPT or DATA; what was not known by then is empty. `heard`: the sender has surely read it."""
+    """A reply to MAIL, RCPT or DATA. Fields unknown at that stage are empty. `heard` is false if it may be unread."""
 
     command: str
     text: str
@@ -54,19 +54,19 @@ class Reply:
     heard: bool = True
 
     def write(self, db: sqlite3.Connection) -> int:
-        """Into the log. Returns its number."""
+        """Insert the reply into the log, and return its row number."""
         said = (self.command, self.sender, self.recipient, self.message_id, self.text, int(self.heard), now())
         return db.execute(LOG, said).lastrowid or 0
 
 
 class Mailbox(Store):
-    """Every mail, newest first; its number is the order in which it was kept."""
+    """The emails and the reply log. Emails are numbered in order of arrival."""
 
     name = "mailbox"
     schema = SCHEMA
 
     async def keep(self, sender: str, recipients: list[str], raw: bytes) -> int:
-        """Keep a mail; returns its number once it is durable. Raises `StoreError` if it was not kept."""
+        """Store an email, and return its number once it is durable. Raises `StoreError` if it was not stored."""
         summary = summarise(raw, recipients)
         addresses = json.dumps(summary.addresses, ensure_ascii=False)
         row = (summary.message_id, summary.subject, addresses, sender, len(raw), now(), summary.snippet)
@@ -79,7 +79,7 @@ class Mailbox(Store):
         return await self.write(write)
 
     def note(self, reply: Reply) -> asyncio.Future[int]:
-        """Log a reply, whoever waits for it; what this returns is done once that is durable."""
+        """Log a reply, even if the caller does not wait. The returned future completes once it is durable."""
         return self.write(reply.write)
 
     def replies(self, after: int, limit: int) -> list[Row]:
@@ -87,38 +87,37 @@ class Mailbox(Store):
         return [{**row, "heard": bool(row["heard"])} for row in self.numbered("log", after, limit)]
 
     async def delete(self, numbers: Sequence[int] | None = None) -> int:
-        """Delete these mails, or all of them with the log; returns how many mails there were."""
+        """Delete these emails, or by default all emails and the log. Return the number of deleted emails."""
         if numbers is None:
             return await self.write(_empty)
         rows = [(number,) for number in numbers]
         return await self.write(lambda db: db.executemany("DELETE FROM mails WHERE n = ?", rows).rowcount)
 
     async def mark_read(self, number: int) -> None:
-        """Somebody has looked at this mail."""
         await self.write(lambda db: db.execute("UPDATE mails SET read = 1 WHERE n = ?", (number,)).rowcount)
 
     def count(self, where: Filter) -> tuple[int, int]:
-        """How many mails match, and how many of them nobody has looked at."""
-        query = f"SELECT count(*), count(*) - coalesce(sum(read), 0) FROM mails WHERE {where.sql}"  # noqa: S608  ours
+        """Return the number of matching emails, and the number of unread ones among them."""
+        query = f"SELECT count(*), count(*) - coalesce(sum(read), 0) FROM mails WHERE {where.sql}"  # noqa: S608  fixed SQL
         total, unread = self.reader.execute(query, where.values).fetchone()
         return total, unread
 
     def page(self, where: Filter, start: int, limit: int) -> list[Row]:
-        """The matching mails from the newest on, leaving out the first `start`."""
-        query = f"SELECT * FROM mails WHERE {where.sql} ORDER BY n DESC LIMIT ? OFFSET ?"  # noqa: S608  likewise
+        """Return up to `limit` matching emails, newest first, skipping the first `start`."""
+        query = f"SELECT * FROM mails WHERE {where.sql} ORDER BY n DESC LIMIT ? OFFSET ?"  # noqa: S608  fixed SQL
         return [dict(row) for row in self.reader.execute(query, (*where.values, limit, start))]
 
     def sources(self, first: int, last: int, limit: int) -> dict[int, bytes]:
-        """At most `limit` of the mails in this range of numbers, as they came over the wire."""
+        """Return up to `limit` raw emails with numbers from `first` to `last`."""
         query = "SELECT n, raw FROM sources WHERE n BETWEEN ? AND ? ORDER BY n LIMIT ?"
         return {number: bytes(raw) for number, raw in self.reader.execute(query, (first, last, limit))}
 
     def with_local_parts(self, local_parts: Sequence[str]) -> list[Row]:
-        """The mails whose Message-ID has one of these before its `@`, newest first, each with its source as `raw`."""
+        """Return the emails whose Message-ID has one of these before its `@`, newest first, with `raw` sources."""
         return [dict(row) for row in self.reader.execute(OF_LOCAL_PARTS, (json.dumps(sorted({*local_parts})),))]
 
     def source(self, number: int) -> bytes:
-        """A mail as it came over the wire."""
+        """Return the raw email."""
         (raw,) = self.reader.execute("SELECT raw FROM sources WHERE n = ?", (number,)).fetchone()
         return bytes(raw)
 

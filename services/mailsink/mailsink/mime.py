@@ -1,4 +1,4 @@
-"""A shortcut for the usual shapes of mail. The `email` package parses line by line, and took most of the sink's CPU."""
+"""A fast parser for the two common MIME layouts. The `email` package parses line by line, which is far costlier."""
 
 import re
 from email import message_from_bytes
@@ -9,7 +9,7 @@ ALTERNATIVES = re.compile(r'multipart/alternative; boundary="([\w=]+)"')
 
 
 def headers_and_text(raw: bytes) -> tuple[Message, Message]:
-    """A message with the mail's headers, and one with all of its `text/plain` content."""
+    """Return a message with the email's headers, and a message with all of its `text/plain` content."""
     if raw.isascii() and (mail := _entity(raw.decode())) is not None:
         if _is(mail, "text/plain"):
             return mail, mail
@@ -20,7 +20,7 @@ def headers_and_text(raw: bytes) -> tuple[Message, Message]:
 
 
 def _text_beside_html(mail: Message) -> Message | None:
-    """The first of two alternatives, if they are text and HTML."""
+    """Return the text part of a multipart/alternative email that has exactly a text and an HTML part, else None."""
     if not (kind := ALTERNATIVES.fullmatch(mail.get("Content-Type", ""))):
         return None
     body, delimiter = f"\r\n{mail.get_payload()}", f"--{kind[1]}"
@@ -32,7 +32,7 @@ def _text_beside_html(mail: Message) -> Message | None:
 
 
 def _entity(source: str) -> Message | None:
-    """Its headers, and its body unparsed."""
+    """Parse the headers and leave the body unparsed. Return None unless the headers are plain, unfolded ASCII."""
     if not (head := HEAD.match(source)):
         return None
     entity = Message()

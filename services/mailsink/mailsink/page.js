@@ -1,5 +1,5 @@
-// The mails, newest first. A stranger wrote them: text is set as text, and HTML is shown in a frame that runs nothing and
-// loads nothing.
+// The mail sink's page, which lists the emails newest first. They are untrusted: text is never parsed as HTML, and an
+// HTML part is shown in a sandboxed frame that runs and loads nothing.
 const EVERY_MS = 1000;
 const SHOWN = 50;
 
@@ -34,7 +34,7 @@ async function look() {
   const to = $("to").value.replaceAll('"', "").trim();
   const query = to ? `search?query=${encodeURIComponent(`to:"${to}"`)}&` : "messages?";
   const { messages, messages_count: count } = await json(`/api/v1/${query}limit=${SHOWN}`);
-  const there = new Map([...$("mails").children].map((mail) => [mail.id, mail])); // what is open stays open
+  const there = new Map([...$("mails").children].map((mail) => [mail.id, mail])); // reused, so that expanded emails stay open
   const wanted = messages.map((mail) => there.get(mail.ID) ?? folded(mail));
   if (wanted.length !== there.size || wanted.some((mail) => !there.has(mail.id))) $("mails").replaceChildren(...wanted);
   say(count > SHOWN ? `The newest ${SHOWN} of ${count}.` : count ? `${count} in all.` : "None yet.");

@@ -1,7 +1,7 @@
-"""Mailpit's search language, as far as the sink speaks it: `message-id: subject: from: to: cc: bcc: reply-to: is:`.
+"""A subset of Mailpit's search language: `message-id: subject: from: to: cc: bcc: reply-to: is:`.
 
-Terms are joined by "and", match a part of the field in any case, may be quoted, and are negated by `-` or `!`.
-A term the sink does not know is refused: ignoring it would answer another question than was asked.
+All terms must match. A term matches a substring in any case, may be quoted, and is negated by `-` or `!`. An unknown
+term is rejected, because ignoring it would return wrong results.
 """
 
 import re
@@ -20,12 +20,12 @@ COLUMNS = {
 
 
 class SearchError(Exception):
-    """The query cannot be answered; the message says why."""
+    """An invalid search query."""
 
 
 @dataclass(frozen=True, slots=True)
 class Filter:
-    """A condition on mails: SQL made of this module's own words, and the values it is asked with."""
+    """An SQL condition on emails, with its parameters. User input is only ever in `values`."""
 
     sql: str = "true"
     values: tuple[str, ...] = ()
@@ -35,7 +35,7 @@ EVERYTHING = Filter()
 
 
 def parse(query: str) -> Filter:
-    """The filter a query asks for. Raises `SearchError`."""
+    """Translate a search query into a filter. Raises `SearchError`."""
     conditions: list[str] = []
     values: list[str] = []
     rest = query.strip()

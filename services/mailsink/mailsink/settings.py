@@ -1,4 +1,4 @@
-"""What the mail sink is told from its environment."""
+"""The mail sink's settings."""
 
 from pathlib import Path
 
@@ -8,7 +8,7 @@ from chassis.runtime import BaseProcessSettings
 
 
 class Settings(BaseProcessSettings):
-    """Where to take mail, where to show it (`http_port`), and where it is kept."""
+    """The SMTP port and the data directory. The API is served on the inherited `http_port`."""
 
     smtp_port: int = Field(ge=1, le=65535, description="SMTP port")
     data_dir: Path = Field(description="data directory")

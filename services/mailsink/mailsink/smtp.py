@@ -1,7 +1,7 @@
-"""The SMTP side: a 250 after DATA means the mail is on disk. Connections stay open for as many mails as a client has.
+"""The SMTP server. A 250 after DATA means that the email is on disk. A connection may carry many emails.
 
-Recipients whose local part starts with `refused` are refused for good (550), so that a sender's handling of a
-permanent refusal can be tried on any stack at any time.
+Recipients whose local part starts with `refused` always get a 550, so that a sender's handling of permanent rejections
+can be tested on any stack.
 """
 
 import asyncio
@@ -19,9 +19,9 @@ from mailsink.mailbox import Mailbox, Reply
 from simulator import StoreError
 
 SIZE_LIMIT_BYTES = 1024 * 1024
-IDLE_LIMIT_SECONDS = 300  # the least RFC 5321 allows (4.5.3.2.7)
+IDLE_LIMIT_SECONDS = 300  # the minimum in RFC 5321 (4.5.3.2.7)
 REFUSED_PREFIX = "refused"
-# A name of atoms or in quotation marks, after RFC 5321.
+# An address with a dot-atom or quoted local part (RFC 5321), then optional parameters.
 ADDRESS = re.compile(
     r"""<((?:[a-z0-9!#$%&'*+/=?^_`{|}~.-]+|"(?:[^"\\]|\\.)+")@[a-z0-9-]+(?:\.[a-z0-9-]+)*)>(?: (.*))?""",
     re.ASCII | re.IGNORECASE,
@@ -29,12 +29,12 @@ ADDRESS = re.compile(
 
 
 class Receiver:
-    """What happens to the commands of a mail; the names of the hooks are aiosmtpd's."""
+    """The aiosmtpd handler for SMTP commands. aiosmtpd prescribes the names of the `handle_*` hooks."""
 
     def __init__(self, mailbox: Mailbox, chaos: Chaos) -> None:
         self._mailbox = mailbox
         self._chaos = chaos
-        self._answered: dict[SMTP, tuple[Envelope, bytes]] = {}  # the last mail, until its sender goes on
+        self._answered: dict[SMTP, tuple[Envelope, bytes]] = {}  # each connection's last email, until its next command
         self.storing = 0
         self.idle = asyncio.Event()
         self.idle.set()
@@ -44,7 +44,7 @@ class Receiver:
         return "221 Bye"
 
     async def handle_MAIL(self, server: SMTP, _: Session, envelope: Envelope, sender: str, options: list[str]) -> str:  # noqa: N802
-        """Take the sender, unless chaos strikes."""
+        """Accept the sender, unless a chaos trigger fires."""
         self._answered.pop(server, None)
         trigger = self._chaos.triggers.Sender
         if trigger.strikes():
@@ -54,7 +54,7 @@ class Receiver:
         return "250 2.1.0 Ok"
 
     async def handle_RCPT(self, _: SMTP, __: Session, envelope: Envelope, recipient: str, options: list[str]) -> str:  # noqa: N802
-        """Take a recipient, unless chaos strikes or it is one of the refused."""
+        """Accept a recipient, unless a chaos trigger fires or the address starts with `refused`."""
         trigger = self._chaos.triggers.Recipient
         refusal = ""
         if trigger.strikes():
@@ -68,7 +68,7 @@ class Receiver:
         return "250 2.1.5 Ok"
 
     async def handle_DATA(self, server: SMTP, _: Session, envelope: Envelope) -> str:  # noqa: N802
-        """Keep the mail, then say so."""
+        """Store the email, then acknowledge it."""
         self.storing += 1
         self.idle.clear()
         try:
@@ -82,10 +82,10 @@ class Receiver:
         raw = bytes(envelope.original_content or b"")
         try:
             number = await self._mailbox.keep(text(envelope.mail_from), envelope.rcpt_tos, raw)
-        except asyncio.CancelledError:  # the sender has left: what was begun is done all the same
+        except asyncio.CancelledError:  # the sender disconnected, but the write still completes
             self._note_unheard(envelope, raw)
             raise
-        except Exception as error:  # noqa: BLE001  our own trouble, whatever it is: the client must try again, not give up
+        except Exception as error:  # noqa: BLE001  any failure here is ours, so the client must retry
             get_logger().error("a mail could not be kept", error=f"{type(error).__name__}: {error}")
             return "451 4.3.0 Not kept, try again later"
         if server.transport is None or server.transport.is_closing():
@@ -95,7 +95,7 @@ class Receiver:
         return f"250 2.0.0 Ok: kept as {number}"
 
     def lost(self, server: SMTP) -> None:
-        """The connection has ended. Who says nothing after an answer may have given up before reading it."""
+        """Handle a disconnect. A sender that sent nothing after our 250 may have timed out before reading it."""
         if answered := self._answered.pop(server, None):
             self._note_unheard(*answered)
 
@@ -106,7 +106,7 @@ class Receiver:
             self._mailbox.note(Reply("DATA", "250", text(envelope.mail_from), recipient, message_id, heard=False))
 
     async def _refuse(self, reply: Reply) -> str:
-        """Log it, then say it."""
+        """Log a rejection, and return its reply text once the log is durable."""
         try:
             await self._mailbox.note(reply)
         except StoreError as error:
@@ -115,20 +115,20 @@ class Receiver:
         return reply.text
 
     async def handle_exception(self, error: Exception) -> str:
-        """The parser of addresses stumbles over some wrong ones: they are as wrong the next time."""
+        """Reply with a permanent error. aiosmtpd raises on some malformed addresses, and a retry would fail too."""
         get_logger().warning("a command could not be read", error=f"{type(error).__name__}: {error}")
         return "501 5.5.4 The command cannot be read"
 
 
 class Connection(SMTP):
-    """Tells its receiver when it is lost."""
+    """An SMTP connection that reports its end to the `Receiver`."""
 
     event_handler: Receiver
 
     def _getaddr(self, arg: str) -> tuple[str | None, str | None]:
-        """An address and the parameters behind it.
+        """Split the argument of MAIL or RCPT into the address and its parameters.
 
-        The library needs a quarter of a mail's time for it, and drops quotation marks that belong to the address.
+        aiosmtpd's parser takes a quarter of the time per email, and drops quotation marks that belong to the address.
         """
         if address := ADDRESS.fullmatch(arg):
             return address[1], address[2] or ""
@@ -148,11 +148,11 @@ class SmtpServer:
         self._server: asyncio.Server | None = None
 
     async def start(self, host: str, port: int) -> None:
-        """Take connections. Raises `SystemExit` with a sentence if the port is taken."""
+        """Start listening. Raises `SystemExit` with a message if the port is in use."""
         self._server = await asyncio.get_running_loop().create_server(self._connect, sock=listen(host, port))
 
     async def stop(self) -> None:
-        """Take no more, answer the mails that are being stored, then close what is open."""
+        """Stop listening, acknowledge the emails that are being stored, then close all connections."""
         assert self._server is not None
         self._server.close()
         while self._receiver.storing:  # another mail may have come in before we were woken

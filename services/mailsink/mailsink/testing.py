@@ -1,4 +1,4 @@
-"""The real mail sink for tests."""
+"""Runs the mail sink in tests."""
 
 from pathlib import Path
 
@@ -6,7 +6,7 @@ from simulator.testing import Running, free_port
 
 
 class RunningMailsink(Running):
-    """A process of its own, which takes mail at `smtp_port`."""
+    """The mail sink as a subprocess, which receives email at `smtp_port`."""
 
     def __init__(self, data_dir: Path) -> None:
         self.smtp_port = free_port()

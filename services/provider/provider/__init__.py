@@ -1,1 +1,1 @@
-"""A card-payment provider as seen from outside: its HTTP API, its own durable ledger, and faults on demand."""
+"""A simulated card-payment provider, with an HTTP API, a durable ledger and fault injection."""

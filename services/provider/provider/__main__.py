@@ -1,4 +1,4 @@
-"""`python -m provider`: serve until SIGTERM, finish what was accepted, exit 0."""
+"""`python -m provider`: serve until SIGTERM, finish the requests in flight, and exit with 0."""
 
 from contextlib import AsyncExitStack
 

@@ -1,4 +1,4 @@
-"""The provider's HTTP API: parse, let the faults happen, take a step in the ledger, answer with the charge as it is."""
+"""The provider's HTTP API. A command is parsed, exposed to the injected faults, and recorded in the ledger."""
 
 from dataclasses import replace
 from functools import partial
@@ -41,7 +41,7 @@ OWN_MACHINE = r"http://(localhost|127\.0\.0\.1)(:\d+)?"
 
 
 class Api:
-    """The endpoints. Faults strike charges only: the ledger and the controls are the operator's own way in."""
+    """The endpoints. Faults affect only `/v1/charges`, so that operators can always reach the ledger and `/faults`."""
 
     def __init__(self, ledger: Ledger, mishaps: Mishaps, processor: Processor, public_url: str) -> None:
         self._ledger = ledger
@@ -67,10 +67,10 @@ class Api:
         ]
 
     async def charge(self, request: Request) -> Response:
-        """201 for a charge that was made (even a declined one), 200 for a replay: the charge as it is now."""
+        """Create a charge: 201 for a new one (even if declined), 200 with the current state for a replay."""
         key = key_of(request.headers.get("idempotency-key"), "Idempotency-Key")
         try:
-            body = await read(request, ChargeRequest)  # first: from here on it is done even if the client goes away
+            body = await read(request, ChargeRequest)  # read first, so that a disconnect cannot abort the charge
         except Problem as problem:
             await self._ledger.note(Asked(key, "charge"), problem)
             raise
@@ -82,11 +82,11 @@ class Api:
         return await self._record(request, asked, charges.charge(wanted))
 
     async def void(self, request: Request) -> Response:
-        """200 with the charge, which holds and will hold no money unless its refund is pending."""
+        """Void a charge. After the 200 it holds no money and never will, unless its refund is still pending."""
         return await self._give_back(request, "void", partial(charges.void, slow=self._mishaps.slow_refund()))
 
     async def refund(self, request: Request) -> Response:
-        """200 with the charge, whose refund is done or pending. With an amount, the refund is a partial one."""
+        """Refund a charge, partially if the body has an amount. After the 200 the refund is done or pending."""
         cents, slow = (await read(request, RefundRequest, optional=True)).amount_cents, self._mishaps.slow_refund()
         if cents is None:
             return await self._give_back(request, "refund", partial(charges.refund, slow=slow))
@@ -95,7 +95,7 @@ class Api:
         return await self._give_back(request, "refund", step, cents)
 
     async def look_up(self, request: Request) -> Response:
-        """200 with the charge, 404 if no request with this key ever arrived."""
+        """Return the charge, or 404 if no charge has this key."""
         key = key_of(request.path_params["key"], "key")
         await self._mishaps.before_money()
         charge = self._ledger.find(key)
@@ -110,16 +110,16 @@ class Api:
         return _page("entries", self._ledger.page(after, query.limit + 1, query.day), query.limit)
 
     async def search(self, request: Request) -> Response:
-        """The entries, requests and charges of up to 1,000 keys."""
+        """Return the ledger entries, logged requests and charges of up to 1,000 keys."""
         return JSONResponse(self._ledger.about((await read(request, Keys)).keys))
 
     async def read_charges(self, request: Request) -> Response:
-        """A page of the charges as they are now. The ledger has no entry for a pending or failed step."""
+        """Return a page of charges. Unlike the ledger, this shows pending and failed steps too."""
         query = read_query(request, ChargesQuery)
         return _page("charges", self._ledger.charges(query.after, query.limit + 1), query.limit, "key")
 
     async def read_requests(self, request: Request) -> Response:
-        """A page of what was asked for, in the same way. `amount` is for people."""
+        """Return a page of the request log, paged like the ledger. `amount` is formatted for display."""
         query = read_query(request, LogQuery)
         after = query.after or (self._ledger.last_before("requests", query.since) if query.since else 0)
         rows = self._ledger.requests(after, query.limit + 1)
@@ -129,7 +129,7 @@ class Api:
         return JSONResponse(self._mishaps.faults.model_dump())
 
     async def set_faults(self, request: Request) -> Response:
-        """Replace all faults: one that is left out is over. With `?seconds=`, all end by themselves then."""
+        """Replace the active faults; omitted ones end. With `?seconds=`, all of them expire after that time."""
         faults = await read(request, Faults)
         try:
             self._expiry.set(request.query_params.get("seconds"))
@@ -143,7 +143,7 @@ class Api:
         return Response(generate_latest(REGISTRY), media_type=CONTENT_TYPE_LATEST)
 
     async def be_healthy(self, _: Request) -> Response:
-        """The process answers, also while it plays being down."""
+        """Respond with 200, even while the fault `down` is active."""
         return JSONResponse({"status": "ok"})
 
     async def _give_back(
@@ -154,7 +154,7 @@ class Api:
         return await self._record(request, asked, step)
 
     async def _meet_mishaps(self, asked: Asked) -> None:
-        """Raises `Mishap` where one strikes, once that is in the log."""
+        """Apply the faults that precede any movement of money. If one fails the request, log it and raise it."""
         try:
             await self._mishaps.before_money()
             if asked.command == "refund":
@@ -180,18 +180,18 @@ class Api:
 
 
 def create_app(ledger: Ledger, mishaps: Mishaps, processor: Processor, public_url: str) -> Starlette:
-    """The provider's HTTP API, its page, and the bank's page, which a customer's browser reaches at `public_url`."""
+    """Build the app: the API, the provider's page, and the bank's page, which browsers reach at `public_url`."""
     api, bank = Api(ledger, mishaps, processor, public_url), Bank(ledger, processor)
     return Starlette(
         routes=[*api.routes(), *bank.routes(), *page("provider")],
         exception_handlers={Problem: answer_problem, HTTPException: answer_routing, Exception: answer_defect},
-        # Pages of this machine may have buttons for the faults.
+        # Pages served from localhost may switch the faults.
         middleware=[Middleware(CORSMiddleware, allow_origin_regex=OWN_MACHINE, allow_methods=["GET", "PUT"])],
     )
 
 
 def _page(name: str, rows: list[dict[str, Any]], limit: int, cursor: str = "n") -> Response:
-    """The first `limit` of these rows. There is a following page if there are more."""
+    """Respond with the first `limit` rows, and with the cursor of the next page if there are more."""
     return JSONResponse({name: rows[:limit], "next": rows[limit - 1][cursor] if len(rows) > limit else None})
 
 

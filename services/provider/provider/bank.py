@@ -56,11 +56,11 @@ class Bank:
         return [Route("/bank/{id}", self.show, methods=["GET"]), Route("/bank/{id}", self.decide, methods=["POST"])]
 
     async def show(self, request: Request) -> Response:
-        """The question, or what became of the charge."""
+        """Show the confirmation form, or the charge's outcome."""
         return self._page(request)
 
     async def decide(self, request: Request) -> Response:
-        """JSON gets the charge's status, a form the page. 409 after a void or the opposite decision."""
+        """Record the decision, sent as JSON or as a form. Respond with 409 after a void or the opposite decision."""
         if not is_form(request):
             charge = await self._decide(request, await read(request, Decision))
             return JSONResponse({"id": charge.id, "status": charge.status})

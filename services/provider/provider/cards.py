@@ -1,4 +1,4 @@
-"""Test tokens: what the card behind a payment token does. Any other token is declined as `invalid_token`."""
+"""Test tokens, which select how a card behaves. Any other payment token is declined as `invalid_token`."""
 
 import re
 from collections.abc import Mapping
@@ -13,7 +13,7 @@ TOK_SLOW_REFUND = "tok_slow_refund"
 TOK_REFUND_FAILS_ONCE = "tok_refund_fails_once"
 TOK_DECLINED_LATER = "tok_declined_later"
 TOK_3DS_LATER = "tok_3ds_later"
-SLOW_SECONDS = 3.0  # longer than the 2 s a caller waits
+SLOW_SECONDS = 3.0  # longer than the payment service's timeout of 2 s
 HANG_SECONDS = 10.0
 REFUND_SECONDS = 2.0
 
@@ -31,7 +31,7 @@ DECLINE_REASONS: Mapping[str, str | None] = {
     TOK_DECLINED_LATER: None,
     TOK_3DS_LATER: None,
 }
-# The token that a card behaves like once it is saved. Any other saved card pays.
+# The test token that applies once a card is saved. Charges to other saved cards succeed.
 ONCE_SAVED = {TOK_DECLINED_LATER: "tok_insufficient_funds", TOK_3DS_LATER: TOK_3DS}
 SAVED_CARD = re.compile(r"card_\w+\.(tok_\w+)")
 
@@ -45,20 +45,20 @@ class SlowRefund:
 
 
 SLOW_REFUNDS: Mapping[str, SlowRefund] = {TOK_SLOW_REFUND: SlowRefund(), TOK_REFUND_FAILS_ONCE: SlowRefund(fails=True)}
-REMEMBERED = frozenset({TOK_3DS, *SLOW_REFUNDS})  # these act after the charge was made, so the charge keeps them
+REMEMBERED = frozenset({TOK_3DS, *SLOW_REFUNDS})  # stored with the charge, because they affect its later steps
 
 
 def decline_reason(payment_token: str) -> str | None:
-    """Why the card does not pay; None when it does."""
+    """Return why the card is declined, or None if it is accepted."""
     return DECLINE_REASONS.get(payment_token, "invalid_token")
 
 
 def save(payment_token: str, charge_id: str) -> str:
-    """The token of the card that this charge saves. It names the test token that the card then behaves like."""
+    """Return a token for the saved card. Its suffix is the test token that applies to later charges."""
     later = payment_token if payment_token in SLOW_REFUNDS else ONCE_SAVED.get(payment_token, "tok_ok")
     return f"card_{charge_id.removeprefix('ch_')}.{later}"
 
 
 def behind(saved_card: str) -> str:
-    """The test token of a saved card. Empty for any other token."""
+    """Return the test token in a saved card's token, or "" for any other token."""
     return found[1] if (found := SAVED_CARD.fullmatch(saved_card)) else ""

@@ -1,9 +1,8 @@
-"""What may happen to a charge: one literal table, total over every status and command.
+"""The state machine of a charge, as a transition table that covers every status and command.
 
-A key is captured at most once, and no more than its capture is refunded. A void is final: it refunds what is left of a
-captured charge, and a charge or a confirmation that arrives after it takes nothing. A command that changes nothing is
-answered with the charge as it is, so every command may be repeated. Partial refunds change the status only once they
-add up to the charge.
+A key is captured at most once, and refunds never exceed the capture. A void is final: it refunds the rest of a captured
+charge, and a charge or confirmation that arrives later takes no money. A command that changes nothing returns the
+charge as it is, so every command can be retried. Partial refunds change the status only once they add up to the charge.
 """
 
 import time
@@ -16,7 +15,7 @@ from provider.problems import Problem
 
 
 class Status(StrEnum):
-    """Where a charge stands. `unseen` is never stored: it is a key nobody has used yet."""
+    """A charge's status. `unseen` stands for an unused key, and is never stored."""
 
     UNSEEN = "unseen"
     REQUIRES_ACTION = "requires_action"
@@ -29,7 +28,7 @@ class Status(StrEnum):
 
 
 class Command(StrEnum):
-    """What a merchant requests, a customer decides, or the bank reports. The card decides what kind a charge is."""
+    """An input of the state machine, from the merchant, the customer or the bank. The card selects a charge's kind."""
 
     CAPTURE = "charge with a card that pays"
     DECLINE = "charge with a card that does not"
@@ -44,7 +43,7 @@ class Command(StrEnum):
 
 
 class Entry(StrEnum):
-    """One line of the ledger."""
+    """The kind of a ledger entry."""
 
     CAPTURE = "capture"
     DECLINE = "decline"
@@ -54,7 +53,7 @@ class Entry(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """The charge's next status, and what the ledger gets in the same transaction."""
+    """A transition: the next status, and the ledger entries that are written in the same transaction."""
 
     status: Status
     entries: tuple[Entry, ...] = ()
@@ -62,7 +61,7 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """The command makes no sense here; the charge stays as it is."""
+    """The error response to a command that is invalid in this status. The charge does not change."""
 
     http_status: int
     why: str
@@ -169,12 +168,12 @@ class Part:
     status: str = "succeeded"
     failures: int = 0
     due: float | None = None  # Unix time at which it ends, while it is pending
-    fails: bool = False  # how it ends
+    fails: bool = False  # whether it will fail at `due`
 
 
 @dataclass(frozen=True, slots=True)
 class Charge:
-    """A charge under its merchant's key. `fingerprint` is of the request that made it; a tombstone has none."""
+    """A charge under its merchant's key. `fingerprint` is a hash of the request that created it."""
 
     key: str
     status: Status = Status.UNSEEN
@@ -182,12 +181,12 @@ class Charge:
     currency: str | None = None
     decline_reason: str | None = None
     fingerprint: str | None = None
-    id: str | None = None  # a tombstone has none, and neither has a charge from a ledger without ids
+    id: str | None = None  # None for a tombstone (voided before it arrived), and for charges of older releases
     card: str | None = None  # the test token, if it still matters after the charge was made
     failed_refunds: int = 0
     refund_due: float | None = None  # Unix time at which the pending refund ends
-    refund_fails: bool = False  # how it ends
-    card_to_save: str | None = None  # its token for off-session charges
+    refund_fails: bool = False  # whether it will fail at `refund_due`
+    card_to_save: str | None = None  # the saved card's token, for off-session charges
     parts: tuple[Part, ...] = ()
 
     def parts_cents(self, *statuses: str) -> int:
@@ -195,7 +194,7 @@ class Charge:
         return sum(part.amount_cents for part in self.parts if part.status in statuses)
 
     def document(self) -> dict[str, object]:
-        """The charge as merchants see it. `saved_card` and `parts` are left out if there are none."""
+        """Return the charge as the API shows it. `saved_card` and `parts` are omitted if there are none."""
         shown: dict[str, object] = {name: getattr(self, name) for name in SHOWN}
         if self.card_to_save and self.status not in (Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
             shown["saved_card"] = self.card_to_save
@@ -206,29 +205,29 @@ class Charge:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """The charge after a command, the ledger entries that the command made, and the status before it."""
+    """The result of a command: the charge after it, the new ledger entries, and the previous status."""
 
     charge: Charge
     entries: tuple[Entry, ...]
     was: Status
-    parts: tuple[Part, ...] = ()  # the partial refunds that it has changed
+    parts: tuple[Part, ...] = ()  # the partial refunds that the command changed
 
     @property
     def changed(self) -> bool:
         return self.charge.status is not self.was or bool(self.parts)
 
     def lines(self) -> Iterator[tuple[Entry, int, str | None]]:
-        """The ledger's new lines: each with its kind, its amount, and the key of a partial refund."""
+        """Yield each new ledger entry as its kind, its amount, and the key of its partial refund, if any."""
         yield from ((Entry.REFUND, part.amount_cents, part.key) for part in self.parts if part.status == "succeeded")
         for entry in self.entries:
-            if entry is not Entry.REFUND:  # a void moves no money itself: what it gives back is the refund before it
+            if entry is not Entry.REFUND:  # a void's amount is 0: the refund entry before it returns the money
                 yield entry, 0 if entry is Entry.VOID else self.charge.amount_cents, None
             elif rest_cents := self.charge.amount_cents - self.charge.parts_cents("succeeded"):
                 yield entry, rest_cents, None
 
     @property
     def http_status(self) -> int:
-        """201 where it made the charge, 200 where that was there before."""
+        """201 if the command created the charge, otherwise 200."""
         return 201 if self.was is Status.UNSEEN and self.charge.status is not Status.VOIDED else 200
 
 
@@ -236,7 +235,7 @@ Step = Callable[[Charge], Outcome]
 
 
 def charge(request: Charge) -> Step:
-    """Charge as requested; a `decline_reason` makes it a declined one. Refuses a key used with another request."""
+    """Return the step that creates this charge. The step rejects a key that was used with a different request."""
     if request.decline_reason:
         command = Command.DECLINE
     else:
@@ -251,12 +250,12 @@ def charge(request: Charge) -> Step:
 
 
 def confirm(before: Charge) -> Outcome:
-    """The customer confirms at the bank, which captures the money."""
+    """Capture the money, because the customer has confirmed at the bank."""
     return _move(before, Command.CONFIRM)
 
 
 def reject(before: Charge) -> Outcome:
-    """The customer rejects at the bank, which declines the charge."""
+    """Decline the charge, because the customer has rejected it at the bank."""
     return _move(before, Command.REJECT, replace(before, decline_reason="authentication_failed"))
 
 
@@ -290,7 +289,7 @@ def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | 
 
 
 def end_part(before: Charge, key: str) -> Outcome:
-    """The pending partial refund succeeds or fails, as was decided when it started."""
+    """Complete or fail a pending partial refund, as decided when it started."""
     ended = [
         Part(key, part.amount_cents, "failed" if part.fails else "succeeded", part.failures + part.fails)
         for part in before.parts
@@ -300,7 +299,7 @@ def end_part(before: Charge, key: str) -> Outcome:
 
 
 def _with_parts(outcome: Outcome, *changed: Part) -> Outcome:
-    """The outcome with these changes. A charge is refunded once its partial refunds add up to it."""
+    """Add these partial refunds to the outcome. The charge becomes `refunded` once they add up to its amount."""
     parts = {part.key: part for part in (*outcome.charge.parts, *changed)}
     after = replace(outcome.charge, parts=tuple(parts.values()))
     if changed and not outcome.entries and after.parts_cents("succeeded") == after.amount_cents:
@@ -309,7 +308,7 @@ def _with_parts(outcome: Outcome, *changed: Part) -> Outcome:
 
 
 def end_refund(before: Charge) -> Outcome:
-    """The pending refund succeeds or fails, as was decided when it started."""
+    """Complete or fail the pending refund, as decided when it started."""
     ended = replace(before, refund_due=None, refund_fails=False)
     if before.refund_fails:
         return _move(before, Command.FAIL_REFUND, replace(ended, failed_refunds=before.failed_refunds + 1))
@@ -317,7 +316,7 @@ def end_refund(before: Charge) -> Outcome:
 
 
 def _give_back(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
-    """At once, unless the card or a fault makes the refund slow. Only the first refund of a charge can fail."""
+    """Void or refund immediately, unless the card or a fault delays it. Only a charge's first refund can fail."""
     at_once = _move(before, command)
     slow = SLOW_REFUNDS.get(before.card or "", slow)
     if slow is None or Entry.REFUND not in at_once.entries:
@@ -328,14 +327,14 @@ def _give_back(before: Charge, command: Command, slow: SlowRefund | None) -> Out
 
 
 def _move(before: Charge, command: Command, after: Charge | None = None) -> Outcome:
-    """Look the command up. If it changes the status, the charge gets its other fields from `after`."""
+    """Apply the transition table. If the status changes, the charge takes its other fields from `after`."""
     transition = TRANSITIONS[before.status, command]
     if isinstance(transition, Refusal):
         raise Problem(transition.http_status, transition.why)
     if transition is STAY:
         return Outcome(before, (), before.status)
     outcome = Outcome(replace(after or before, status=transition.status), transition.entries, before.status)
-    if before.parts and Entry.REFUND in transition.entries:  # the pending partial refunds arrive with the rest
+    if before.parts and Entry.REFUND in transition.entries:  # a full refund also completes the pending partial ones
         pending = (part for part in before.parts if part.status == "pending")
         return _with_parts(outcome, *(replace(part, status="succeeded", due=None, fails=False) for part in pending))
     return outcome

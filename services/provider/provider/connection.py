@@ -1,7 +1,4 @@
-"""Closing a client's connection without an answer: HTTP has no word for it, so ASGI has none either.
-
-The server's protocol class offers it to the application as an ASGI extension.
-"""
+"""An ASGI extension that simulates a lost response by closing the connection, which plain ASGI cannot do."""
 
 from collections.abc import Callable
 from typing import cast
@@ -14,16 +11,16 @@ EXTENSION = "provider.connection"
 
 
 class ClosableConnection(Connection):
-    """The server's HTTP connection, with a way to close it in every request's scope."""
+    """An HTTP connection that puts its `close` function into the scope of every request."""
 
     def on_message_begin(self) -> None:
-        """Called by the parser when a request starts and its scope has to be made."""
+        """Add the extension to the new scope. The HTTP parser calls this when a request begins."""
         super().on_message_begin()
         self.scope["extensions"] = {EXTENSION: {"close": self.transport.close}}
 
 
 async def hang_up(request: Request) -> None:
-    """Close the connection; returns when it is closed, after which an answer goes nowhere."""
+    """Close the connection and wait until it is closed. Any later response is discarded."""
     close = cast("Callable[[], None]", request.scope["extensions"][EXTENSION]["close"])
     close()
     while (await request.receive())["type"] != "http.disconnect":

@@ -1,7 +1,7 @@
-"""Faults on demand: everything that goes wrong with a provider, by choice. They live in memory: a restart ends them.
+"""Fault injection for the provider. Faults are kept in memory, so a restart ends them.
 
-All that keeps a request from being served (down, latency, errors) happens before money moves; a lost answer is lost
-after it moved and is on disk. A client cannot tell the two apart, which is the point.
+Outages, latency and errors occur before any money moves. A lost response occurs after the change is on disk. A client
+cannot tell the two cases apart, just as with a real provider.
 """
 
 import asyncio
@@ -23,7 +23,7 @@ ACTIVE = Gauge("faults_active", "1 while an injected fault is active.", ("fault"
 
 
 class Faults(BaseModel):
-    """What goes wrong at present. Rates are probabilities from 0 to 1."""
+    """The active faults. Rates are probabilities from 0 to 1."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
@@ -43,7 +43,7 @@ class Faults(BaseModel):
 
 
 class Mishap(Problem):
-    """A failure that was asked for; `fault` is its name among `Faults`, or the test token that brings it."""
+    """An injected failure. `fault` is a field name of `Faults`, or the test token that caused the failure."""
 
     def __init__(self, fault: str, status: int, detail: str) -> None:
         super().__init__(status, detail)
@@ -51,7 +51,7 @@ class Mishap(Problem):
 
 
 class Mishaps:
-    """Makes the chosen faults happen."""
+    """Applies the active faults and the test tokens to requests."""
 
     def __init__(self) -> None:
         self.choose(Faults())
@@ -60,17 +60,17 @@ class Mishaps:
         self._tokens, self._refilled_at = 0.0, 0.0
 
     def choose(self, faults: Faults) -> None:
-        """These are at work from now on, and shown to Prometheus: dashboards draw them behind everything else."""
+        """Replace the active faults, and export them as metrics, which the dashboards show as annotations."""
         self.faults = faults
         for name, value in faults.model_dump().items():
             ACTIVE.labels(name, "provider").set(bool(value))
 
     def hurry(self) -> None:
-        """End every delay now: the process stops, and finishes what it has accepted."""
+        """End all injected delays, so that the requests in flight can finish at shutdown."""
         self._hurrying.set()
 
     async def before_money(self) -> None:
-        """Be down, be slow, fail: raises `Mishap` before anything is done."""
+        """Apply the outage, rate limit, latency and error faults. Raises if one of them fails the request."""
         faults = self.faults
         if faults.down:
             raise Mishap("down", 503, "the provider is down: an injected fault")
@@ -83,12 +83,12 @@ class Mishaps:
             raise Mishap("error_rate", 500, "the provider failed before any money moved: an injected fault")
 
     def before_refund(self) -> None:
-        """Raises `Mishap` if this request for a refund fails."""
+        """Apply `refund_error_rate`. Raises if it fails the request."""
         if _happens(self.faults.refund_error_rate):
             raise Mishap("refund_error_rate", 500, "the provider failed before the refund began: an injected fault")
 
     async def before_charge(self, payment_token: str, key: str) -> None:
-        """What test tokens do to a charge: one to every attempt, two to the first."""
+        """Apply the test tokens: `tok_hangs` to every attempt, `tok_slow` and `tok_down_once` to a key's first."""
         if payment_token == TOK_HANGS:
             await self._delay(HANG_SECONDS)
             raise Mishap(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")
@@ -100,25 +100,25 @@ class Mishaps:
         await self._delay(SLOW_SECONDS)
 
     def declines(self) -> bool:
-        """Whether this charge's card is declined out of hand."""
+        """Decide whether `decline_rate` declines this charge, whatever its card."""
         return _happens(self.faults.decline_rate)
 
     def loses_answer(self, payment_token: str | None, key: str) -> bool:
-        """Whether this answer is lost, now that the money has moved. One test token loses its first."""
+        """Decide whether to drop this response. `tok_answer_lost` drops the first one for each key."""
         if payment_token == TOK_ANSWER_LOST and (TOK_ANSWER_LOST, key) not in self._met:
             self._met.add((TOK_ANSWER_LOST, key))
             return True
         return _happens(self.faults.lost_answer_rate)
 
     def slow_refund(self) -> SlowRefund | None:
-        """How a refund that starts now goes; None if it succeeds at once."""
+        """Decide the delay and outcome of a new refund. None means that it succeeds immediately."""
         fails = _happens(self.faults.refund_failure_rate)
         if self.faults.refund_delay_ms:
             return SlowRefund(self.faults.refund_delay_ms / 1000, fails)
         return SlowRefund(fails=True) if fails else None
 
     def webhook_delays(self) -> list[float]:
-        """The delay in seconds of each delivery of a new webhook: none if it is lost, two if it is duplicated."""
+        """Return the delay in seconds of each delivery of a new webhook: none if it is lost, two if duplicated."""
         faults = self.faults
         if _happens(faults.webhook_loss_rate):
             return []
@@ -126,7 +126,7 @@ class Mishaps:
         return [faults.webhook_delay_ms / 1000 * random.random() for _ in range(copies)]  # noqa: S311  not a secret
 
     def _limit_rate(self, per_second: int) -> None:
-        """Take a token from a bucket that holds one second's requests. Raises `Mishap` if it is empty."""
+        """Take a token from a bucket that holds one second's requests. Raises a 429 if the bucket is empty."""
         now = time.monotonic()
         self._tokens, self._refilled_at = min(per_second, self._tokens + per_second * (now - self._refilled_at)), now
         if self._tokens < 1:

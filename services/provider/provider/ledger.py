@@ -1,8 +1,8 @@
-"""The provider's own books: what `record` has returned survives a kill -9, what it has not is whole or absent.
+"""The provider's SQLite store. A change is atomic, and survives a kill -9 once `record` has returned.
 
-Beside the ledger there is a log of what merchants asked for: each charge, void and refund with what was sent and how it
-was answered. Whoever checks a merchant can tell from it whether the provider failed, declined, or was never asked.
-Webhooks are stored in the transaction of the change that they report, until they are delivered.
+Besides the ledger, it logs each charge, void and refund request with its response. From that log, `verify` can tell
+whether the provider failed, declined, or never got the request. Webhooks are stored in the transaction of the change
+that they report, until they are delivered.
 """
 
 import json
@@ -70,7 +70,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """One request. `fault` is the fault that strikes it: its name among `Faults`, or the test token that brings it."""
+    """A merchant's request, for the log. `fault` names the injected fault or test token that affected it."""
 
     key: str
     command: Literal["charge", "void", "refund"]
@@ -81,7 +81,7 @@ class Asked:
     began: float = field(default_factory=time.monotonic)
 
     def write(self, db: sqlite3.Connection, at: str, status: int, outcome: str) -> None:
-        """Into the log: answered with this HTTP status, the charge being as `outcome` says."""
+        """Log the request with the HTTP status of its response. `outcome` is the charge's status afterwards."""
         said = (self.key, self.command, self.amount_cents, self.currency, self.payment_token)
         db.execute(LOG, (*said, status, outcome, self.fault, round(time.monotonic() - self.began, 4), at))
 
@@ -97,15 +97,15 @@ class Webhook:
 
 
 class Ledger(Store):
-    """Charges by key, the append-only ledger of everything that happened to them, and the log of what was asked for."""
+    """The charges by key, the append-only ledger of their entries, the request log, and the pending webhooks."""
 
     name = "ledger"
     schema = SCHEMA
 
     async def record(self, key: str, step: Step, asked: Asked | None = None) -> Outcome:
-        """Take one step of a charge; returns once it and the request for it, `asked`, are durable.
+        """Apply a step to a charge and log its request. Return once both are durable.
 
-        Raises `Problem` if refused or not written.
+        Raises `Problem` if the step is rejected or cannot be written.
         """
         return await self._commit(lambda db: _take(db, key, step, asked))
 
@@ -125,7 +125,7 @@ class Ledger(Store):
         await self.write(lambda db: db.execute("DELETE FROM webhooks WHERE n = ?", (webhook.n,)).rowcount)
 
     async def note(self, asked: Asked, refused: Problem) -> None:
-        """Log a request that was refused before it came to a step; returns once that is durable."""
+        """Log a request that was rejected before it reached the state machine. Return once that is durable."""
 
         def refuse(_: Charge) -> Outcome:
             raise refused
@@ -133,11 +133,11 @@ class Ledger(Store):
         try:
             await self.record(asked.key, refuse, asked)
         except Problem as problem:
-            if problem is not refused:  # not written
+            if problem is not refused:  # the log could not be written
                 raise
 
     def find(self, key: str) -> Charge | None:
-        """The charge as it is on disk."""
+        """Return the charge's committed state."""
         return _find(self.reader, key)
 
     def challenged(self, charge_id: str) -> Charge | None:
@@ -146,7 +146,7 @@ class Ledger(Store):
         return None if row is None else _charge(row)
 
     def pending_refunds(self) -> list[Charge]:
-        """The charges that may have one."""
+        """Return the charges that may have a pending refund, full or partial."""
         return [_charge(row) for row in self.reader.execute(PENDING_REFUNDS)]
 
     def webhooks(self) -> list[Webhook]:
@@ -154,7 +154,7 @@ class Ledger(Store):
         return [Webhook(*row) for row in self.reader.execute("SELECT * FROM webhooks ORDER BY n")]
 
     def page(self, after: int, limit: int, day: date | None = None) -> list[dict[str, Any]]:
-        """At most `limit` entries with numbers above `after`, oldest first; of one UTC day, if it is given."""
+        """Return up to `limit` entries with numbers above `after`, oldest first. `day` selects one UTC day."""
         if day is None:
             return self.numbered("ledger", after, limit)
         return [dict(row) for row in self.reader.execute(PAGE_OF_DAY, (day.isoformat(), after, limit))]
@@ -164,7 +164,7 @@ class Ledger(Store):
         return [dict(row) for row in self.reader.execute(CHARGES.format("key > ?"), (after, limit))]
 
     def about(self, keys: list[str]) -> dict[str, list[dict[str, Any]]]:
-        """The entries, requests and charges of these keys. Their cost does not depend on the ledger's size."""
+        """Return the entries, requests and charges of these keys, at a cost independent of the ledger's size."""
         wanted = json.dumps(keys)
         found = {
             "entries": self.reader.execute(f"SELECT * FROM ledger WHERE {OF_KEYS} ORDER BY n", (wanted,)),  # noqa: S608  a constant
@@ -180,12 +180,12 @@ class Ledger(Store):
         return int(row[0]) if row else 0
 
     def requests(self, after: int, limit: int) -> list[dict[str, Any]]:
-        """Likewise of the requests. A negative `after` counts from the end."""
+        """Return up to `limit` logged requests with numbers above `after`. A negative `after` counts from the end."""
         start = after if after >= 0 else self.reader.execute(LAST).fetchone()[0] + after
         return self.numbered("requests", start, limit)
 
     async def _commit(self, change: Callable[[sqlite3.Connection], T | Problem]) -> T:
-        """A change returns its refusal: raising it would roll back the others in the same commit."""
+        """Commit a change. It must return its `Problem`, because raising would roll back the whole group commit."""
         try:
             result = await self.write(change)
         except StoreError as error:
@@ -196,7 +196,7 @@ class Ledger(Store):
 
 
 def _take(db: sqlite3.Connection, key: str, step: Step, asked: Asked | None) -> Outcome | Problem:
-    """The step in the books, and the request for it in the log, also where the step refuses."""
+    """Apply the step and store its outcome. The request is logged even if the step rejects it."""
     at = _now()
     charge = _find(db, key) or Charge(key)
     try:
@@ -217,7 +217,7 @@ def _find(db: sqlite3.Connection, key: str) -> Charge | None:
 
 
 def _charge(row: sqlite3.Row) -> Charge:
-    """The columns that an older release lacked are NULL in its rows."""
+    """Build a charge from its row. Columns that an older release lacked are NULL."""
     refunds = {"failed_refunds": row["failed_refunds"] or 0, "refund_fails": bool(row["refund_fails"])}
     stored = {name: row[name] for name in PLAIN}
     parts = tuple(Part(**part) for part in json.loads(row["parts"])) if row["parts"] else ()

@@ -1,7 +1,7 @@
 // The provider's page: a switch for each fault, and the last requests. Text is set as text, never as HTML.
 const EVERY_MS = 1000;
 const SHOWN = 50;
-const FAULTS = { // what a switch turns on; PUT /faults takes any other amount
+const FAULTS = { // each switch's value and label; PUT /faults accepts other values
   lost_answer_rate: [0.5, "Charges, but loses half of its answers"],
   error_rate: [0.5, "Fails half of the time, before it charges"],
   decline_rate: [0.5, "Declines half of the good cards"],

@@ -1,4 +1,4 @@
-"""Whatever the provider refuses is answered with a problem document (RFC 9457) of one clear sentence."""
+"""Error responses as problem details (RFC 9457)."""
 
 from collections.abc import Mapping
 from http import HTTPStatus
@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 
 class Problem(Exception):  # noqa: N818  the name RFC 9457 gives it
-    """A refusal. `field` names what is wrong in the request: a body field, a header, a query or a path parameter."""
+    """A rejected request. `field` names the invalid body field, header, query parameter or path parameter."""
 
     headers: Mapping[str, str] | None = None
 
@@ -26,13 +26,13 @@ def answer_problem(_: Request, error: Exception) -> Response:
 
 
 def answer_routing(_: Request, error: Exception) -> Response:
-    """The document of what the framework refuses: an unknown path, a method a path does not have."""
+    """Respond to Starlette's own errors: an unknown path, or a method that is not allowed."""
     assert isinstance(error, HTTPException)
     return _document(error.status_code, error.detail, headers=error.headers)
 
 
 def answer_defect(_: Request, __: Exception) -> Response:
-    """The document of our own defect; its traceback is in the log."""
+    """Respond to an unexpected exception. The server logs its traceback."""
     return _document(500, "the provider has a defect: see its log")
 
 

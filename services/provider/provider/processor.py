@@ -1,6 +1,6 @@
-"""Takes the steps of charges, and runs what they leave for later: pending refunds and webhooks.
+"""Applies steps to charges, and runs the delayed work that follows: pending refunds and webhook deliveries.
 
-The ledger holds both, so a restart resumes them. Each is one sleeping task, and without any nothing wakes up.
+The ledger stores that work, so a restart resumes it. Each item is one sleeping task; an idle process never polls.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ RETRY_SECONDS = 1.0
 
 
 class Processor:
-    """An async context manager. Without an `endpoint` it makes no webhooks, and leaves the stored ones alone."""
+    """Runs the delayed work while it is entered. Without an `endpoint`, it neither creates nor delivers webhooks."""
 
     def __init__(self, ledger: Ledger, mishaps: Mishaps, endpoint: Endpoint | None) -> None:
         self._ledger = ledger
@@ -42,7 +42,7 @@ class Processor:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     async def request(self, asked: Asked, step: Step) -> Outcome:
-        """A step that the merchant requested, and learns of by the response. Raises `Problem`."""
+        """Apply a step that the merchant requested. It sends no webhook: the response reports it. Raises `Problem`."""
         outcome = await self._ledger.record(asked.key, step, asked)
         if outcome.charge.status is not outcome.was:
             self._end_refund_later(outcome.charge)
@@ -50,7 +50,7 @@ class Processor:
         return outcome
 
     async def announce(self, key: str, step: Step) -> Outcome:
-        """A step of the customer or the bank, which the merchant learns of by webhook. Raises `Problem`."""
+        """Apply a step of the customer or the bank, and notify the merchant by webhook. Raises `Problem`."""
         delays = self._mishaps.webhook_delays() if self._endpoint else []
         outcome, webhooks = await self._ledger.announce(key, step, delays)
         self._deliver_later(webhooks)
@@ -77,7 +77,7 @@ class Processor:
 
 
 async def _run(due: float, job: Callable[[], Awaitable[object]]) -> None:
-    """Run the job at this Unix time, and again while the ledger cannot be written. The store logs why."""
+    """Run the job at the Unix time `due`. Retry while the ledger cannot be written; the store logs the cause."""
     await asyncio.sleep(due - time.time())
     while True:
         try:

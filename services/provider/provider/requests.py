@@ -1,4 +1,4 @@
-"""What a client may send, checked once at the border: what is wrong is refused with a `Problem` naming the field."""
+"""Request models and their parsing. Invalid input raises a `Problem` that names the field."""
 
 import re
 from collections.abc import Iterable
@@ -24,8 +24,6 @@ Model = TypeVar("Model", bound=BaseModel)
 
 
 class ChargeRequest(BaseModel):
-    """The body of a charge."""
-
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
     amount_cents: Annotated[int, Field(gt=0, le=AMOUNT_LIMIT_CENTS)]
@@ -35,7 +33,7 @@ class ChargeRequest(BaseModel):
     off_session: bool = False
 
     def of(self, key: str) -> Charge:
-        """The charge this asks for. Its fingerprint tells a replay from another request."""
+        """Build the requested charge. Its fingerprint distinguishes a replay from a different request."""
         said = f"{self.amount_cents} {self.currency} {self.payment_token}"
         said += " save_card" * self.save_card + " off_session" * self.off_session
         id_, card = f"ch_{token_hex(12)}", cards.behind(self.payment_token) if self.off_session else self.payment_token
@@ -60,7 +58,7 @@ class RefundRequest(BaseModel):
 
 
 class Decision(BaseModel):
-    """What the customer tells the bank."""
+    """The customer's decision on the bank's page."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -68,32 +66,30 @@ class Decision(BaseModel):
 
 
 class LogQuery(BaseModel):
-    """Which part of what is numbered from 1 on. A negative `after` counts from the end: -50 asks for the last 50."""
+    """Paging through numbered rows. A negative `after` counts from the end: -50 selects the last 50."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     after: Annotated[int, Field(gt=-(2**63), lt=2**63)] = 0
-    since: Moment | None = None  # where the first page begins
+    since: Moment | None = None  # the time at which the first page begins
     limit: Annotated[int, Field(ge=1, le=10_000)] = 1000
 
 
 class LedgerQuery(LogQuery):
-    """Which part of the ledger, from the beginning on."""
+    """Paging through the ledger. `day` selects the entries of one UTC day."""
 
     after: Annotated[int, Field(ge=0, lt=2**63)] = 0
     day: date | None = None
 
 
 class Keys(BaseModel):
-    """The body of a search."""
-
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     keys: Annotated[list[str], Field(max_length=1000)]
 
 
 class ChargesQuery(BaseModel):
-    """Which of the charges, by key."""
+    """Paging through the charges, ordered by key."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -102,7 +98,7 @@ class ChargesQuery(BaseModel):
 
 
 def key_of(text: str | None, field: str) -> str:
-    """A charge's key: up to 128 letters, digits and `.`, `_`, `:`, `-`, so that it can stand in a path."""
+    """Validate a key: up to 128 letters, digits and `.`, `_`, `:`, `-`, so that it is safe in a URL path."""
     if text is None:
         raise Problem(400, f"{field} is missing", field)
     if not KEY.fullmatch(text):
@@ -113,7 +109,7 @@ def key_of(text: str | None, field: str) -> str:
 
 
 async def read(request: Request, model: type[Model], *, optional: bool = False) -> Model:
-    """The JSON body. If it is `optional`, an empty one gives the model's defaults."""
+    """Parse the JSON body. If it is `optional`, an empty one gives the model's defaults."""
     body = await _body(request)
     if optional and body.strip() in (b"", b"null", b"{}"):
         return model()
@@ -125,7 +121,7 @@ async def read(request: Request, model: type[Model], *, optional: bool = False) 
 
 
 def read_query(request: Request, model: type[Model]) -> Model:
-    """The query's parameters. An empty one counts as absent."""
+    """Parse the query parameters. An empty one counts as absent."""
     return _from_pairs(model, request.query_params.multi_items())
 
 
@@ -134,7 +130,7 @@ def is_form(request: Request) -> bool:
 
 
 async def read_form(request: Request, model: type[Model]) -> Model:
-    """The form's fields. An empty one counts as absent."""
+    """Parse the form's fields. An empty one counts as absent."""
     return _from_pairs(model, parse_qsl((await _body(request)).decode(errors="replace")))
 
 

@@ -9,8 +9,6 @@ from chassis.webhooks import sign
 
 
 class Settings(BaseProcessSettings):
-    """Where to listen, where the ledger is kept, and where webhooks go."""
-
     data_dir: Path = Field(description="data directory")
     public_url: HttpUrl | None = Field(
         default=None, description="where a customer's browser reaches it; by default `localhost` with its port"

@@ -1,4 +1,4 @@
-"""The real provider for tests."""
+"""Runs the provider in tests."""
 
 from pathlib import Path
 
@@ -6,7 +6,7 @@ from simulator.testing import Running
 
 
 class RunningProvider(Running):
-    """A process of its own, whose ledger is a file in `data_dir`. `settings` are environment variables."""
+    """The provider as a subprocess, with its ledger in `data_dir`. `settings` are environment variables."""
 
     def __init__(self, data_dir: Path, **settings: str) -> None:
         super().__init__("provider", data_dir, "/healthz", **settings)

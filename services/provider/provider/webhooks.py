@@ -1,4 +1,4 @@
-"""Webhooks by the Standard Webhooks specification: stored with the change that they report, delivered at least once."""
+"""At-least-once delivery of webhooks, signed according to the Standard Webhooks specification."""
 
 import asyncio
 import random
@@ -20,13 +20,13 @@ GIVE_UP_SECONDS = 3600.0
 
 
 class Endpoint:
-    """The merchant's URL for webhooks. An async context manager."""
+    """A client for the merchant's webhook URL. Use it as an async context manager."""
 
     def __init__(self, url: str, secret: SecretStr, ledger: Ledger) -> None:
         self._url = url
         self._secret = secret
         self._ledger = ledger
-        self._slots = asyncio.Semaphore(CONNECTIONS)  # a webhook is signed, and its timeout starts, once it has one
+        self._slots = asyncio.Semaphore(CONNECTIONS)  # signing and the timeout begin only once a slot is free
         self._failure: str | None = None
 
     async def __aenter__(self) -> Self:
@@ -39,7 +39,7 @@ class Endpoint:
         await self._session.close()
 
     async def deliver(self, webhook: Webhook) -> None:
-        """Send it until the response is 2xx or it is an hour overdue, then delete it. Raises `StoreError`."""
+        """Retry the webhook until it gets a 2xx or is an hour overdue, then delete it. Raises `StoreError`."""
         backoff_seconds = FIRST_BACKOFF_SECONDS
         while failure := await self._attempt(webhook):
             if time.time() > webhook.due + GIVE_UP_SECONDS:
@@ -50,7 +50,7 @@ class Endpoint:
         await self._ledger.forget(webhook)
 
     async def _attempt(self, webhook: Webhook) -> str | None:
-        """Why it failed, or None. An outage is logged once, not for each webhook."""
+        """Send the webhook once, and return the error or None. An outage is logged once, not for each webhook."""
         async with self._slots:
             signed = sign(self._secret.get_secret_value(), webhook.id, int(time.time()), webhook.body)
             headers = {**signed, "Content-Type": "application/json"}

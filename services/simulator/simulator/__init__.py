@@ -1,4 +1,4 @@
-"""What the simulators of the outside world share: a process that serves until SIGTERM, a durable store, and a page."""
+"""Shared code of the provider and mail simulators: an HTTP server, a durable SQLite store, and a web page."""
 
 from simulator.page import page
 from simulator.process import serve

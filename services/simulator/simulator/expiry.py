@@ -15,7 +15,7 @@ class Expiry:
         self._timer: asyncio.TimerHandle | None = None
 
     def set(self, seconds: str | None) -> None:
-        """Replace the deadline by a query parameter's; `None` removes it. Raises `ValueError`, and changes nothing."""
+        """Replace the deadline; `None` removes it. An invalid value raises `ValueError` and changes nothing."""
         delay = None if seconds is None else _parsed(seconds)
         if self._timer:
             self._timer.cancel()

@@ -1,4 +1,4 @@
-"""A simulator's page for people: `page.html` and `page.js` of its package. The script asks the simulator's own API."""
+"""Serves a simulator's web page: `page.html` and `page.js` of its package. The script calls the simulator's API."""
 
 from importlib.resources import files
 
@@ -6,7 +6,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-# Nothing from elsewhere, and no script but its own: what it shows was written by others.
+# The page shows untrusted content, so it may load only its own scripts and resources.
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self';"
     " base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
@@ -15,7 +15,7 @@ HEADERS = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff", "Co
 
 
 def page(package: str) -> list[Route]:
-    """The routes of the page, which is at `/`."""
+    """Return the routes that serve the page of `package` at `/`."""
     return [
         _file("/", package, "page.html", "text/html"),
         _file("/page.js", package, "page.js", "text/javascript"),

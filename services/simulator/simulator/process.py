@@ -1,4 +1,4 @@
-"""A process that serves HTTP until SIGTERM, finishes what it has accepted, and exits with 0."""
+"""Runs a simulator's HTTP server, with a graceful shutdown on SIGTERM."""
 
 import asyncio
 import signal
@@ -18,8 +18,8 @@ async def serve(
     http: type[asyncio.Protocol] | str = "httptools",
     on_stop: Callable[[], None] = lambda: None,
 ) -> None:
-    """Serve the ASGI application until SIGTERM or SIGINT. `on_stop` comes first, and may hurry what is under way."""
-    if isinstance(app, Starlette) and app.middleware_stack is None:  # Starlette accepts none after its first request
+    """Serve the ASGI application until SIGTERM or SIGINT. `on_stop` runs before requests in flight are drained."""
+    if isinstance(app, Starlette) and app.middleware_stack is None:  # not possible after the first request
         app.add_middleware(HeadAsGet)
     server = Server(app, settings.http_host, settings.http_port, http)
 

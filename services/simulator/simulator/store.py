@@ -1,7 +1,7 @@
-"""An SQLite file: what was acknowledged survives a kill -9, what was not is there as a whole or not at all.
+"""A durable SQLite store with group commit. Writes are atomic, and survive a kill -9 once acknowledged.
 
-Group commit: writes that arrive while a commit waits for the disk share the next one. They run one after the other on
-the event loop (a few microseconds each; nothing else ever writes), only COMMIT runs in a thread, because only it waits.
+Writes that arrive during a commit share the next one. They run in turn on the event loop, because each takes only
+microseconds and there is no other writer. Only COMMIT waits for the disk, so only COMMIT runs in a thread.
 """
 
 import asyncio
@@ -14,7 +14,7 @@ from typing import Any, ClassVar, TypeVar
 
 from chassis.telemetry import get_logger
 
-LOCK_WAIT_SECONDS = 1  # only somebody who opens the file by hand can hold a lock
+LOCK_WAIT_SECONDS = 1  # only an operator who opens the file by hand can hold a lock
 COLUMNS = """
     SELECT tables.name, columns.name, columns.type
     FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns WHERE tables.type = 'table'
@@ -23,17 +23,17 @@ T = TypeVar("T")
 
 
 class StoreError(Exception):
-    """Nothing of the write is in the store; the message says why."""
+    """A write failed, and none of it was stored."""
 
 
 class Store:
-    """The file `<name>.sqlite3`, with a connection to write and one to read what is on disk."""
+    """The file `<name>.sqlite3`, with one connection for writes, and `reader`, which sees only committed data."""
 
     name: ClassVar[str]
     schema: ClassVar[str]
 
     def __init__(self, directory: Path) -> None:
-        """It is made if it is missing. Raises `SystemExit` with a sentence if that is impossible."""
+        """Open the file, creating it if necessary. Raises `SystemExit` with a message on failure."""
         file = directory / f"{self.name}.sqlite3"
         try:
             directory.mkdir(parents=True, exist_ok=True)
@@ -47,9 +47,9 @@ class Store:
         self._committing: asyncio.Task[None] | None = None
 
     def write(self, change: Callable[[sqlite3.Connection], T]) -> "asyncio.Future[T]":
-        """Enqueue a change. Its result is there once it is durable; else the future raises `StoreError`.
+        """Enqueue a change. The future gives its result once it is durable, or raises `StoreError`.
 
-        Whoever stops waiting cancels the future, not the change.
+        Cancelling the future does not cancel the change.
         """
         waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         self._waiting.append((change, waiter))
@@ -63,7 +63,7 @@ class Store:
         return [dict(row) for row in self.reader.execute(query, (after, limit))]
 
     async def close(self) -> None:
-        """Finish what was accepted, then let go of the file."""
+        """Commit the queued writes, then close the file."""
         if self._committing is not None:
             await self._committing
         self._thread.shutdown()
@@ -76,7 +76,7 @@ class Store:
             waiters = [waiter for _, waiter in batch]
             try:
                 results = await self._transact([change for change, _ in batch])
-            except Exception as error:  # noqa: BLE001  whatever it is, nothing was kept and all who wait must hear it
+            except Exception as error:  # noqa: BLE001  nothing was stored, so every waiter must get the error
                 get_logger().error("nothing could be written", error=str(error), writes=len(batch), exc_info=error)
                 for waiter in waiters:
                     if not waiter.done():
@@ -100,7 +100,7 @@ class Store:
 
 def _connect(file: Path, schema: str) -> sqlite3.Connection:
     db = sqlite3.connect(file, timeout=LOCK_WAIT_SECONDS, isolation_level=None, check_same_thread=False)
-    db.row_factory = sqlite3.Row  # rows know the names of their columns
+    db.row_factory = sqlite3.Row
     db.execute("PRAGMA journal_mode = WAL")
     db.execute("PRAGMA synchronous = FULL")  # in WAL mode the default would lose commits with the power
     db.execute("PRAGMA foreign_keys = ON")
@@ -110,7 +110,7 @@ def _connect(file: Path, schema: str) -> sqlite3.Connection:
 
 
 def _add_columns(db: sqlite3.Connection, schema: str) -> None:
-    """Add what the tables of an older release lack. A release adds only columns that may be NULL."""
+    """Add the columns that the tables of an older release lack. New columns must be nullable."""
     with closing(sqlite3.connect(":memory:")) as new:
         new.executescript(schema)
         wanted = new.execute(COLUMNS).fetchall()

@@ -1,4 +1,4 @@
-"""A real simulator for tests: a process of its own on free loopback ports, to be killed and started again at will."""
+"""Runs a simulator in tests, as a subprocess on free loopback ports that can be killed and restarted."""
 
 import os
 import signal
@@ -20,7 +20,7 @@ PORT_BLOCKS = range(61_000, 65_500, 50)  # above Linux's ephemeral ports, which 
 
 
 class Running:
-    """A context manager: `python -m <module>` runs inside and is gone after. `data_dir` outlives a kill and a start."""
+    """A context manager that runs `python -m <module>`, and kills it on exit. `data_dir` survives restarts."""
 
     def __init__(self, module: str, data_dir: Path, health: str, **settings: str) -> None:
         port = free_port()
@@ -54,11 +54,11 @@ class Running:
             time.sleep(0.01)
 
     def kill(self) -> None:
-        """SIGKILL: no time to clean up."""
+        """Kill the process with SIGKILL."""
         self._end(signal.SIGKILL)
 
     def stop(self) -> int:
-        """SIGTERM; the exit status."""
+        """Stop the process with SIGTERM, and return its exit status."""
         return self._end(signal.SIGTERM)
 
     def _end(self, number: signal.Signals) -> int:
@@ -77,13 +77,13 @@ class Running:
 
 
 def environment(settings: Mapping[str, str]) -> dict[str, str]:
-    """This process's environment with these settings instead of its own."""
+    """Return this process's environment, with its Quicksand settings replaced by `settings`."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith("QS_") and name != "ENVIRONMENT"}
     return {**kept, **settings}
 
 
 def _reserved_ports() -> Iterator[int]:
-    """Ports that no other process gets from this module. An abstract socket holds each block until the process ends."""
+    """Yield ports that no other process gets from this module. An abstract socket reserves each block until exit."""
     for first in PORT_BLOCKS:
         if sys.platform == "linux":
             with socket.socket(socket.AF_UNIX) as reservation:

@@ -1,4 +1,4 @@
--- The scratch database's own part: products on the shelf, and ids as the services make them (UUIDv7: time first, so
+-- Prepares the scratch database: stocked products, and a function for ids like the services' (UUIDv7: time first, so
 -- that rows land in today's partition).
 
 INSERT INTO orders.products (sku, name, price_cents, currency, version)

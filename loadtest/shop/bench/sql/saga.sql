@@ -1,4 +1,4 @@
--- One order's way, as SQL only: what the three services write, in five transactions, without a service, a broker, a
+-- One order's saga as SQL only: what the three services write, in five transactions, without a service, a broker, a
 -- provider or a mail server in between. Run by pgbench against copies of the services' own tables.
 \set n random(0, 7)
 SELECT id7() AS o, id7() AS placed, id7() AS captured, id7() AS confirmed, id7() AS sent, id7() AS charge, id7() AS mail,
@@ -21,7 +21,7 @@ VALUES (:placed, 0, 'order.placed.v1', :o, 1,
 UPDATE orders.stock SET available = available - 1, reserved = reserved + 1 WHERE sku = :sku AND available >= 1;
 COMMIT;
 
--- 2. the payment service hears of it and asks for a charge
+-- 2. the payment service receives the event and requests a charge
 BEGIN;
 INSERT INTO payments.inbox (id, source, type, subject, sequence) VALUES (:placed, 'order', 'order.placed.v1', :o, 1);
 INSERT INTO payments.payments (id, partition, version, status, customer, amount_cents, currency, email)
@@ -32,7 +32,7 @@ VALUES (:charge, 'charge', :o, :o, '{"amount_cents": 1000, "currency": "EUR", "p
         1, now() + interval '10 seconds', now() + interval '30 seconds');
 COMMIT;
 
--- 3. the charge went through
+-- 3. the charge succeeds
 BEGIN;
 UPDATE payments.payments SET status = 'captured', version = 1 WHERE id = :o;
 UPDATE payments.effects SET done_at = now(), leased_until = NULL, outcome = 'done' WHERE id = :charge AND attempt = 1;
@@ -51,7 +51,7 @@ VALUES (:confirmed, 0, 'order.confirmed.v1', :o, 2,
 UPDATE orders.stock SET reserved = reserved - 1, sold = sold + 1 WHERE sku = :sku;
 COMMIT;
 
--- 5. the notification service hears of it, and the mail is sent (one transaction here, two there)
+-- 5. the notification service receives the event and sends the email (one transaction here, two in the service)
 BEGIN;
 INSERT INTO notifications.inbox (id, source, type, subject, sequence)
 VALUES (:confirmed, 'order', 'order.confirmed.v1', :o, 2);

@@ -17,7 +17,7 @@ class Debit(Aggregate):
     __tablename__ = "bench_debits"
 
     wallet_id: Mapped[UUID] = mapped_column(ForeignKey("bench_wallets.id"))
-    balance_cents: Mapped[int]  # after it
+    balance_cents: Mapped[int]  # the balance after this debit
 
 
 class Wallet(Aggregate):

@@ -24,7 +24,7 @@ LOG = "bench-handlers"
 
 @contextmanager
 def prepared(stack: NativeStack) -> Iterator[tuple[DatabaseSettings, BrokerSettings]]:
-    """Inside, the empty tables and queues exist. What a killed run has left is removed first."""
+    """Create the empty tables and queues, and remove them afterwards. A killed run's leftovers are removed first."""
     addresses, password = stack.addresses, SecretStr(token_urlsafe())
     host, port = addresses["AMQP_ADDRESS"].split(":")
     # The superuser's socket, because pg_hba.conf has no line for this database.
@@ -56,7 +56,7 @@ def _remove(stack: NativeStack) -> None:
 def consuming(
     stack: NativeStack, style: str, database: DatabaseSettings, broker: BrokerSettings
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Inside, a process consumes in this style."""
+    """Run a consumer process of this style for the duration of the block."""
     port = free_base(ASIDE)
     variables = jobs.environment(stack.layout) | {
         "ENVIRONMENT": "production",  # without the fault endpoints, which need token keys

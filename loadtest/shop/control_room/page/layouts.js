@@ -1,5 +1,5 @@
-// The shop's map, placed by hand. The control room's layout.js explains the fields.
-// A lane is drawn from its begin to the right, and turned to where it belongs.
+// The coordinates of the shop's map, for wide and narrow screens. The control room's layout.js explains the fields.
+// A lane is drawn from left to right; these transforms move and rotate it into place.
 
 const across = (x, y) => `translate(${x} ${y})`;
 const back = (x, y) => `translate(${x} ${y}) scale(-1 1)`;
@@ -43,11 +43,11 @@ export const WIDE = {
     redis: ["disk", 206, 398], "postgres-1": ["disk", 430, 398], "postgres-2": ["disk", 716, 398],
   },
   heaps: { order: [136, 262, 12, 8], payment: [760, 166, 13, 2], notification: [760, 320, 13, 2] },
-  cuts: { // a line, and where the word stands
+  cuts: { // each network partition's line, and its label's position
     "order|broker": ["M266 72V336", 266, 62], "payment|broker": ["M724 68V186", 727, 54], "notification|broker": ["M724 216V338"],
     "order|postgres": ["M170 357H210", 228, 362], "payment|provider": ["M906 82V118", 906, 74],
   },
-  hits: { // where a part is clicked, if that is not its box
+  hits: { // a part's clickable area, if it differs from its box
     provider: [888, 84, 106, 72], mailsink: [888, 262, 106, 72],
     redis: [198, 392, 210, 44], "postgres-1": [422, 392, 170, 44], "postgres-2": [708, 392, 190, 44],
   },
@@ -77,7 +77,7 @@ export const WIDE = {
 export const NARROW = {
   size: [350, 672],
   broker: [14, 130, 322, 228],
-  cover: [17, 133, 316, 61], // the lanes run behind the words
+  cover: [17, 133, 316, 61], // the lanes run behind the labels
   wires: [
     "M205 36V62",
     "M157 372V352a8 8 0 0 1 8-8H185a8 8 0 0 1 8 8V367",
@@ -123,7 +123,7 @@ export const NARROW = {
     "redis": [252, 625], "redis.state": [252, 642], "#grain": [18, 668],
   },
   grain: [8, 663.5],
-  labels: { // shorter ones
+  labels: { // shortened to fit
     ...LABELS,
     "order>payment": [["strong", "placed"]], "payment>order": [["strong", "captured"]],
     "order>notification": [["strong", "confirmed"]], "notification>order": [["strong", "sent"]],

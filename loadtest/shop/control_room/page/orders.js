@@ -1,7 +1,7 @@
-// Each order is a line with a stop for each event.
+// The control room's list of orders. Each order is drawn like a transit line, with a stop for each event.
 import { make, show } from "/room/page/dom.js";
 
-const NOW_SECONDS = 1; // what has happened within this time happens now
+const NOW_SECONDS = 1; // a shorter wait is shown as "now"
 const WORDS = { "payment.declined": "declined", "payment.voided": "void", "payment.refunded": "refund" };
 
 const find = (events, ...types) => events.find(([type]) => types.includes(type));
@@ -11,7 +11,7 @@ function stop(event, words, { bad = false, back = false, on = false, tries = 0 }
   return { kind, words: words ?? (tries ? `${tries} tries` : event[2].toFixed(event[2] < 10 ? 2 : 0)) };
 }
 
-// What stands in each column; nothing, where nothing has happened yet.
+// Returns each column's CSS classes and label, or a falsy value for a step that the order has not reached.
 function stops({ events, tries }, age) {
   const [charged, declined] = [find(events, "payment.captured"), find(events, "payment.declined")];
   const [confirmed, cancelled] = [find(events, "order.confirmed"), find(events, "order.cancelled")];

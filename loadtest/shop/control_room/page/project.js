@@ -1,4 +1,4 @@
-// The shop in the control room's page: docs/how-to/control-room.md#extensions
+// The shop's texts, options and captions for the control room's page: see docs/how-to/control-room.md#extensions
 import { count, rate } from "/room/page/dom.js";
 import { NARROW, WIDE } from "./layouts.js";
 
@@ -17,7 +17,7 @@ export const options = {
   card: { legend: "Test card", values: ["pays", "declined", "slow", "answer lost"], labels: { pays: "Valid", declined: "Declined", slow: "Slow", "answer lost": "Lost response" } },
 };
 
-export const drills = [ // of each row, the first that this stack can have
+export const drills = [ // from each row, the first drill that this stack supports is offered
   ["payment-gone", "payment-frozen"],
   ["payment-killed"],
   ["broker-gone", "broker-closed"],
@@ -54,7 +54,7 @@ export function captions({ flow: { lanes, started, pending, todo: { charge = 0, 
   };
 }
 
-// The counts are of one moment, so that they add up.
+// The counts come from one snapshot, so that they add up.
 export function totals({ counts: { confirmed = 0, cancelled = 0, pending = 0 } }) {
   return [[confirmed + cancelled + pending, "accepted"], [confirmed, "confirmed", "is"], [cancelled, "cancelled", "plus"],
     [pending, "pending", pending > 5 ? "plus moving" : "plus"]];

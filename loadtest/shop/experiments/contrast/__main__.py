@@ -1,6 +1,6 @@
-"""The command line: quicksand contrast [--seed 1] [--orders 2000]; a native stack must be up.
+"""The command line of `quicksand contrast`, which needs a running native stack.
 
-Exit status 0 when Quicksand and the minimal saga kept every invariant, 1 when not, 2 when it could not be tried.
+Exit status: 0 if Quicksand and the minimal saga kept every invariant, 1 if not, 2 if the experiment could not run.
 """
 
 import sys

@@ -1,6 +1,6 @@
-"""What became of the orders, in each shop: read in the same way, counted, and told side by side.
+"""Reads the outcomes of the orders in each implementation, counts the violations, and formats the comparison.
 
-All keep `orders (id, status)`, begin a charge's key with the order's id, and name the order in the mail's subject.
+All three have a table `orders (id, status)`, and put the order's id first in a charge's key and in an email's subject.
 """
 
 import re
@@ -16,7 +16,7 @@ from shop.invariants.outside import read_ledger, read_mails
 
 ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 ENDED = ("confirmed", "cancelled")
-FAULTS = {  # what is counted, and how the usual way came to it
+FAULTS = {  # for each field of `Count`: its label, and its cause in the baseline
     "lost": ("neither confirmed nor cancelled", "The service committed, and then could not publish, or died first."),
     "paid_for_nothing": ("paid for, but not confirmed", "The payment was committed, and the order never heard of it."),
     "charged_twice": (
@@ -41,7 +41,7 @@ Message-ID, by which a mailbox can deduplicate them; the baseline's have none.""
 
 @dataclass(frozen=True)
 class Books:
-    """By order: its status, how often it was paid, less what was given back, and how often each mail of it arrived."""
+    """The final state by order: its status, its captures minus refunds, and the copies of each email by subject."""
 
     status: Mapping[UUID, str]
     paid: Mapping[UUID, int]
@@ -49,7 +49,7 @@ class Books:
 
 
 async def read(stack: Stack, database: str, addresses: Mapping[str, str]) -> Books:
-    """Everything there is. Raises `StackError`."""
+    """Read all orders, ledger entries and emails. Raises `StackError`."""
     paid: Counter[UUID] = Counter()
     mails: Counter[tuple[UUID, str]] = Counter()
     async with session() as client:
@@ -65,14 +65,14 @@ async def read(stack: Stack, database: str, addresses: Mapping[str, str]) -> Boo
 
 
 def by_id(stack: Stack, sql: str, database: str) -> dict[UUID, str]:
-    """What a query gives for each order."""
+    """Run a query for rows of (order id, value), and return them as a mapping."""
     rows = (row.split("|") for row in stack.sql(sql, database).splitlines())
     return {UUID(id_): value for id_, value in rows}
 
 
 @dataclass(frozen=True)
 class Count:
-    """What became of the orders that customers were told are accepted."""
+    """The outcomes of the accepted orders."""
 
     accepted: int
     confirmed: int
@@ -86,12 +86,12 @@ class Count:
 
     @property
     def violations(self) -> int:
-        """A duplicate email is none: SMTP delivers at least once."""
+        """The number of violations. Duplicate emails do not count, because SMTP delivers at least once."""
         return self.lost + self.paid_for_nothing + self.charged_twice + self.oversold + self.without_mail
 
 
 def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int]) -> Count:
-    """Hold the books against what customers were told, and against what there was to sell."""
+    """Compare the final state with the accepted orders and the initial stock."""
     status = {id_: books.status.get(id_, "missing") for id_ in accepted}
     sold: Counter[str] = Counter()
     for id_, placed in accepted.items():
@@ -112,7 +112,7 @@ def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int
 
 
 def lines(ours: Count, theirs: Count, minimal: Count) -> Iterator[str]:
-    """The three counts, and what happened, in a sentence for each fault."""
+    """Yield the table of the three counts, and the cause of each kind of violation in the baseline."""
     yield _line("accepted orders", "Quicksand", "baseline", "minimal")
     for name in ("accepted", *ENDED):
         yield _line(f"  {name}", getattr(ours, name), getattr(theirs, name), getattr(minimal, name))

@@ -1,7 +1,7 @@
-"""The orders that both shops get, and customers who want them placed.
+"""Generates the experiment's orders, and places them at a steady rate.
 
-The orders are the same for the same seed, and a tenth more than there is to sell. Whoever gets no answer, or a 5xx,
-asks again with the same key.
+The same seed gives the same orders, and demand exceeds the stock by a tenth. After a timeout, a 5xx or a 429, the
+client retries with the same idempotency key.
 """
 
 import asyncio
@@ -19,8 +19,8 @@ from shop.skus import tool_sku
 
 PRODUCTS = 5
 CUSTOMERS = 100
-DECLINED = 0.1  # of the cards
-SOLD = 0.9  # of what is asked for
+DECLINED = 0.1  # the share of cards that are declined
+SOLD = 0.9  # the stock, as a share of the demand
 PER_SECOND = 40
 AT_A_TIME = 64
 ANSWER_SECONDS = 5.0
@@ -30,7 +30,7 @@ TOO_MANY = 429
 
 
 def draw(seed: int, count: int) -> list[Wanted]:
-    """So many orders. Only the names of products and keys are new each time: a shop forgets neither."""
+    """Generate `count` orders. SKUs and keys differ between runs, because the shop remembers both."""
     random, run = Random(seed), uuid4().hex[:8]  # noqa: S311  a load, not a secret
     return [
         Wanted(
@@ -45,7 +45,7 @@ def draw(seed: int, count: int) -> list[Wanted]:
 
 
 def shelf(orders: list[Wanted]) -> dict[str, int]:
-    """How many pieces there are of each product."""
+    """Return the units to stock, by SKU."""
     asked: Counter[str] = Counter()
     for wanted in orders:
         asked[wanted.sku] += wanted.quantity
@@ -53,7 +53,7 @@ def shelf(orders: list[Wanted]) -> dict[str, int]:
 
 
 class Customers:
-    """Place all orders, `PER_SECOND` if the shop is that fast; `told` is the record of it."""
+    """Places all orders, at up to `PER_SECOND`, and records the client history."""
 
     def __init__(self, edge: str, tokens: Tokens, orders: list[Wanted]) -> None:
         self._edge = edge
@@ -65,13 +65,14 @@ class Customers:
         self._one_more = asyncio.Event()
 
     async def place(self) -> None:
-        """Returns when every order was answered, or `PATIENCE_SECONDS` after the last one was due."""
+        """Place the orders. Retries stop `PATIENCE_SECONDS` after the last order was due."""
         began = time.monotonic()
         self._deadline = began + len(self._orders) / PER_SECOND + PATIENCE_SECONDS
         due = ((began + number / PER_SECOND, wanted) for number, wanted in enumerate(self._orders))
         await asyncio.gather(*(self._customer(due) for _ in range(AT_A_TIME)))
 
     async def reached(self, answered: int) -> None:
+        """Wait until this many orders have been completed or given up."""
         while self.answered < answered:
             await self._one_more.wait()
 
@@ -89,11 +90,11 @@ class Customers:
         customer.leave()
 
     async def _settled(self, customer: Customer, wanted: Wanted) -> bool:
-        """Ask once. Returns whether it need not be asked again."""
+        """Send the order once. Return False if it should be retried."""
         waiting = asyncio.get_running_loop().call_later(ANSWER_SECONDS, customer.leave)
         try:
             order = await customer.place(wanted)
-        except StackError:  # nobody listens: the shop was killed
+        except StackError:  # the connection failed, because the service was killed
             return False
         finally:
             waiting.cancel()

@@ -1,4 +1,4 @@
-"""What can be made good for customers whose orders or payments are lost, by what others remember of them."""
+"""Compensates customers after a data loss, from what the provider, the mail server and payment still know."""
 
 import smtplib
 from collections.abc import Mapping
@@ -18,17 +18,17 @@ What you paid for it is on its way back to you. Please order again.
 
 @dataclass(frozen=True)
 class Apology:
-    """The orders whose money was given back, and the lost orders whose customers got a mail."""
+    """The orders that were refunded, and the lost orders whose customers were emailed."""
 
     refunded: frozenset[UUID]
     written: frozenset[UUID]
 
 
 async def apologise(addresses: Mapping[str, str], orders: Mapping[UUID, str], emails: Mapping[UUID, str]) -> Apology:
-    """Give back what was paid for orders that are not confirmed, and write to the customers of those that are lost.
+    """Refund the paid orders that are not confirmed, and email the customers of lost orders.
 
-    `orders` has the status of all that the shop still knows, `emails` what the payment service knows of customers. The
-    provider's ledger and the mails that were sent know of others. Where nobody remembers anything, nothing can be done.
+    `orders` has the status of each surviving order, and `emails` the payment service's addresses. The provider's ledger
+    and the sent emails reveal further orders. An order that left no trace cannot be compensated.
     """
     async with session() as client:
         ledger = await read_ledger(client, addresses["PROVIDER_URL"])

@@ -1,11 +1,9 @@
-"""The same loss of the primary with synchronous and with asynchronous replication, while customers order.
+"""Lose the Postgres primary under load, once with synchronous and once with asynchronous replication.
 
-quicksand replication [--seed 1] [--orders 800]
+For two seconds before the loss, the standby receives no WAL, as on a congested network. Each trial runs on a temporary
+native stack, because the lost data cannot be repaired.
 
-Just before, the standby receives nothing for two seconds, as over a network that is busy for a moment. Both are tried
-on a native stack of their own, which is removed afterwards: what was lost there cannot be repaired.
-
-Exit status 0 when synchronous replication has lost nothing, 1 when it has, 2 when it could not be tried.
+Exit status: 0 if synchronous replication lost nothing, 1 if it did, 2 if the experiment could not run.
 """
 
 import asyncio
@@ -36,14 +34,14 @@ from shop.history.client_record import Record
 
 NAME = "replication"
 ORDERS = 800
-BEHIND_SECONDS = 2.0  # less than a standby may be silent before the primary goes on without it
-SETTINGS = {"order": {"QS_ORDER_TTL_SECONDS": "60"}}  # whose payment is lost is cancelled after a minute, not after two
+BEHIND_SECONDS = 2.0  # shorter than the time after which the primary stops waiting for the standby
+SETTINGS = {"order": {"QS_ORDER_TTL_SECONDS": "60"}}  # an order whose payment is lost expires sooner than by default
 WAYS = {"synchronous": "on", "asynchronous": "local"}  # PostgreSQL's synchronous_commit
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """What was found after the other node had taken over. `missing` are orders that were accepted and are nowhere."""
+    """The state after the failover. `missing` are the accepted orders that no longer exist."""
 
     accepted: int
     missing: frozenset[UUID]
@@ -93,7 +91,7 @@ def _new_stack() -> Iterator[NativeStack]:
 
 
 async def _tried(stack: NativeStack, way: str, seed: int, number: int) -> Outcome:
-    """Lose the primary while half of the orders are still to come, and look for what was accepted."""
+    """Lose the primary halfway through the orders, then check which accepted orders have survived."""
     leader = stack.primary
     setting = f"ALTER SYSTEM SET synchronous_commit = {WAYS[way]}"
     stack.control(leader, "-c", setting, "-c", "SELECT pg_reload_conf()")

@@ -1,7 +1,7 @@
-"""The baselines as running processes: three services, with a separate provider and mail server.
+"""Runs a baseline as local processes: three services, with a separate provider and mail server.
 
-The provider and the mail server are the same programs as the stack's. In the stack's own, `verify` would find charges
-and mails that belong to no order.
+These two are further instances of the stack's simulators. If the stack's were used, `verify` would find charges and
+emails that belong to no order.
 """
 
 import subprocess
@@ -26,28 +26,28 @@ from quicksand.stack import READY_SECONDS, StackError, probes
 from quicksand.topology.management import ManagementError
 from shop.experiments.contrast import workspace
 
-SERVERS = ("postgres", "rabbitmq")  # the stack's
+SERVERS = ("postgres", "rabbitmq")  # shared with the stack
 POLL_SECONDS = 0.05
-QUIET_SECONDS = 5.0  # longer than the broker's statistics are old
+QUIET_SECONDS = 5.0  # longer than the broker takes to refresh its statistics
 SETTLE_SECONDS = 180.0
 
 
 @cache
 def _ports() -> dict[str, int]:
-    """A block of ports stays reserved until this process ends, so its baselines use the same one in turn."""
+    """Reserve ports until this process ends. Its baselines run one at a time, and reuse them."""
     names = (*workspace.SERVICES, "provider", "mailsink", "smtp")
     return {name: port for port, name in enumerate(names, free_base(ASIDE))}
 
 
 class Baseline(ABC):
-    """The processes of a shop without the chassis. `variables` are those of its three services."""
+    """The processes of a shop without the chassis. `variables` is the environment of each of its services."""
 
     title: str
 
     @classmethod
     @contextmanager
     def running(cls, beside: stack.Stack, name: str = "contrast") -> Iterator[Self]:
-        """It runs inside the block, on a native stack's servers, and leaves only logs there. Raises `StackError`."""
+        """Run the baseline on a native stack's servers during the block. Only its logs remain. Raises `StackError`."""
         if not isinstance(beside, native.NativeStack):
             raise StackError(
                 f"'{beside.name}' runs in containers, and the {cls.title} needs the native runtime: start another"
@@ -115,7 +115,7 @@ class Baseline(ABC):
         self.sql("order", f"INSERT INTO products (sku, price_cents, available) VALUES {rows}")  # noqa: S608  our own names
 
     def kill(self, component: str) -> None:
-        """SIGKILL it; it is started again at once, as a supervisor does."""
+        """Kill a component with SIGKILL, and restart it immediately, as a supervisor would."""
         if component in SERVERS:
             self._stack.kill(component)
             return
@@ -140,7 +140,7 @@ class Baseline(ABC):
         """Wait until no order will make further progress."""
 
     def cpu_seconds(self) -> dict[str, float]:
-        """What its processes and the stack's servers have used, by component."""
+        """Return the CPU seconds that its processes and the stack's servers have used, by component."""
         own = usage.cpu_seconds({name: process.pid for name, process in self._running.items()})
         return own | {name: used for name, used in self._stack.cpu_seconds().items() if name.startswith(SERVERS)}
 
@@ -175,7 +175,7 @@ class DualWrite(Baseline):
     consumers = ("payment", "notification")  # they serve no HTTP
 
     def settle(self) -> None:
-        """Wait until its queues have been empty for a while: what has not ended by then never will."""
+        """Wait until its queues have been empty for a while. An order that is unfinished then will never finish."""
         deadline, quiet_since = time.monotonic() + SETTLE_SECONDS, time.monotonic()
         while (now := time.monotonic()) - quiet_since < QUIET_SECONDS:
             if now > deadline:

@@ -1,10 +1,10 @@
-"""One shop's way through three kills, while customers order at a steady pace.
+"""Kills components of one implementation while orders arrive at a steady rate.
 
 1. The order service, after a quarter of the orders.
-2. The payment service, after half of them, and again when it has charged the first card since.
-3. The broker, when the first mail since has been sent: what has waited is on its way through all services then.
+2. The payment service, after half of them, and again right after its next charge.
+3. The broker, right after the next email, while the backlog is in flight through all services.
 
-So all shops are struck at the same point of their work, however fast the machine is.
+The kills depend on progress, not on time, so they hit each implementation at the same point on any host.
 """
 
 import asyncio
@@ -30,7 +30,7 @@ PATIENCE_SECONDS = 30.0
 
 
 async def run(shop: Stack | Baseline, tokens: Tokens, orders: list[Wanted]) -> Record:
-    """Place the orders and kill meanwhile. Returns what customers were told."""
+    """Place the orders and run the kills. Return the client history."""
     customers = Customers(shop.addresses["EDGE_URL"], tokens, orders)
 
     async def kill(component: str) -> None:
@@ -57,7 +57,7 @@ async def run(shop: Stack | Baseline, tokens: Tokens, orders: list[Wanted]) -> R
 
 
 async def moves_again(count: Callable[[], Awaitable[int]]) -> None:
-    """Wait until a count has stood still, and then until it moves; not for ever."""
+    """Wait until a count stops changing, and then until it changes again. Give up at the timeout."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     before, now = -1, await count()
     while before != now and time.monotonic() < deadline:
@@ -69,6 +69,8 @@ async def moves_again(count: Callable[[], Awaitable[int]]) -> None:
 
 
 class Outside:
+    """Reads the progress of the orders from the provider and the mail server."""
+
     def __init__(self, client: aiohttp.ClientSession, addresses: Mapping[str, str]) -> None:
         self._client = client
         self._ledger = f"{addresses['PROVIDER_URL']}/v1/ledger"
@@ -76,7 +78,7 @@ class Outside:
         self._charges = 0
 
     async def charges(self) -> int:
-        """Lines in the provider's ledger; only those that are new are read."""
+        """Count the entries of the provider's ledger, reading only the new ones."""
         after: int | None = self._charges
         while after is not None:
             page = await ask(self._client, "GET", self._ledger, after=after, limit=PAGE)

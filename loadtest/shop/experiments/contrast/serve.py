@@ -1,4 +1,4 @@
-"""The command line: quicksand minimal. Runs the minimal saga on a native stack's servers, until Ctrl-C."""
+"""`quicksand minimal`: run the minimal saga on a native stack's servers, until Ctrl-C."""
 
 import json
 import time

@@ -1,7 +1,4 @@
-"""A baseline's temporary databases, vhost and broker user on the stack's servers.
-
-No part of the stack knows them. `verify` and the topology's check look at the declared ones only.
-"""
+"""A baseline's temporary databases, vhost and broker user. `verify` and the topology check ignore undeclared ones."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,7 +13,7 @@ EVERYTHING = {"configure": ".*", "write": ".*", "read": ".*"}
 
 @contextmanager
 def prepared(stack: NativeStack, name: str) -> Iterator[dict[str, dict[str, str]]]:
-    """The variables of each service. `name` is the vhost's and the user's. An earlier run's remains are removed."""
+    """Create the workspace, and yield each service's environment. `name` names the vhost and the user."""
     remove(stack, name)
     try:
         yield _make(stack, name)
@@ -38,7 +35,7 @@ def remove(stack: NativeStack, name: str) -> None:
 
 
 def management(stack: NativeStack) -> Management:
-    """The broker's, as its administrator."""
+    """Return a client of RabbitMQ's management API, as the administrator."""
     return Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
 
 
@@ -51,7 +48,7 @@ def _make(stack: NativeStack, name: str) -> dict[str, dict[str, str]]:
     broker.put("permissions", name, name, body=EVERYTHING)
     addresses = stack.addresses
     amqp = {"AMQP_URL": f"amqp://{name}:{password}@{addresses['AMQP_ADDRESS']}/{name}"}
-    # As the superuser over the socket: pg_hba.conf lets nobody else into a database that it does not know.
+    # The superuser's socket, because pg_hba.conf has no line for these databases.
     where = f"host={addresses['PGHOST']}&port={addresses['PGPORT']}"
     return {
         service: {**amqp, "DATABASE_URL": f"postgresql+asyncpg://postgres@/{database(name, service)}?{where}"}

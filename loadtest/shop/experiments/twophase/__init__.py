@@ -1,1 +1,1 @@
-"""An order as a two-phase commit over two databases, and as a saga: docs/concepts/alternatives.md."""
+"""Compares a two-phase commit over two databases with a saga. See docs/concepts/alternatives.md."""

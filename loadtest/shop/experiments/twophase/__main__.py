@@ -1,4 +1,4 @@
-"""The command line: quicksand two-phase; the stack must be up. Exit status 2 when it could not be tried."""
+"""The command line of `quicksand two-phase`, which needs a running stack. It exits with 2 if it cannot run."""
 
 from collections.abc import Iterator
 

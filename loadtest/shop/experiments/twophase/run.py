@@ -1,4 +1,4 @@
-"""Both ways measured, in turns; and what becomes of later orders when a process dies in the middle of its own."""
+"""Measures the two-phase commit and the saga, and how a crash in the middle of an order affects later orders."""
 
 import asyncio
 import os
@@ -15,17 +15,17 @@ from shop.experiments.twophase.workspace import PRODUCTS, Databases, connected, 
 
 CUSTOMERS = 16
 TURNS, TURN_SECONDS = 3, 3.0
-UNDECIDED_SECONDS = 5.0  # until an operator comes; nothing else would end it
+UNDECIDED_SECONDS = 5.0  # the simulated operator's delay; only recovery ends an in-doubt transaction
 WAYS: dict[str, Way] = {"two-phase commit": TwoPhaseCommit(), "saga": Saga()}
 FREE = "SELECT count(*) FROM (SELECT FROM products FOR UPDATE SKIP LOCKED) AS free"
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """How long each order took, how many there were a second, and what the death of a process did.
+    """The latencies and throughput of one approach, and the effects of a crash.
 
-    `locked` products stayed locked. `waiting` later orders were not done when the operator came, and the last one was
-    done after `longest_seconds`.
+    After the crash, `locked` products stayed locked, `waiting` later orders were unfinished when recovery began, and
+    the slowest took `longest_seconds`.
     """
 
     seconds: list[float]
@@ -36,7 +36,7 @@ class Outcome:
 
 
 async def compare(urls: tuple[str, str]) -> dict[str, Outcome]:
-    """Measure both; in turns, so that whatever else the machine does strikes both alike."""
+    """Measure both approaches. They take turns, so that other load on the host affects both equally."""
     took: dict[str, list[float]] = {name: [] for name in WAYS}
     async with prepared(urls) as databases, AsyncExitStack() as opened:
         customers = [await opened.enter_async_context(connected(urls)) for _ in range(CUSTOMERS)]
@@ -60,7 +60,7 @@ async def _orders(way: Way, databases: Databases) -> list[float]:
 
 
 async def _order(way: Way, databases: Databases) -> float:
-    """Place one for any product, and confirm it. Returns how many seconds that took."""
+    """Place and confirm an order for a random product. Return its latency in seconds."""
     order, began = uuid4(), time.perf_counter()
     await way.begin(databases, order, order.int % PRODUCTS)
     await way.finish(databases, order)
@@ -70,11 +70,11 @@ async def _order(way: Way, databases: Databases) -> float:
 async def _death(
     way: Way, urls: tuple[str, str], databases: Databases, customers: list[Databases]
 ) -> tuple[int, int, float]:
-    """Kill a process, let each customer place an order, and recover after a while."""
+    """Crash a process mid-order, place more orders, and recover. Return the last three fields of `Outcome`."""
     lost = [uuid4() for _ in range(PRODUCTS)]
     process = get_context("spawn").Process(target=_die, args=(way, urls, lost))
     process.start()
-    process.join()  # nothing else is under way here
+    process.join()  # blocking is fine: no other task is running
     if process.exitcode != -signal.SIGKILL:
         raise StackError("the process that was to be killed has failed before: see above")
     free = await databases.orders.fetchval(FREE)
@@ -87,7 +87,7 @@ async def _death(
 
 
 def _die(way: Way, urls: tuple[str, str], orders: list[UUID]) -> None:
-    """In a process of its own: begin orders, one for each product, and be killed."""
+    """Begin one order for each product, then kill this process. Runs in a child process."""
 
     async def begin() -> None:
         async with connected(urls) as databases:

@@ -1,8 +1,7 @@
-"""An order in both ways, over the same tables. Each has two halves, and its process may die between them.
+"""An order as a two-phase commit and as a saga, on the same tables. A process may crash between the two steps.
 
-After `begin` the stock is taken and the card is charged. After `finish` the order is confirmed. `recover` brings an
-order to an end whose process has died between the two. Several statements in one message are one transaction, and cost
-one round trip.
+`begin` takes the stock and charges the card, and `finish` confirms the order. `recover` ends an order whose process
+crashed in between. Statements that are sent together run as one transaction, in one round trip.
 """
 
 import asyncio
@@ -26,7 +25,7 @@ class TwoPhaseCommit:
         await databases.payments.execute(f"COMMIT PREPARED 'two_phase/{order}/charge'")
 
     async def recover(self, databases: Databases, order: UUID) -> None:
-        """As an operator does it: if one database has committed its part, commit the other. Else roll back both."""
+        """Resolve it as an operator would: commit the charge if the order has committed, otherwise roll back both."""
         decided = await databases.orders.fetchval("SELECT EXISTS (SELECT FROM orders WHERE id = $1)", order)
         for connection in databases:
             for (gid,) in await connection.fetch(f"{PREPARED} AND gid LIKE '%{order}%'"):
@@ -34,7 +33,7 @@ class TwoPhaseCommit:
 
 
 class Saga:
-    """Each step is a transaction of its own and can be repeated. A pending order says what is still to be done."""
+    """Each step is a separate, repeatable transaction. The status `pending` marks an order with work left."""
 
     async def begin(self, databases: Databases, order: UUID, sku: int) -> None:
         await databases.orders.execute(_take(order, sku, "pending"))
@@ -44,7 +43,7 @@ class Saga:
         await databases.orders.execute("UPDATE orders SET status = 'confirmed' WHERE id = $1", order)
 
     async def recover(self, databases: Databases, order: UUID) -> None:
-        """As any other process does it: repeat the charge, and go on."""
+        """Retry the charge and finish the order. Any process can do this, without an operator."""
         await databases.payments.execute(_charge(order))
         await self.finish(databases, order)
 

@@ -1,4 +1,4 @@
-"""Where both ways work: the schema `two_phase` in two of the stack's databases, for as long as the program runs."""
+"""The experiment's tables: a temporary schema `two_phase` in two of the stack's databases."""
 
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -20,7 +20,7 @@ PAYMENTS = "CREATE SCHEMA two_phase; CREATE TABLE charges (order_id uuid PRIMARY
 PREPARED = """
     SELECT gid FROM pg_prepared_xacts WHERE database = current_database() AND starts_with(gid, 'two_phase/')
 """
-# Their clients are dead. When they get the lock that they wait for, they would prepare one more transaction.
+# Sessions of dead clients would prepare one more transaction once they got the lock that they wait for.
 END_OTHERS = """
     SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
     WHERE application_name = 'two_phase' AND datname = current_database() AND pid <> pg_backend_pid()
@@ -38,14 +38,14 @@ class Databases(NamedTuple):
 
 
 def addresses(stack: Stack) -> tuple[str, str]:
-    """Both databases, for their owners: only they and the superuser may make a schema there."""
+    """Return the URLs of both databases for their owners, since only they and the superuser may create a schema."""
     first, second = (stack.dsn(f"{name}_owner", SERVICES[name].database) for name in ("order", "payment"))
     return first, second
 
 
 @asynccontextmanager
 async def connected(urls: tuple[str, str]) -> AsyncIterator[Databases]:
-    """Inside, there is a connection to each."""
+    """Connect to both databases for the duration of the block."""
     async with AsyncExitStack() as opened:
         connections = []
         for url in urls:
@@ -56,14 +56,14 @@ async def connected(urls: tuple[str, str]) -> AsyncIterator[Databases]:
 
 @asynccontextmanager
 async def prepared(urls: tuple[str, str]) -> AsyncIterator[Databases]:
-    """Inside, the tables are there; afterwards nothing is, whatever happened. Raises `StackError`."""
+    """Create the tables, and remove them after the block, even on an error. Raises `StackError`."""
     async with connected(urls) as databases:
         if await databases.orders.fetchval("SHOW max_prepared_transactions") == "0":
             raise StackError(
                 "this stack's Postgres prepares no transactions, because it was made before that was allowed: start"
                 " another one with: quicksand up --stack two-phase --base-port 9080"
             )
-        await _clear(databases)  # what a run that was killed has left
+        await _clear(databases)  # the leftovers of a killed run
         try:
             await databases.orders.execute(ORDERS)
             await databases.payments.execute(PAYMENTS)

@@ -1,1 +1,1 @@
-"""What the tools play against your services: the load script, the demo, and the actions of `explore`."""
+"""The scenarios that the tools run against your services: the load script, the demo, and `explore`'s actions."""

@@ -1,4 +1,4 @@
-"""What clients can do. `quicksand explore` interleaves that with deliveries, timers and crashes."""
+"""Client actions, which `quicksand explore` interleaves with event deliveries, timers and crashes."""
 
 from collections.abc import Iterable
 from typing import Any

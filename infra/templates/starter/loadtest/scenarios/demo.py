@@ -1,4 +1,4 @@
-"""What `quicksand demo` plays: each way in which a booking can end."""
+"""The script of `quicksand demo`: it shows each way in which a booking can end."""
 
 from uuid import uuid4
 

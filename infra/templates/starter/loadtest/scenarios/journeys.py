@@ -1,9 +1,9 @@
-"""The load script: what one virtual user does. `quicksand load`, the drills and the control room run it."""
+"""The load script of one virtual user. `quicksand load`, the drills and the control room run it."""
 
 from quicksand.load.session import Session
 
 START = "POST /bookings"  # the request that starts a saga
-ENDS = ("booking.confirmed", "booking.rejected", "booking.cancelled", "booking.expired")  # the first one completes it
+ENDS = ("booking.confirmed", "booking.rejected", "booking.cancelled", "booking.expired")  # the first one ends the saga
 SUCCESSFUL_END = "booking.confirmed"  # `load` and `explore` fail if no booking gets there
 
 

@@ -1,1 +1,1 @@
-"""The three services as they are usually written: commit, then publish. docs/concepts/alternatives.md has the risks."""
+"""The dual-write baseline: three services that commit, then publish. docs/concepts/alternatives.md has the risks."""

@@ -1,4 +1,4 @@
-"""The way to the broker: one durable exchange, and a durable queue for each service."""
+"""The baseline's RabbitMQ client, with one durable exchange and a durable queue for each service."""
 
 import json
 import os
@@ -14,7 +14,7 @@ Handler = Callable[[str, Event], Awaitable[None]]
 
 
 class Broker:
-    """One connection, which comes back by itself."""
+    """A connection that reconnects automatically."""
 
     async def connect(self) -> None:
         connection = await aio_pika.connect_robust(os.environ["AMQP_URL"])
@@ -23,12 +23,12 @@ class Broker:
         self.exchange = await self.channel.declare_exchange("events", aio_pika.ExchangeType.TOPIC, durable=True)
 
     async def publish(self, name: str, event: Event) -> None:
-        """Returns when the broker has confirmed it."""
+        """Publish an event, and wait for the broker's confirm."""
         message = aio_pika.Message(json.dumps(event).encode(), delivery_mode=aio_pika.DeliveryMode.PERSISTENT)
         await self.exchange.publish(message, name)
 
     async def consume(self, queue_name: str, names: list[str], handle: Handler) -> None:
-        """Hand each event over; acknowledged after the handler, put back into the queue if it fails."""
+        """Call `handle` for each event. Acknowledge the event afterwards, or requeue it if the handler fails."""
         queue = await self.channel.declare_queue(queue_name, durable=True)
         for name in names:
             await queue.bind(self.exchange, name)

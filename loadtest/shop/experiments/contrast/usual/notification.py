@@ -1,4 +1,4 @@
-"""Sends a mail when an order is confirmed or cancelled."""
+"""The baseline's notification service, which sends an email when an order is confirmed or cancelled."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-"""Takes orders over HTTP, and hears how their payments ended."""
+"""The baseline's order service, which accepts orders over HTTP and finishes them on payment events."""
 
 import os
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""Charges each order's card once."""
+"""The baseline's payment service, which charges each order's card."""
 
 import asyncio
 import os
@@ -37,7 +37,7 @@ async def main() -> None:
                 if await session.get(Payment, UUID(event["order_id"])):
                     return
                 card = event["card"]
-                # A new key for each call, as Stripe's client makes it; the order's id stands for the metadata.
+                # A new key for each call, as Stripe's client generates by default. The prefix stands in for metadata.
                 headers = {"Idempotency-Key": f"{event['order_id']}:{uuid4()}"}
                 async with provider.post("/v1/charges", json=card, headers=headers, raise_for_status=True) as answer:
                     status = (await answer.json())["status"]

@@ -1,4 +1,4 @@
-"""The saga's metrics. They count only what was committed."""
+"""The saga's metrics, counted only after a commit."""
 
 from prometheus_client import Counter, Histogram
 
@@ -24,7 +24,7 @@ metrics.preset(DURATION, OUTCOMES.values())
 
 
 def count(changes: Changes) -> None:
-    """Called after each commit."""
+    """Count the sagas that this transaction has completed. The chassis calls this after each commit."""
     for emission in emitted(changes):
         if emission.sequence == FIRST_OUTCOME and (outcome := OUTCOMES.get(emission.type)):
             COMPLETED_TOTAL.labels(outcome).inc()

@@ -1,6 +1,7 @@
 """The slot service's invariants. `quicksand verify` checks them once no event is in flight.
 
-With `--live`, `subjects` has some bookings whose sagas are at rest. Otherwise it is `None`, for all bookings.
+Each check returns the violations, and its docstring is their message. With `--live`, `subjects` lists the bookings to
+check, whose sagas are quiescent. Otherwise it is `None`, for all bookings.
 """
 
 from uuid import UUID

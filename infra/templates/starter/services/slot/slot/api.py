@@ -23,6 +23,6 @@ class SlotOut(BaseModel):
 async def read_slot(
     name: Annotated[str, Path(pattern=r"^[a-z0-9-]{1,64}$")], _: CallerId, query: CurrentQuery
 ) -> SlotOut:
-    """How much of the slot is free now."""
+    """Return the slot's free hours."""
     slot = await query.get(Slot, name)
     return SlotOut(name=name, free_hours=slot.free_hours if slot else SLOT_HOURS)

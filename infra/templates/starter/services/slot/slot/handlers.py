@@ -1,4 +1,4 @@
-"""One function per event, on SQLAlchemy's session. The chassis drops duplicates, and commits.
+"""One handler per event, written with SQLAlchemy's session. The chassis drops duplicates, and commits.
 
 The events of one booking arrive in order. Other instances may handle other bookings of the same slot at the same time.
 """

@@ -12,7 +12,7 @@ SLOT_HOURS = Decimal("1.00")
 
 
 class HoldStatus(Enum):
-    """Postgres stores the names, in an enum type."""
+    """The state of a hold. Postgres stores the members' names, in an enum type."""
 
     HELD = "held"
     REFUSED = "refused"
@@ -30,7 +30,7 @@ class Slot(Base):
 
 
 class Hold(Aggregate):
-    """The decision about one booking, whose `id` it has. An aggregate can emit events."""
+    """The result of one booking's request for a slot, under the booking's `id`. As an aggregate, it can emit events."""
 
     __tablename__ = "holds"
 

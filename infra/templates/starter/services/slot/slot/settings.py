@@ -8,7 +8,7 @@ from chassis.service import ServiceSettings
 
 
 class Settings(ServiceSettings):
-    """Its database, and its users on the servers."""
+    """The service's database, its RabbitMQ and Redis users, and its overload limits."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="slots", user="slot_app")
     broker: BrokerSettings = BrokerSettings.of(user="slot")
