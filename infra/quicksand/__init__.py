@@ -1,4 +1,4 @@
-"""The tools of a stack. They know no project: `base.project` finds what one declares."""
+"""The tools that run, test and inspect a stack. They are generic: `base.project` reads what a project declares."""
 
 from quicksand import former
 

@@ -1,4 +1,4 @@
-"""The names under which releases had modules. They keep working, for `import` and for `python -m`."""
+"""Keeps the module names of earlier releases working after a move, both for `import` and for `python -m`."""
 
 import sys
 from importlib import import_module
@@ -136,7 +136,7 @@ MOVED = {
 
 
 def successor(name: str) -> str | None:
-    """Today's name of a module that has moved."""
+    """Return the current name of a moved module, or None if it has not moved."""
     package, _, module = name.rpartition(".")
     if name in MOVED or not package:
         return MOVED.get(name)
@@ -145,12 +145,12 @@ def successor(name: str) -> str | None:
 
 
 def entry_point(name: str) -> str:
-    """What runs in the place of `python -m NAME`."""
+    """Return the module to run for `python -m NAME`."""
     return (MOVED.get(f"{name}.__main__") or successor(name) or name).removesuffix(".__main__")
 
 
 class Finder:
-    """Finds and loads former names.
+    """An import hook that finds and loads modules by their former names.
 
     It is first in `sys.meta_path`: an upgrade leaves the `__pycache__` of a moved package, and Python would import that
     folder as an empty namespace package.
@@ -160,7 +160,7 @@ class Finder:
         moved = successor(name)
         if moved is None:
             return None
-        from importlib.util import find_spec  # noqa: PLC0415  only a former name pays for it
+        from importlib.util import find_spec  # noqa: PLC0415  only needed for a former name
 
         try:
             found = find_spec(moved)
@@ -169,19 +169,19 @@ class Finder:
         return found and ModuleSpec(name, self, origin=found.origin)  # type: ignore[arg-type]  # importlib.abc is slow to import
 
     def create_module(self, _: ModuleSpec) -> None:
-        """An ordinary one."""
+        """Use Python's default module creation."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """The module gets its successor's names. With a `__path__`, its former modules can be imported too."""
+        """Copy the successor's names into the module. `__path__` lets its former submodules be imported too."""
         moved = import_module(successor(module.__name__) or "")
         public = {name: value for name, value in vars(moved).items() if name == "__all__" or name[:2] != "__"}
         for name, value in [*public.items()]:
             if name.endswith("Stack") and getattr(value, "__module__", "") == moved.__name__:
-                public["Stack"] = value  # releases called every runtime's class so
+                public["Stack"] = value  # in releases, every runtime's class had this name
         vars(module).update(public, __path__=[])
 
     def get_code(self, name: str) -> CodeType:
-        """For `python -m`."""
+        """Return the code that `python -m` runs."""
         run = f"import runpy; runpy.run_module({entry_point(name)!r}, run_name='__main__', alter_sys=True)"
         return compile(run, __file__, "exec")
 

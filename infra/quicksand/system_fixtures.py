@@ -1,4 +1,4 @@
-"""A pytest plugin with the fixture `system`. It is outside that package, so that other tests need not import it."""
+"""A pytest plugin with the fixture `system`. It imports `quicksand.system` lazily, so other tests do not load it."""
 
 from collections.abc import AsyncIterator, Generator
 from typing import TYPE_CHECKING
@@ -14,7 +14,7 @@ RUNNING = pytest.StashKey["System"]()
 
 @pytest.fixture(scope="session")
 async def system_host(database_address: str) -> "AsyncIterator[Host]":
-    """The services and their databases, once for the run."""
+    """Load the services and create their databases, once per test run."""
     from quicksand.system.host import hosted  # noqa: PLC0415  see above
 
     async with hosted(database_address) as host:
@@ -46,7 +46,7 @@ async def system(request: pytest.FixtureRequest, system_host: "Host") -> "AsyncI
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """A failed test shows the steps that the system has taken."""
+    """Add the system's steps to the report of a failed test."""
     report = yield
     if report.failed and RUNNING in item.stash and (story := item.stash[RUNNING].story):
         report.sections.append(("the system's steps", story))

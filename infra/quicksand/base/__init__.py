@@ -1,1 +1,1 @@
-"""Facts that need no running stack: paths, the project's declarations, ports, secrets, and how files are read."""
+"""Shared basics that need no running stack: paths, the project's declarations, ports, secrets and file parsers."""

@@ -1,4 +1,4 @@
-"""The variables in which tools and shells are told where a stack answers, and what a person finds there."""
+"""A stack's addresses: the environment variables that hold them, and the list of URLs that is printed for the user."""
 
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -6,7 +6,7 @@ from quicksand.base.frontends import FRONTENDS, Frontend
 from quicksand.base.services import SERVICES, Service
 from quicksand.base.simulators import PORTS, SIMULATORS
 
-URLS = {  # by the port's name
+URLS = {  # port name -> (variable, description)
     "edge": ("EDGE_URL", "the edge: start here"),
     "grafana": ("GRAFANA_URL", "dashboards"),
     "prometheus": ("PROMETHEUS_URL", "metrics"),
@@ -16,7 +16,7 @@ URLS = {  # by the port's name
     "edge-metrics": ("EDGE_METRICS_URL", "the edge's statistics"),
     "pushgateway": ("PUSHGATEWAY_URL", "metrics of programs that have ended"),
 }
-SERVERS = {
+SERVERS = {  # port name -> variable, for servers that do not speak HTTP
     **{port.name: port.variable for port in PORTS if port.name not in URLS},
     "rabbitmq": "AMQP_ADDRESS",
     "redis": "REDIS_ADDRESS",
@@ -25,7 +25,7 @@ ROOM_DASHBOARDS = "/room/dashboards"
 
 
 def dashboards_path(services: Iterable[Service], frontends: Iterable[Frontend]) -> str:
-    """The path of the control room's dashboards at the edge. A project that uses `/dashboards` itself keeps it."""
+    """Return the edge's path for the control room's dashboards: `/dashboards`, unless the project uses that itself."""
     paths = [*(path for one in services for path in one.paths), *(one.path for one in frontends)]
     return ROOM_DASHBOARDS if any(f"{path}/".startswith("/dashboards/") for path in paths) else "/dashboards"
 
@@ -34,13 +34,13 @@ DASHBOARDS = dashboards_path(SERVICES.values(), FRONTENDS.values())
 
 
 def variables(places: Mapping[str, str]) -> dict[str, str]:
-    """From `host:port`, by the port's name."""
+    """Return the environment variables for `places`, which maps port names to `host:port`."""
     urls = {variable: f"http://{places[name]}" for name, (variable, _) in URLS.items() if name in places}
     return urls | {variable: places[name] for name, variable in SERVERS.items() if name in places}
 
 
 def lines(places: Mapping[str, str], *, production: bool = False, https: str = "", room: bool = True) -> Iterator[str]:
-    """For a person: where to look. Every URL has a page.
+    """Yield one aligned line for each page that the user can open: its URL and its description.
 
     `https` is the edge's `host:port` for TLS, if it has one. `room` is whether the control room runs.
     """

@@ -1,4 +1,4 @@
-"""BACKUP_CONF: a file of pgBackRest's settings, which every runtime gives to its Postgres nodes."""
+"""Locates and validates BACKUP_CONF, the pgBackRest settings file that every runtime gives to its Postgres nodes."""
 
 import codecs
 import os
@@ -15,7 +15,7 @@ IN_COMPOSE = f"${{{VARIABLE}:-{DEFAULT}}}"
 
 
 def file() -> Path:
-    """The shell's, else that of .env, from the checkout's top. Raises `StackError` if it is missing or malformed."""
+    """Return the file that the shell, or else .env, names. Raises `StackError` if it is missing or malformed."""
     written = CHECKOUT / ".env"
     value = os.environ.get(VARIABLE, env_file.read(written).get(VARIABLE) if written.exists() else None)
     found = CHECKOUT / env_file.path(value or DEFAULT)
@@ -26,7 +26,7 @@ def file() -> Path:
 
 
 def _reject_malformed(found: Path) -> None:
-    """pgBackRest would quote such a line in its logs, and the line may have a secret."""
+    """Reject a malformed line here, because pgBackRest would log it, and it may contain a secret."""
     in_section = False
     for number, line in enumerate(map(str.strip, text.read(found).splitlines()), 1):
         if re.fullmatch(r"\[.+\]", line):
@@ -36,7 +36,7 @@ def _reject_malformed(found: Path) -> None:
 
 
 def reject_forgotten(previous: str) -> None:
-    """Raise `StackError` if a stack that had this file would return to the local repository, unless the shell asks."""
+    """Raise `StackError` if a stack that used the file `previous` would silently fall back to local backups."""
     was_default = not previous or previous.replace("\\", "/").endswith(DEFAULT)
     if not was_default and VARIABLE not in os.environ and file() == CHECKOUT / DEFAULT:
         raise StackError(
@@ -46,7 +46,7 @@ def reject_forgotten(previous: str) -> None:
 
 
 def file_for_containers() -> Path:
-    """Likewise. Containers get the bytes as they are, so this also rejects what pgBackRest cannot parse."""
+    """Like `file`, but also reject content that containers cannot use: they get the bytes unchanged."""
     if (content := (found := file()).read_bytes()).startswith((codecs.BOM_UTF8, *text.UTF_16)):
         raise StackError(f"{found} begins with a byte order mark, which pgBackRest rejects: save it as plain UTF-8")
     if not content:  # Swarm has no empty secrets

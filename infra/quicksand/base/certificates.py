@@ -1,7 +1,7 @@
-"""A private key and a certificate for the members of one cluster, who trust this certificate and no other.
+"""Creates the private key and self-signed certificate that all members of a cluster share for mutual TLS.
 
-No authority signs others: whoever has the key belongs to the cluster. So the certificate is valid at any time, whatever
-the machines' clocks say. Its last day is RFC 5280's for "no end".
+There is no CA: members trust only this certificate, so whoever has the key belongs to the cluster. The certificate is
+valid at any time, whatever the hosts' clocks say. `NO_END` is RFC 5280's date for "no expiration".
 """
 
 from collections.abc import Iterable
@@ -12,7 +12,7 @@ NO_END = datetime(9999, 12, 31, 23, 59, 59, tzinfo=UTC)
 
 
 def new_pair(cluster: str, hosts: Iterable[str]) -> tuple[str, str]:
-    """The key and the certificate, in PEM. With these both sides of a connection prove who they are."""
+    """Return a new key and its certificate in PEM, valid for both server and client authentication."""
     from cryptography import x509  # noqa: PLC0415  `quicksand status` starts without it
     from cryptography.hazmat.primitives import hashes, serialization  # noqa: PLC0415  likewise
     from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  likewise

@@ -1,4 +1,4 @@
-"""Where the project is, where Quicksand's own files are, and the Python environment that the tools run in.
+"""Paths of the project (`CHECKOUT`), of Quicksand's own files (`KIT`) and of the tools' Python environment.
 
 In Quicksand's repository both are one directory: a clone, or the copy that an installed `quicksand` has unpacked. In a
 project made by `quicksand init`, the pinned version of Quicksand is installed in `.quicksand` (infra/launcher.py).
@@ -17,10 +17,10 @@ CHASSIS = KIT / "services" / "chassis"
 VENV = CHECKOUT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if sys.platform == "win32" else "bin/python")
 RUNS = CHECKOUT / "loadtest" / "runs"  # a folder for each load test or drill
-UNPACKED = CHECKOUT / ".unpacked"  # a clone has no such file
+UNPACKED = CHECKOUT / ".unpacked"  # marks the copy that an installed `quicksand` has unpacked
 
 
 def version(checkout: Path = KIT) -> str:
-    """Quicksand's version in this directory. The tools and the chassis have the same one."""
+    """Return Quicksand's version in this directory. The tools and the chassis share one version."""
     declared = tomllib.loads((checkout / "services/chassis/pyproject.toml").read_text(encoding="utf-8"))
     return str(declared["project"]["version"])

@@ -1,6 +1,6 @@
-"""docker-compose.yml with all that it includes and extends, for programs that read it without Compose.
+"""Reads docker-compose.yml and resolves its `include` and `extends`, without calling Compose.
 
-It follows Compose's rules as far as our files use them; the test of the release's bundle compares the two.
+Only the Compose rules that our files use are implemented. The release bundle's test compares the result with Compose's.
 """
 
 from collections.abc import Callable, Iterator
@@ -16,12 +16,12 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError
 
 Row = dict[str, Any]
-Read = Callable[[str], str]  # the text of a file, by its path below the checkout
+Read = Callable[[str], str]  # returns a file's text, given its path relative to the checkout
 
 ROOT = "docker-compose.yml"
-COMMON = "infra/compose/common.yml"  # what the others extend
-OWN = "services/*/compose.yml"  # the project's own, which are included last
-REPLACED = ("command", "entrypoint", "test")  # these lists replace the one before; others are added to it
+COMMON = "infra/compose/common.yml"  # the base services that the other files extend
+OWN = "services/*/compose.yml"  # the project's own files, which are included last
+REPLACED = ("command", "entrypoint", "test")  # a merge replaces these lists, and appends to all others
 
 
 class _Loader(yaml.SafeLoader):
@@ -38,7 +38,7 @@ _Loader.add_multi_constructor("!", _untagged)
 
 
 def below(tree: Path) -> Read:
-    """Reads the files of this checkout."""
+    """Return a function that reads files relative to `tree`."""
     return lambda path: (tree / path).read_text()
 
 
@@ -46,12 +46,12 @@ HERE = below(CHECKOUT)
 
 
 def texts(read: Read = HERE) -> dict[str, str]:
-    """The text of each file, by its path below the checkout."""
+    """Return the text of each Compose file, by its path relative to the checkout."""
     return {path: read(path) for path in (ROOT, *_included(read), COMMON)}
 
 
 def merged(read: Read = HERE) -> Row:
-    """All of them as one file in the root file's place. Variables stay as they are written."""
+    """Merge all Compose files into one document. Variables are not interpolated."""
     found = Row()
     for path in (*_included(read), ROOT):
         document = _document(read, path)
@@ -62,12 +62,12 @@ def merged(read: Read = HERE) -> Row:
 
 
 def directory_of(path: str) -> str:
-    """What the paths in this file are relative to. The included files are one list, and share its first directory."""
+    """Return the base directory of a file's relative paths. Included files all use that of the first one."""
     return "" if path == ROOT else dirname(COMMON)
 
 
 def _document(read: Read, path: str) -> Row:
-    """Raises `DeclarationError` for a file that is no Compose file."""
+    """Parse a file. Raises `DeclarationError` if it is not a Compose file."""
     try:
         document = deepcopy(parsed(read(path))) or {}
     except yaml.YAMLError as error:
@@ -79,7 +79,7 @@ def _document(read: Read, path: str) -> Row:
 
 @lru_cache
 def parsed(text: str) -> Any:
-    """The document. Do not modify it: it is cached, because every service that extends a file reads it again."""
+    """Parse YAML. Do not modify the result: it is cached, because every service that extends a file reads it again."""
     return yaml.load(text, _Loader)  # noqa: S506  it is a SafeLoader
 
 
@@ -89,7 +89,7 @@ def _included(read: Read) -> Iterator[str]:
 
 
 def _service(read: Read, path: str, written: Row) -> Row:
-    """A service with what it extends."""
+    """Return a service's definition with its `extends` resolved."""
     own = _from_root(directory_of(path), written)
     if not (base := own.pop("extends", None)):
         return own
@@ -98,7 +98,7 @@ def _service(read: Read, path: str, written: Row) -> Row:
 
 
 def _from_root(directory: str, written: Row) -> Row:
-    """The service, with its paths relative to the checkout instead of this directory."""
+    """Rewrite a service's paths to be relative to the checkout instead of `directory`."""
 
     def moved(path: str) -> str:
         return normpath(join(directory, path))
@@ -114,7 +114,7 @@ def _from_root(directory: str, written: Row) -> Row:
 
 
 def _over(base: Row, own: Row) -> Row:
-    """Both together; where they disagree, `own` counts."""
+    """Merge two mappings recursively. On a conflict, `own` wins."""
     return base | {
         key: _both(base[key], value) if key in base and key not in REPLACED else value for key, value in own.items()
     }

@@ -1,4 +1,4 @@
-"""YAML files that people write, validated by a model. A mistake is one sentence with the file and the field."""
+"""Loads hand-written YAML files and validates them with pydantic. An error names the file and the field."""
 
 from collections import defaultdict
 from collections.abc import Hashable, Mapping
@@ -20,7 +20,7 @@ _adapter = lru_cache(TypeAdapter)  # building one takes far longer than a valida
 
 
 class _Loader(yaml.SafeLoader):
-    """YAML forbids a key twice in one mapping. PyYAML would keep the last one."""
+    """Rejects duplicate keys, as YAML requires. PyYAML would keep the last one."""
 
     def compose_mapping_node(self, anchor: Any) -> yaml.MappingNode:
         node, seen = super().compose_mapping_node(anchor), set()
@@ -33,7 +33,7 @@ class _Loader(yaml.SafeLoader):
 
 
 def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:
-    """The document, after these texts are replaced; None for an empty one. Raises `StackError`."""
+    """Parse the file after applying the text `replacements`. Returns None if it is empty. Raises `StackError`."""
     content = text.read(file)
     for old, new in (replacements or {}).items():
         content = content.replace(old, new)
@@ -52,7 +52,7 @@ def _parsed(content: str) -> Any:
 
 
 def validated(model: type[T], document: object, file: Path, *, within: str = "", **given: str) -> T:
-    """The document as this model, with the `given` fields added. `within`: its key in the file. Raises `StackError`."""
+    """Validate the document, plus the `given` fields. `within` is its key in the file. Raises `StackError`."""
     if isinstance(document, dict):
         document = document | given
     adapter: TypeAdapter[T] = _adapter(cast("Hashable", model))
@@ -66,7 +66,7 @@ def validated(model: type[T], document: object, file: Path, *, within: str = "",
 
 
 def _likeliest(mistakes: list[ErrorDetails], document: object) -> tuple[list[str], ErrorDetails]:
-    """A union reports the mistakes of each of its members. The member with the fewest is the one that was meant."""
+    """Pick the error to report. A union fails once per member; the member with the fewest errors was probably meant."""
     by_members: dict[tuple[str, ...], list[tuple[list[str], ErrorDetails]]] = defaultdict(list)
     for mistake in mistakes:
         path, members = _split(mistake, document)
@@ -75,7 +75,7 @@ def _likeliest(mistakes: list[ErrorDetails], document: object) -> tuple[list[str
 
 
 def _split(mistake: ErrorDetails, document: Any) -> tuple[list[str], list[str]]:
-    """Its location has the keys of the document, and between them the names of unions' members."""
+    """Split an error's location into the document's keys and the names of union members, which pydantic interleaves."""
     path, members = [], []
     for position, step in enumerate(mistake["loc"], start=1):
         keys = document if isinstance(document, dict) else range(len(document)) if isinstance(document, list) else ()

@@ -1,6 +1,6 @@
 """`.env` and `env_file` files, read as Docker Compose reads them.
 
-python-dotenv has another dialect: it leaves `$NAME` and `$$` alone, and interpolates within single quotes. Asking
+python-dotenv has another dialect: it leaves `$NAME` and `$$` alone, and interpolates within single quotes. Calling
 Compose itself would need its command line, which the native runtime and the tools' container lack.
 tests/containers/test_containers_env_file.py compares this parser with `docker compose config`.
 """
@@ -32,7 +32,7 @@ BRACED = re.compile(r"(?P<name>[A-Za-z_]\w*)(?:(?P<colon>:?)(?P<operator>[-+?])(
 
 
 def read(*files: Path, shell: Mapping[str, str] = os.environ) -> dict[str, str]:
-    """The variables that the files set; a later line overrides an earlier one.
+    """Return the variables that the files set. A later line overrides an earlier one.
 
     `$NAME` in a value is the shell's variable, or else an earlier line's. Raises `StackError` naming the file and the
     line that Compose would reject. The message never has a value, which may be a password.
@@ -53,7 +53,7 @@ def read(*files: Path, shell: Mapping[str, str] = os.environ) -> dict[str, str]:
 
 
 def statements(file: Path) -> Iterator[re.Match[str]]:
-    """Each variable as it is written, with the group `name`. Raises `StackError` for a line that is no statement."""
+    """Yield a `STATEMENT` match for each variable in the file. Raises `StackError` for a malformed line."""
     content, position = _content(file), 0
     while (position := _skip(content, position)) < len(content):
         if not (statement := STATEMENT.match(content, position)):
@@ -63,7 +63,7 @@ def statements(file: Path) -> Iterator[re.Match[str]]:
 
 
 def write(file: Path, values: Mapping[str, str]) -> None:
-    """Set variables where they stand, because later lines may refer to them. Missing ones go first.
+    """Update variables in place, because later lines may refer to them. New variables are added at the top.
 
     Raises `StackError` as `statements` does, and if the file cannot be written.
     """
@@ -85,7 +85,7 @@ def _quoted(value: str) -> str:
 
 
 def path(value: str) -> Path:
-    """A path as Compose resolves it: a leading `~` is the user's home, also in `~other`. Raises `StackError`."""
+    """Resolve a path as Compose does: a leading `~` is the user's home, even in `~other`. Raises `StackError`."""
     return home.expanded("~") / value[1:].lstrip("/\\") if value.startswith("~") else Path(value)
 
 
@@ -124,7 +124,7 @@ def _unescape(escape: re.Match[str]) -> str:
 
 
 def interpolate(value: str, known: Mapping[str, str]) -> str:
-    """The text with `$NAME`, `${NAME:-default}` and `$$` replaced. Raises `ValueError` where Compose rejects it."""
+    """Expand `$NAME`, `${NAME:-default}` and `$$`. Raises `ValueError` for a value that Compose rejects."""
     done = ""
     while reference := REFERENCE.search(value):
         done, value = done + value[: reference.start()], value[reference.end() :]
@@ -148,7 +148,7 @@ def _closing_brace(value: str) -> int:
 
 
 def _braced(inside: str, known: Mapping[str, str]) -> str:
-    """`NAME`, `NAME-default`, `NAME+replacement` or `NAME?error`. After a colon, an empty variable counts as unset."""
+    """Expand `NAME`, `NAME-default`, `NAME+replacement` or `NAME?error`. With a colon, empty counts as unset."""
     if not (form := BRACED.fullmatch(inside)):
         raise ValueError("write ${NAME} or ${NAME:-default}, or put the value in single quotes")
     value, word = known.get(form["name"], ""), interpolate(form["word"] or "", known)

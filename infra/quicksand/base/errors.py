@@ -1,4 +1,4 @@
-"""What can go wrong for a person: always one sentence that names the thing and says what to do."""
+"""Errors shown to the user. Each message is one sentence that names the problem and says what to do."""
 
 
 class StackError(Exception):

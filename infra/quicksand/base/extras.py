@@ -1,6 +1,6 @@
-"""The generated files that a project commits only on request: `extras` in its quicksand.toml.
+"""Extras: optional groups of generated files, which a project commits only if `extras` in quicksand.toml lists them.
 
-A file without that key has all of them, as Quicksand's own and those of earlier releases do.
+Without that key, a project has all extras. This applies to Quicksand itself and to projects of earlier releases.
 """
 
 import json
@@ -14,7 +14,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError, StackError
 
 FILE = CHECKOUT / "quicksand.toml"
-# The beginnings of each one's paths.
+# The path prefixes of each extra's files.
 PATHS = {
     "kubernetes": ("infra/kubernetes/", "infra/edge/kubernetes.cfg", "infra/rabbitmq/cluster.conf"),
     "monitoring": (
@@ -37,24 +37,24 @@ def chosen(file: Path = FILE) -> list[str]:
 
 
 def are_listed() -> bool:
-    """Whether the project has the key."""
+    """Whether quicksand.toml has the key `extras`."""
     return "extras" in toml_file.load(FILE)
 
 
 def add(name: str, file: Path = FILE) -> None:
-    """Write this one into the list, unless the project has it. The file's comments stay."""
+    """Add an extra to the list in quicksand.toml unless it is there, preserving the file's comments."""
     if name not in (names := chosen(file)):
         entry = f'"{name}", ' if names else f'"{name}"'
         file.write_text(LIST.sub(lambda start: start[0] + entry, text.read(file), count=1), encoding="utf-8")
 
 
 def monitoring_root() -> Path:
-    """The directory below which this host has the monitoring's files. Call `render_monitoring` before reading them."""
+    """Return the root directory of the monitoring configuration. Call `render_monitoring` before reading its files."""
     return CHECKOUT if "monitoring" in chosen() else CHECKOUT / ".monitoring_cache"
 
 
 def render_monitoring() -> None:
-    """Bring the files up to date, unless they are committed. Raises `StackError` for a wrong declaration."""
+    """Regenerate the monitoring configuration unless it is committed. Raises `StackError` for a wrong declaration."""
     if (root := monitoring_root()) != CHECKOUT:
         command = [sys.executable, "-P", "-m", "quicksand.dev.generate.monitoring", str(root)]
         done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  our own module

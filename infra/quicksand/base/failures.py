@@ -1,4 +1,4 @@
-"""Failures of background work, which no caller waits for: each cause is logged once, and kept while it lasts."""
+"""Tracks failures of background work, which has no caller to raise to. Each cause is logged once."""
 
 import sys
 import time
@@ -12,24 +12,24 @@ from quicksand.base.errors import StackError
 
 class Failure(NamedTuple):
     cause: str
-    shown_from: float  # monotonic time
+    shown_from: float  # monotonic time at which the grace period ends
     shown: bool
 
 
 class Failures:
-    """By activity, such as "Listing the drills". Threads may share it if each has activities of its own."""
+    """The current failure of each activity, such as "Listing the drills". Threads must use separate activities."""
 
     def __init__(self) -> None:
         self._failing: dict[str, Failure] = {}
 
     @property
     def lasting(self) -> list[str]:
-        """A sentence for each activity whose last attempt has failed, after its grace period."""
+        """A message for each activity that is still failing after its grace period."""
         return [f"{activity} failed: {each.cause}" for activity, each in self._failing.copy().items() if each.shown]
 
     @contextmanager
     def attempt(self, activity: str, *expected: type[Exception], grace_seconds: float = 0.0) -> Iterator[None]:
-        """An exception ends the block and is reported, not raised. A block without one ends the activity's failure."""
+        """Report an exception from the block instead of raising it. Success clears the activity's failure."""
         try:
             yield
         except Exception as error:  # noqa: BLE001  it is logged
@@ -38,9 +38,9 @@ class Failures:
             self.clear(activity)
 
     def report(self, activity: str, error: BaseException, *expected: type[Exception], grace_seconds: float = 0) -> None:
-        """Log it to standard error, unless the attempt before had the same cause.
+        """Log the error to standard error, unless the previous attempt failed with the same cause.
 
-        A `StackError` or an `expected` one is a line and its notes. Any other is a defect, and has its traceback.
+        A `StackError` or an `expected` type is logged with its notes. Any other is a bug, and gets a traceback.
         """
         now, before = time.monotonic(), self._failing.get(activity)
         cause = str(error) if isinstance(error, StackError) else f"{type(error).__name__}: {error}".removesuffix(": ")

@@ -1,4 +1,4 @@
-"""Atomic writes, for state that another process reads meanwhile, or that a later command depends on."""
+"""Atomic file writes, for state that another process reads concurrently or that a later command depends on."""
 
 import os
 import stat
@@ -33,7 +33,7 @@ def _replace(file: Path, content: bytes, mode: int | None) -> None:
             if mode is not None:
                 os.fchmod(descriptor, mode)  # whatever the umask is
             if previous:
-                with suppress(OSError):  # a member may set the group, and only root the owner
+                with suppress(OSError):  # a group member may set the group, but only root may set the owner
                     os.fchown(descriptor, -1, previous.st_gid)
                     os.fchown(descriptor, previous.st_uid, -1)
             stream.write(content)

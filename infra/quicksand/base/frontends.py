@@ -31,19 +31,19 @@ FIELDS = {
 @dataclass(frozen=True, kw_only=True)
 class Frontend:
     name: str
-    path: str  # at the edge, with everything below it
+    path: str  # the URL prefix at the edge
     description: str  # `up` prints it beside the address
-    directory: Path  # its files
+    directory: Path  # contains its static files
     policy: Mapping[str, str] = field(default_factory=dict)  # more sources for its Content-Security-Policy
 
     @property
     def place(self) -> str:
-        """Its files' directory below the project, and below the root of the edge's container."""
+        """The static files' directory, relative both to the project and to the root of the edge's container."""
         return f"{FOLDER}/{self.name}/public"
 
 
 def read(directory: Path, taken: Collection[str] = ()) -> dict[str, Frontend]:
-    """Every front end in `directory`, by name. Raises `DeclarationError`, also for a path that overlaps a taken one."""
+    """Return the front ends in `directory`, by name. Raises `DeclarationError`, also if a path overlaps one in use."""
     found: dict[str, Frontend] = {}
     for file in sorted(directory.glob("*/frontend.toml")):
         name = file.parent.name

@@ -1,4 +1,4 @@
-"""Paths in the user's home directory. A container's user, or a system's, may have none."""
+"""Expands `~` in paths. A container or system user may have no home directory."""
 
 from pathlib import Path
 
@@ -6,7 +6,7 @@ from quicksand.base.errors import StackError
 
 
 def expanded(path: str | Path) -> Path:
-    """With a leading `~` replaced, which not every shell does in DIR=~/secrets. Raises `StackError`."""
+    """Expand a leading `~`, which not every shell does in DIR=~/secrets. Raises `StackError`."""
     try:
         return Path(path).expanduser()
     except RuntimeError:

@@ -1,4 +1,4 @@
-"""One blocking HTTP request to a component of a stack, past any proxy that the environment names."""
+"""A minimal blocking HTTP client for a stack's components. It ignores proxies configured in the environment."""
 
 import base64
 import urllib.error
@@ -35,7 +35,7 @@ def request(
     body: bytes | None = None,
     headers: Mapping[str, str] | None = None,
 ) -> Response:
-    """The response after any redirects, whatever its status. Raises `OSError` if no whole response arrives."""
+    """Send a request and follow redirects. An error status is returned; a missing or partial response is `OSError`."""
     try:
         prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  the stack's
         try:
@@ -59,5 +59,5 @@ def basic(user: str, password: str) -> str:
 
 @cache
 def _opener() -> urllib.request.OpenerDirector:
-    """Built once, because that may load the system's certificates."""
+    """Return the shared opener. It is built once, because that may load the system's certificates."""
     return urllib.request.build_opener(urllib.request.ProxyHandler({}))

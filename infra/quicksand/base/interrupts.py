@@ -1,8 +1,8 @@
-"""Ctrl-C and subprocesses."""
+"""Keeps Ctrl-C away from subprocesses while this process ignores it."""
 
 import signal
 
 
 def ignores_ctrl_c() -> bool:
-    """If so, a subprocess needs its own session: `docker` and `kubectl` install handlers, whatever they inherit."""
+    """Whether SIGINT is ignored. If so, give `docker` and `kubectl` a new session: they reinstall handlers."""
     return signal.getsignal(signal.SIGINT) == signal.SIG_IGN

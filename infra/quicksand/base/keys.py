@@ -1,4 +1,4 @@
-"""The private key that bearer tokens are signed with, as a JWK, and the public ones that services check them with."""
+"""Creates and rotates the key that signs bearer tokens (a JWK), and the public keys that services verify them with."""
 
 import json
 import secrets
@@ -11,11 +11,11 @@ from quicksand.base.files import write_atomically
 
 Jwk = dict[str, Any]
 
-SEEN_SECONDS = 2.0  # until every service has looked at a new file
+SEEN_SECONDS = 2.0  # until every service has reloaded a changed key file
 
 
 def new_key() -> Jwk:
-    """A private key, at random."""
+    """Generate a private ES256 key."""
     from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  `quicksand status` starts without it
     from jwt.algorithms import ECAlgorithm  # noqa: PLC0415  likewise
 
@@ -24,22 +24,22 @@ def new_key() -> Jwk:
 
 
 def jwks(*keys: Jwk) -> Jwk:
-    """What tokens that these keys have signed are checked with."""
+    """Return the JWK Set with the public parts of these keys."""
     return {"keys": [{name: value for name, value in key.items() if name != "d"} for key in keys]}
 
 
 def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], None] = lambda: None) -> None:
-    """Sign with a new key from now on. Tokens of the one before stay valid until the next replacement.
+    """Rotate the signing key. Tokens of the previous key stay valid until the next rotation.
 
-    `public` are the files that services look at, and all who hold their content. Where the services would not see that
-    these have changed, `tell_services` lets them. Interrupted, it has done no harm: what is signed with is always among
-    the public keys.
+    `public` lists the JWKS file that services read, and all its copies. `tell_services` is called after these are
+    written, for runtimes whose services would not see the change. An interruption is harmless: the signing key is
+    always among the public keys.
     """
     old, new = json.loads(private.read_bytes()), new_key()
     for file in public:
         write(file, jwks(new, old))
     tell_services()
-    time.sleep(SEEN_SECONDS)  # the first token of a key must not be ahead of the key
+    time.sleep(SEEN_SECONDS)  # services must know the new key before it signs a token
     write(private, new)
 
 

@@ -1,18 +1,18 @@
-"""What to say of a process that SIGKILL has ended: it could say nothing itself."""
+"""Builds the error message for a process that was killed by SIGKILL, and so could not report anything itself."""
 
 import re
 from contextlib import suppress
 from pathlib import Path
 
-CGROUP = Path("/sys/fs/cgroup")  # in a container, its own
-# Where the kernel counts its kills, and where the limit is: cgroup v2 and v1.
+CGROUP = Path("/sys/fs/cgroup")  # in a container, the container's own cgroup
+# The file with the OOM kill counter and the file with the memory limit, for cgroup v2 and v1.
 FILES = (("memory.events", "memory.max"), ("memory/memory.oom_control", "memory/memory.limit_in_bytes"))
 NO_LIMIT = 2**62
 STATUS = -9  # as `subprocess` reports it; Windows has no signal.SIGKILL
 
 
 def explained(what: str, cgroup: Path = CGROUP) -> str:
-    """One sentence. It names the container's limit if the kernel has killed a process of it for memory."""
+    """Explain why the process `what` was killed. After an OOM kill in the container, name its memory limit."""
     for events, limit in FILES:
         with suppress(OSError, ValueError):  # "max" is no limit
             most = int((cgroup / limit).read_text())

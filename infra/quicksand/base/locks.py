@@ -1,4 +1,4 @@
-"""A lock between processes, on every system. It ends with the process that holds it."""
+"""A cross-platform file lock between processes. It is released when its holder exits."""
 
 import sys
 from collections.abc import Iterator
@@ -20,7 +20,7 @@ else:
 
 @contextmanager
 def try_lock(file: Path) -> Iterator[bool]:
-    """Gives whether this process holds the file's lock inside the block. Does not wait for it."""
+    """Try to lock the file for the duration of the block, without waiting. Yields whether that succeeded."""
     with file.open("a") as opened:
         try:
             _lock(opened.fileno())

@@ -1,4 +1,4 @@
-"""The settings of a whole stack for OpenID Connect, CORS, HSTS and telemetry, from the shell or from .env."""
+"""Stack-wide settings for OpenID Connect, CORS, HSTS and telemetry, read from the shell or from .env."""
 
 import os
 import re
@@ -10,7 +10,7 @@ from quicksand.base.errors import StackError
 CORS = "QS_CORS_ORIGINS"
 HSTS = "EDGE_HSTS"
 ISSUER = "QS_TOKEN_ISSUER"
-# What a front end needs for a login, by its name in the settings.json that the edge serves.
+# The login settings that a front end needs, by their keys in the settings.json that the edge serves.
 FOR_BROWSERS = {
     "issuer": ISSUER,
     "audience": "QS_TOKEN_AUDIENCE",
@@ -18,7 +18,7 @@ FOR_BROWSERS = {
     "scope": "QS_LOGIN_SCOPE",
 }
 BEHIND_PROXY = ("EDGE_TRUSTED_PROXIES", "EDGE_PROXY_HOPS", "EDGE_KEEP_ALIVE_SECONDS")
-EDGE = (HSTS, *BEHIND_PROXY, CORS, *FOR_BROWSERS.values())  # the edge's
+EDGE = (HSTS, *BEHIND_PROXY, CORS, *FOR_BROWSERS.values())  # passed to the edge
 TOKENS = (
     ISSUER,
     "QS_TOKEN_AUDIENCE",
@@ -51,25 +51,25 @@ TELEMETRY = (
     "SENTRY_ENVIRONMENT",
     "SENTRY_RELEASE",
 )
-EVERY_SERVICE = (*TOKENS, *TELEMETRY)  # infra/compose/common.yml names the same
+EVERY_SERVICE = (*TOKENS, *TELEMETRY)  # keep in sync with infra/compose/common.yml
 ORIGIN = re.compile(r"\*|[a-z][a-z0-9+.-]*://([a-z0-9_.-]+|\[[0-9a-f:]+\])(:[0-9]+)?/?", re.IGNORECASE | re.ASCII)
 DEFAULT_PORT = re.compile(r"(http://.*:80|https://.*:443)/?", re.IGNORECASE)
 
 
 def given(*names: str) -> dict[str, str]:
-    """Those of these variables that have a value. The shell overrides .env."""
+    """Return the named variables that have a non-empty value. The shell overrides .env."""
     file = CHECKOUT / ".env"
     found = {**(env_file.read(file) if file.exists() else {}), **os.environ}
     return {name: found[name] for name in names if found.get(name)}
 
 
 def is_production() -> bool:
-    """Whether the shell, or else .env, asks for production."""
+    """Whether the shell, or else .env, sets ENVIRONMENT=production."""
     return given("ENVIRONMENT") == {"ENVIRONMENT": "production"}
 
 
 def check_hsts() -> None:
-    """Raise `StackError` for a policy that browsers would ignore."""
+    """Raise `StackError` for an HSTS policy that browsers would ignore."""
     policy = given(HSTS).get(HSTS)
     if policy and not re.fullmatch(r"max-age=[0-9]+(; *(includeSubDomains|preload))*", policy, re.IGNORECASE):
         raise StackError(f"{HSTS}={policy} is invalid: write max-age=SECONDS, optionally with '; includeSubDomains'")

@@ -1,4 +1,4 @@
-"""Standard output whose reader has gone, as in `quicksand logs | head`."""
+"""Handles a closed standard output, as in `quicksand logs | head`."""
 
 import os
 import select
@@ -12,7 +12,7 @@ CLOSED = 141  # the status that a shell reports after SIGPIPE
 
 
 def is_closed() -> bool:
-    """Tells a broken pipe of the output from that of a connection to a server."""
+    """Whether stdout is closed. This distinguishes its broken pipe from that of a server connection."""
     if sys.platform == "win32":  # has no `poll`, and its sockets raise other errors
         return True
     poll = select.poll()
@@ -22,7 +22,7 @@ def is_closed() -> bool:
 
 @contextmanager
 def may_close() -> Iterator[None]:
-    """If the reader goes, the process ends silently. SIGPIPE would end it without undoing its faults."""
+    """Exit silently if stdout's reader closes the pipe. SIGPIPE would exit without undoing injected faults."""
     if sys.stdout is None:  # after `>&-`
         sys.stdout = Path(os.devnull).open("w", encoding="utf-8")  # noqa: SIM115  for the life of the process
     try:
@@ -48,5 +48,5 @@ def _flush() -> None:
 
 
 def _discard() -> None:
-    """Python flushes once more when it exits."""
+    """Redirect stdout to the null device, because Python flushes it once more at exit."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), STDOUT)

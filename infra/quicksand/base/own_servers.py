@@ -11,18 +11,18 @@ CERTIFICATES = "/certificates/"  # where containers see the directory's folder o
 
 
 def _directory(given: Mapping[str, str]) -> str | None:
-    """This process' own environment includes .env, as it does for Compose."""
+    """Return the value of OWN_SERVERS. For `os.environ`, .env is read too, as Compose does."""
     return (login.given(DIRECTORY) if given is os.environ else given).get(DIRECTORY)
 
 
 def in_use(given: Mapping[str, str] = os.environ) -> bool:
-    """The directory is named, or the environment describes a stack whose databases only the services' setting names."""
+    """Whether servers are external: OWN_SERVERS is set, or only QS_DATABASE_HOSTS names a remote stack's database."""
     described = given.get("EDGE_URL") and given.get("QS_DATABASE_HOSTS") and not given.get("POSTGRES_PRIMARY")
     return bool(_directory(given) or described)
 
 
 def variables(service: str | None = None, given: Mapping[str, str] = os.environ) -> dict[str, str]:
-    """The environment, overruled by servers.env, overruled by the service's own file. Raises `StackError`."""
+    """Return the environment, overridden by servers.env and then by the service's own file. Raises `StackError`."""
     if not (named := _directory(given)):
         return dict(given)
     directory = env_file.path(named)

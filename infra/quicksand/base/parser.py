@@ -1,4 +1,4 @@
-"""How a command reads its options."""
+"""The argument parser of all commands, with short error messages that suggest the intended option."""
 
 import argparse
 import re
@@ -6,25 +6,25 @@ import sys
 from collections.abc import Iterable
 from typing import Any, ClassVar, NoReturn
 
-CANNOT = 2  # the exit status of a mistake
+CANNOT = 2  # the exit status of a usage error, or of a command that cannot run
 OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 
 
 class UsageError(SystemExit):
-    """Ends the process after a mistake in its arguments."""
+    """Exits the process after invalid arguments."""
 
 
 class Parser(argparse.ArgumentParser):
-    """A mistake is one sentence, without the list of all options before it."""
+    """Reports an error in one sentence, without argparse's usage text."""
 
-    called: ClassVar[str] = ""  # what was typed to run this module, where that was `quicksand ..`
+    called: ClassVar[str] = ""  # the `quicksand ..` command that ran this module, if any
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self.prog = self.called or self.prog
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Refuses what it does not know. Left to the outermost parser, a subcommand's options would not be proposed."""
+        """Reject unknown arguments here. The outermost parser could not suggest a subcommand's options."""
         found, unknown = super().parse_known_args(args, namespace)
         if unknown:
             near = nearest(unknown[0].partition("=")[0], OPTION.findall(self.format_usage()))
@@ -38,7 +38,7 @@ class Parser(argparse.ArgumentParser):
 
 
 def nearest(word: str, known: Iterable[str]) -> str:
-    """The one that was probably meant; empty where none is alike."""
-    from difflib import get_close_matches  # noqa: PLC0415  only a mistake pays for it
+    """Return the known word that is closest to `word`, or an empty string if none is similar."""
+    from difflib import get_close_matches  # noqa: PLC0415  only needed for an error
 
     return "".join(get_close_matches(word, list(known), n=1))

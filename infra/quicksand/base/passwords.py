@@ -1,6 +1,6 @@
-"""A password per user of each server: whose there are, and which file of a directory of secrets holds each.
+"""The users of each server, and the file in a secrets directory that holds each user's password.
 
-While a password is replaced (rotation.py), its file has the new one in the first line and the old one below it.
+During a rotation (rotation.py), a file has the new password in its first line and the old one below it.
 """
 
 from pathlib import Path
@@ -15,7 +15,7 @@ FILES = dict(names.password_files(SERVICES, EXTERNAL))
 
 
 def of_service(name: str) -> dict[str, str]:
-    """Whose passwords a service is given, by the name of the file in which it finds each."""
+    """Return the user behind each password file that a service gets, by the file's name."""
     return {"database_password": f"{name}_app", "broker_password": name, "redis_password": names.redis_user(name)}
 
 
@@ -33,5 +33,5 @@ def read(directory: Path, user: str) -> str:
 
 
 def first(text: str) -> str:
-    """The password in a file's text. Whoever changes one by hand may leave a line's end."""
+    """Return the first line of a password file, without the whitespace that a manual edit may leave."""
     return text.strip().partition("\n")[0].strip()

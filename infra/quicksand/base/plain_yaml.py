@@ -1,10 +1,10 @@
-"""YAML as a program writes it for people: nothing is abbreviated, and a text of several lines is shown as one."""
+"""Writes readable YAML: no anchors or aliases, and multi-line strings as literal blocks."""
 
 import yaml
 
 
 class Dumper(yaml.SafeDumper):
-    """Everything is written out where it is used."""
+    """Repeats a shared value instead of writing an alias."""
 
     def ignore_aliases(self, _: object) -> bool:
         return True
@@ -18,5 +18,5 @@ Dumper.add_representer(str, _text)
 
 
 def dump(document: object) -> str:
-    """The document, its keys in their own order."""
+    """Serialize the document without sorting its keys."""
     return yaml.dump(document, Dumper=Dumper, sort_keys=False, default_flow_style=None, width=120)

@@ -1,14 +1,14 @@
-"""The places of services in a stack's port block. It imports no manifest, so it works while two of them collide."""
+"""The services' offsets in a stack's port block. No manifest is imported, so this works while two offsets collide."""
 
 from collections.abc import Collection
 
 from quicksand.base.errors import StackError
 
-PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # of ten free ports each: quicksand.base.ports
+PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # each has ten ports: quicksand.base.ports
 
 
 def first_free(taken: Collection[int]) -> int:
-    """Raises `StackError` if there is none."""
+    """Return the lowest offset that is not taken. Raises `StackError` if there is none."""
     for offset in PORT_OFFSETS:
         if offset not in taken:
             return offset

@@ -1,4 +1,4 @@
-"""The port block of a stack: who listens where, counted from the edge's port.
+"""A stack's port block: each component listens at a fixed offset from the base port, which is the edge's.
 
 The block has 100 ports, and grows by hundreds to include the highest offset that the project declares.
 """
@@ -16,10 +16,10 @@ DEFAULT_BASE = 8080
 STEP = 100
 _DECLARED = (*(one.port_offset for one in SERVICES.values()), *(port.offset for port in simulators.PORTS))
 BLOCK = STEP * (max(_DECLARED, default=0) // STEP + 1)
-ASIDE = 30_000  # where no stack looks first: for who needs a port while one comes up
+ASIDE = 30_000  # far from the default blocks: for code that needs a free port while a stack is starting
 HOST = "127.0.0.1"
 LOOPBACKS = {HOST: socket.AF_INET, "::1": socket.AF_INET6}  # both are `localhost`
-ABSENT = {errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL}  # a machine without IPv6
+ABSENT = {errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL}  # errors on a host without IPv6
 MAX_REPLICAS = 5  # ten ports per service, two per instance
 
 OFFSETS = {
@@ -50,18 +50,18 @@ OFFSETS = {
     "postgres-1-backups": 56,
     "postgres-2-backups": 57,
 }
-PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}  # a stack has these nodes or those
-NATIVE_ONLY = {"edge-internal": "grafana"}  # the block is full, so it has a port that only containers need otherwise
+PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}  # aliases, without Patroni
+NATIVE_ONLY = {"edge-internal": "grafana"}  # the block is full, so reuse a port that only containers need
 
 
 def split_instance(component: str) -> tuple[str, int]:
-    """`slot` is ("slot", 1), `slot-2` is ("slot", 2)."""
+    """Split a component's name: `slot` is ("slot", 1), and `slot-2` is ("slot", 2)."""
     service, _, number = component.partition("-")
     return service, int(number) if number.isdigit() else 1
 
 
 def instance(service: str, number: int) -> str:
-    """The component's name: the first instance is named like the service."""
+    """Return an instance's component name. The first instance is named like the service."""
     return service if number == 1 else f"{service}-{number}"
 
 
@@ -80,7 +80,7 @@ class Ports:
         return self._service_port(name)
 
     def internal(self, component: str) -> int:
-        """Where a service instance answers /healthz, /readyz and /metrics."""
+        """Return the port on which a service instance serves /healthz, /readyz and /metrics."""
         return self._service_port(component) + 1
 
     def _service_port(self, component: str) -> int:
@@ -91,14 +91,14 @@ class Ports:
 
 
 def parse_base(text: str | None) -> int | None:
-    """What the command line or BASE_PORT says."""
+    """Parse a base port from the command line or BASE_PORT. Raises `StackError` if it is not a number."""
     if text is not None and not text.isdigit():
         raise StackError(f"BASE_PORT={text} is no port: write a number, as in BASE_PORT={DEFAULT_BASE + BLOCK}")
     return int(text) if text else None
 
 
 def refuse_taken(wanted: Iterable[tuple[str, int]], hosts: Collection[str] = tuple(LOOPBACKS)) -> None:
-    """Raises `StackError` naming the first component whose port is in use on one of these loopback addresses."""
+    """Raise `StackError` naming the first component whose port is in use on one of these loopback addresses."""
     for component, port in wanted:
         if any(_taken(host, port) for host in hosts):
             raise StackError(
@@ -108,14 +108,14 @@ def refuse_taken(wanted: Iterable[tuple[str, int]], hosts: Collection[str] = tup
 
 
 def taken(port: int) -> bool:
-    """Whether listening on this port would fail, on either loopback that this machine has."""
+    """Whether the port is in use on the IPv4 or the IPv6 loopback address."""
     return any(_taken(host, port) for host in LOOPBACKS)
 
 
 def _taken(host: str, port: int) -> bool:
     try:
         with socket.socket(LOOPBACKS[host]) as probe:
-            if sys.platform != "win32":  # there it would share a port that is taken
+            if sys.platform != "win32":  # on Windows, the option would allow binding a port that is in use
                 probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             probe.bind((host, port))
     except OSError as error:
@@ -124,9 +124,9 @@ def _taken(host: str, port: int) -> bool:
 
 
 def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
-    """The first base from `start` on whose whole block is free, below the ports that clients are given (32768).
+    """Return the first base port from `start` whose whole block is free, below the ephemeral ports (32768).
 
-    On Linux it is this process' until that ends: two that look for one at the same moment find two.
+    On Linux the block stays reserved until this process exits, so concurrent callers get different blocks.
     """
     for base in range(start, 32768 - BLOCK, STEP):
         hundreds = range(base, base + BLOCK, STEP)  # other projects have blocks of other sizes
@@ -136,8 +136,8 @@ def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
 
 
 def _reserve(base: int) -> bool:
-    """Whether nobody has these hundred ports yet. A name in the kernel says so, which goes with the process."""
-    if sys.platform == "linux":  # no other kernel has such names
+    """Try to reserve 100 ports by binding an abstract Unix socket, which the kernel frees when the process exits."""
+    if sys.platform == "linux":  # only Linux has abstract sockets
         name = socket.socket(socket.AF_UNIX)
         try:
             name.bind(f"\0quicksand-ports-{base}")

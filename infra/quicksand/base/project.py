@@ -1,4 +1,4 @@
-"""The project, as its `quicksand.toml` declares it, and the modules by which it extends the tools."""
+"""Reads the project's `quicksand.toml`, and imports the modules with which the project extends the tools."""
 
 import json
 from collections.abc import Mapping
@@ -21,18 +21,18 @@ FIELDS = {
     "subject": (WORD, "booking"),
     "subjects": (WORD, "bookings"),
 }
-# `logs --SUBJECT` and `chaos --SUBJECTS` must not be one of these.
+# The subject becomes an option (`logs --SUBJECT`, `chaos --SUBJECTS`), so it must not collide with these.
 OPTIONS = {"faults", "follow", "help", "id", "lines", "rate", "runtime", "seed", "stack", "subject"}
-TABLES = ("explore", "receiver", "slos")  # whoever reads one validates it
+TABLES = ("explore", "receiver", "slos")  # each is validated by the module that reads it
 KEYS = (*FIELDS, *TABLES, "extras")  # quicksand.base.extras reads the last
 
 
 @dataclass(frozen=True)
 class Project:
-    name: str  # of its default stack
+    name: str  # also the name of its default stack
     package: str  # loadtest/PACKAGE has its load script, its invariants and its demo
-    subject: str  # what its sagas are about, for messages, options and panels
-    subjects: str
+    subject: str  # the noun for what a saga is about, such as "booking"; used in messages, options and panels
+    subjects: str  # its plural
     tables: Mapping[str, Mapping[str, Any]]
 
     @property
@@ -41,7 +41,7 @@ class Project:
         return f"{'an' if self.subject[0] in 'aeio' else 'a'} {self.subject}"
 
     def module(self, name: str) -> ModuleType | None:
-        """The module `loadtest/PACKAGE/NAME`, if there is one. Raises `DeclarationError` if it cannot be imported."""
+        """Import `loadtest/PACKAGE/NAME`; None if it does not exist. Raises `DeclarationError` if the import fails."""
         wanted = f"{self.package}.{name}"
         try:
             return import_module(wanted)
@@ -55,7 +55,7 @@ class Project:
 
 
 def read(file: Path) -> Project:
-    """Raises `DeclarationError` naming what is wrong."""
+    """Parse and validate a quicksand.toml. Raises `DeclarationError` naming what is wrong."""
     declared = toml_file.load(file)
     if unknown := sorted(declared.keys() - {*KEYS}):
         raise DeclarationError(f"{file}: {unknown[0]} is unknown: choose from {', '.join(KEYS)}")

@@ -20,7 +20,7 @@ TOKEN = re.compile(
 
 
 def restricted(expression: str, matcher: str) -> str:
-    """The expression with a label matcher, such as `namespace="a"`, in each of its selectors."""
+    """Add a label matcher, such as `namespace="a"`, to each selector of the expression."""
 
     def replacement(token: re.Match[str]) -> str:
         if not token["selector"]:

@@ -1,4 +1,4 @@
-"""Quicksand's shell scripts, as a message names them."""
+"""Formats the paths of Quicksand's shell scripts for messages."""
 
 import shlex
 
@@ -6,5 +6,5 @@ from quicksand.base.checkout import KIT
 
 
 def script(path: str) -> str:
-    """Its whole path, quoted for a shell: the reader may be in any directory."""
+    """Return the script's absolute path, quoted for a shell, so that it works from any directory."""
     return shlex.quote(str(KIT / path))

@@ -1,15 +1,15 @@
-"""What makes a file unusable as a secret. The jobs' containers mount this module, so it imports no other."""
+"""Validates the content of secret files. The jobs' containers mount this module alone, so it imports no other."""
 
 import json
 
-# The chassis' own. It is not imported: neither the jobs' image nor every system with the command line can run that.
+# Duplicates the chassis' constant: neither the jobs' image nor every host of the command line can import the chassis.
 DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
 
 
 def flaw(name: str, content: bytes, *, production: bool) -> str:
-    """Why this secret cannot be used, and what to do about it. Empty if it can.
+    """Return why this secret is unusable and how to fix it, or an empty string if it is fine.
 
-    A secret is a password or a file of keys. Each runtime asks this of every secret before it starts anything.
+    A secret is a password or a key file. Each runtime checks every secret before it starts anything.
     """
     is_json = name.endswith(".json")
     value = content.decode(json.detect_encoding(content) if is_json else "utf-8", errors="replace")
@@ -26,7 +26,7 @@ def flaw(name: str, content: bytes, *, production: bool) -> str:
 
 
 def _ambiguity(value: str, *, is_password: bool) -> str:
-    """The servers' scripts take the bytes of the first line. Services and exporters decode and trim it."""
+    """Describe content that the servers' scripts (raw first line) and services (decoded, trimmed) read differently."""
     if value.startswith("\N{BYTE ORDER MARK}") or "\N{REPLACEMENT CHARACTER}" in value or "\0" in value:
         return "is not plain UTF-8: save its file as UTF-8 without a byte order mark"
     line = value.partition("\n")[0].removesuffix("\r")

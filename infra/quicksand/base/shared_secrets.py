@@ -14,29 +14,29 @@ DEFAULT = "infra/compose/shared-secret.{}"  # by environment: a development valu
 
 @dataclass(frozen=True)
 class SharedSecret:
-    """The examples are for `api_key` of `carrier`."""
+    """One shared secret. The examples are for `api_key` of the simulator `carrier`."""
 
     simulator: Simulator
-    name: str  # of its file in a process's QS_SECRETS_DIR
+    name: str  # the file's name in a process's QS_SECRETS_DIR
 
     @property
     def place(self) -> str:
-        """In a directory of secrets: carrier/api_key."""
+        """The path in a secrets directory: carrier/api_key."""
         return f"{self.simulator.name}/{self.name}"
 
     @property
     def source(self) -> str:
-        """Its name in Compose and Swarm: carrier-api_key."""
+        """The secret's name in Compose and Swarm: carrier-api_key."""
         return f"{self.simulator.name}-{self.name}"
 
     @property
     def variable(self) -> str:
-        """Names its file for containers: CARRIER_API_KEY_FILE."""
+        """The variable that names the file for containers: CARRIER_API_KEY_FILE."""
         return f"{self.simulator.name}_{self.name}_FILE".upper()
 
     @property
     def in_compose(self) -> str:
-        """Its file, as the Compose files write it."""
+        """The expression for the file's path in the Compose files."""
         return f"${{{self.variable}:-{DEFAULT.format('${ENVIRONMENT}')}}}"
 
     @property

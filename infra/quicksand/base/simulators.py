@@ -33,7 +33,7 @@ def _are_ports(value: object) -> bool:
 
 
 def _is_environment(value: object) -> bool:
-    """Only for the native runtime: a container's environment is in its compose.yml."""
+    """Validate `[environment.native]`, the only allowed table: a container's environment is in its compose.yml."""
     if not (isinstance(value, dict) and value.keys() == {"native"} and isinstance(value["native"], dict)):
         return False
     return all(matches(r"\w+", name) and isinstance(text, str) for name, text in value["native"].items())
@@ -70,23 +70,23 @@ DEFAULTS |= {"secrets": [], "environment": {"native": {}}, "warning": "", "used_
 class Port:
     """One port of a simulator. The examples are the ports `http` and `ftp` of `carrier`."""
 
-    name: str  # in a stack's block of ports: carrier, carrier-ftp
+    name: str  # in the stack's port block: carrier, carrier-ftp
     offset: int  # in that block
     container: str
     container_port: int
-    variable: str  # has its address for tools and shells: CARRIER_URL, FTP_ADDRESS
-    host_variable: str  # has the port that Compose publishes: CARRIER_PORT, CARRIER_FTP_PORT
+    variable: str  # holds its address for tools and shells: CARRIER_URL, FTP_ADDRESS
+    host_variable: str  # holds the port that Compose publishes: CARRIER_PORT, CARRIER_FTP_PORT
 
     @property
     def address(self) -> str:
-        """Where other containers reach it."""
+        """The `host:port` inside the container network."""
         return f"{self.container}:{self.container_port}"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Simulator:
-    name: str  # of its folder, its Python package and its native process
-    container: str  # also of its network, and what a service.toml calls it
+    name: str  # names its folder, its Python package and its native process
+    container: str  # names its container and its network; a service.toml lists it in `depends_on`
     description: str
     built: bool  # whether its image is built from its folder
     ready: str  # the path that responds with 200 once it serves
@@ -95,7 +95,7 @@ class Simulator:
     ports: Mapping[str, Port]  # by protocol
     secrets: list[str]  # shared with the services that depend on it: quicksand.base.shared_secrets
     environment: Mapping[str, Mapping[str, str]]  # by runtime, which is only `native`
-    warning: str  # what it means if production uses it
+    warning: str  # shown if a production stack uses the simulator
     used_with: Mapping[str, str]  # a service with another value for one of these variables does not use it
 
     @property
@@ -108,12 +108,12 @@ class Simulator:
         return self.ports[self.serves]
 
     def variables(self, edge: str) -> dict[str, str]:
-        """Its environment on the native runtime, where the edge has this `host:port`."""
+        """Return the simulator's environment on the native runtime. `edge` is the edge's `host:port`."""
         return {name: value.replace("{edge}", edge) for name, value in self.environment["native"].items()}
 
 
 def read(directory: Path) -> dict[str, Simulator]:
-    """Every simulator in `directory`, by name, sorted by port. Raises `DeclarationError` naming what is wrong."""
+    """Return the simulators in `directory` by name, sorted by port. Raises `DeclarationError` for a bad manifest."""
     found = sorted(map(_simulator, directory.glob(f"*/{DECLARATION}")), key=lambda one: one.http.offset)
     ports = [port for one in found for port in one.ports.values()]
     unique = [
@@ -152,7 +152,7 @@ def _port(simulator: str, container: str, protocol: str, declared: Mapping[str, 
 
 
 def urls(variables: Mapping[str, str]) -> dict[str, str]:
-    """By simulator, the URLs among these addresses, such as CARRIER_URL."""
+    """Return each simulator's URL, by name, from variables such as CARRIER_URL."""
     return {name: url for name, one in SIMULATORS.items() if (url := variables.get(one.http.variable))}
 
 

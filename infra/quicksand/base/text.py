@@ -1,4 +1,4 @@
-"""Text files as editors and shells save them. Needs the standard library only."""
+"""Reads text files in the encodings and line endings that editors and shells produce. Needs no library."""
 
 import codecs
 from collections.abc import Iterator
@@ -11,12 +11,12 @@ UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # what `>` writes in Window
 
 
 def encoding(start: bytes) -> str:
-    """The codec for a file that begins with these bytes. It drops a byte order mark."""
+    """Return the codec for a file that begins with these bytes. The codec drops a byte order mark."""
     return "utf-16" if start.startswith(UTF_16) else "utf-8-sig"
 
 
 def read(file: Path) -> str:
-    """The text of a file in UTF-8, or in UTF-16 with a byte order mark. Every line ends with LF.
+    """Read a file in UTF-8, or in UTF-16 with a byte order mark. Line endings are converted to LF.
 
     Raises `StackError` naming the file if it is unreadable or in another encoding.
     """
@@ -31,9 +31,9 @@ def read(file: Path) -> str:
 
 
 def lines(file: Path) -> Iterator[tuple[int, str]]:
-    """The lines that are not blank, each after its number from 1, without holding the whole file in memory.
+    """Stream the non-blank lines of a file as (line number, line), counting from 1.
 
-    The encodings are those of `read`; a byte of another becomes U+FFFD. Raises `OSError`.
+    The encodings are those of `read`, but an undecodable byte becomes U+FFFD. Raises `OSError`.
     """
     with file.open("rb") as content:  # opened once: it may be a pipe
         codec = encoding(content.peek(len(codecs.BOM_UTF16)))

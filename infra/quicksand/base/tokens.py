@@ -1,4 +1,4 @@
-"""Tokens, signed with the stack's key. The chassis checks them in `http/authentication.py`."""
+"""Signs bearer tokens with the stack's key. The chassis verifies them in `http/authentication.py`."""
 
 import json
 import time
@@ -16,10 +16,10 @@ DEV_KEY_MARK = "dev-only-"
 
 
 class Signer:
-    """Issues tokens; one that was issued is handed out again for the first half of its life."""
+    """Issues tokens, and caches each for the first half of its lifetime."""
 
     def __init__(self, key_file: Path, *, production: bool = False) -> None:
-        """Raises `StackError`; in production also for the committed key, with which everybody can sign."""
+        """Load the key. Raises `StackError` if it is unreadable, or is the public development key in production."""
         import jwt  # noqa: PLC0415  `quicksand status` starts without it
 
         try:
@@ -44,11 +44,11 @@ class Signer:
         return token
 
     def header(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> dict[str, str]:
-        """The header that this user sends. The default scope of the user `admin` is `admin`."""
+        """Return the `Authorization` header for this user. The default scope of the user `admin` is `admin`."""
         return {"Authorization": f"Bearer {self.of(subject, scope or (ADMIN if subject == ADMIN else ''), claims)}"}
 
     def sign(self, claims: Mapping[str, Any], lifetime_seconds: float = LIFETIME_SECONDS) -> str:
-        """Any claims; they come before those that are always there."""
+        """Sign arbitrary claims. They override the standard ones: `iat`, `nbf`, `exp` and `aud`."""
         import jwt  # noqa: PLC0415  likewise
 
         now = time.time()
@@ -57,7 +57,7 @@ class Signer:
 
 
 def with_headers(defaults: Mapping[str, str], given: Mapping[str, str | None]) -> dict[str, str]:
-    """A client's headers. A given one replaces the default of its name in any letter case, and `None` removes it."""
+    """Merge headers case-insensitively: a given one replaces its default, and `None` removes it."""
     replaced = {name.lower() for name in given}
     kept = {name: value for name, value in defaults.items() if name.lower() not in replaced}
     return kept | {name: value for name, value in given.items() if value is not None}

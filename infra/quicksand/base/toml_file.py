@@ -1,4 +1,4 @@
-"""TOML files that people write, checked against a table of rules. Without pydantic: every command reads them."""
+"""Loads hand-written TOML files and validates their fields. It avoids pydantic, because every command imports it."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from quicksand.base.errors import DeclarationError, StackError
 
 
 class Rule(NamedTuple):
-    """`expected` completes the sentence "The field must be .."."""
+    """A field's validation rule. `expected` completes the error message "FIELD must be .."."""
 
     expected: str
     accepts: Callable[[Any], bool]
@@ -30,7 +30,7 @@ FLAG = Rule("true or false", lambda value: isinstance(value, bool))
 
 
 def load(file: Path) -> dict[str, Any]:
-    """Raises `DeclarationError` for a file that cannot be read or parsed."""
+    """Parse the file. Raises `DeclarationError` if it is unreadable or invalid."""
     try:
         return tomllib.loads(text.read(file))
     except StackError as error:
@@ -40,7 +40,7 @@ def load(file: Path) -> dict[str, Any]:
 
 
 def check(file: Path, declared: Mapping[str, Any], rules: Mapping[str, Rule]) -> None:
-    """Raises `DeclarationError` for a field that is missing, unknown, or against its rule."""
+    """Raise `DeclarationError` for a field that is missing, is unknown, or violates its rule."""
     if wrong := rules.keys() ^ declared.keys():
         raise DeclarationError(
             f"{file}: {', '.join(sorted(wrong))} is missing or unknown: the fields are {', '.join(rules)}"

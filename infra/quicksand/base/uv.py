@@ -19,13 +19,13 @@ IGNORED = ("PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "UV_FROZEN", "UV_LOCKED", 
 
 
 def program() -> str | None:
-    """The uv of `.venv`. If that lacks pip, too, as after `uv sync --package`, it is the user's."""
+    """Return the path of uv in `.venv`, or on the PATH if `.venv` has no pip either, as after `uv sync --package`."""
     own = shutil.which("uv", path=PYTHON.parent)
     return own or (shutil.which("uv") if PYTHON.exists() and not any(VENV.glob("lib/*/site-packages/pip")) else None)
 
 
 def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None, stdin: str = "") -> str:
-    """Returns uv's output. Raises `StackError` with uv's message, followed by the advice."""
+    """Run uv and return its output. On failure, raises `StackError` with uv's message, followed by `advice`."""
     environment = {name: value for name, value in os.environ.items() if name not in IGNORED}
     environment |= {"UV_PROJECT_ENVIRONMENT": str(VENV), **(variables or {})}
     command = [program() or "uv", "--no-progress", "--color=never", *arguments]
@@ -38,7 +38,7 @@ def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None
 
 
 def export(*selection: str, without: Iterable[str] = ()) -> str:
-    """The selected packages from PyPI or from pip's own index, as hashed requirements. pip never sees another name."""
+    """Export the selected packages as hashed requirements, except private ones: pip must not look up their names."""
     indexes = {workspace.PYPI, _pip_index()}
     others = {each.name for each in workspace.packages() if each.source.get("registry", "").rstrip("/") not in indexes}
     options = [f"--no-emit-package={name}" for name in sorted({*others, *without})]
@@ -57,7 +57,7 @@ def sync(*selection: str, without: Iterable[str], into: Path = VENV) -> None:
 
 
 def index_settings() -> dict[str, str]:
-    """Variables that let uv reach the index as pip does. They override none of uv's own settings."""
+    """Return variables that give uv pip's index and certificates, without overriding uv's own settings."""
     pip = pip_settings()
     found = {"SSL_CERT_FILE": pip.get("cert"), "UV_INSECURE_HOST": " ".join(pip.get("trusted-host", "").split())}
     if not _has_default_index():
@@ -66,19 +66,19 @@ def index_settings() -> dict[str, str]:
 
 
 def lock_settings() -> dict[str, str]:
-    """`index_settings`, with the index of an existing lock in place of another one of pip."""
+    """Like `index_settings`, but prefer the index of an existing lock to pip's."""
     locked = {name: index for name, index in locked_index().items() if index.rstrip("/") != _pip_index()}
     return index_settings() | locked
 
 
 def locked_index() -> dict[str, str]:
-    """The variable that keeps the lock at its index: a team shares the lock, and pip's settings are one machine's."""
+    """Return the variable that selects the lock's index. A team shares the lock, while pip's settings are per host."""
     found = DEFAULT_INDEX.search(workspace.content(workspace.LOCK)) if workspace.exists() else None
     return {"UV_DEFAULT_INDEX": found[1]} if found and not _has_default_index() else {}
 
 
 def _pip_index() -> str:
-    """Without credentials, as a lock has it."""
+    """Return pip's index URL without credentials, as a lock records it."""
     return re.sub(r"//[^/]*@", "//", pip_settings().get("index-url", workspace.PYPI)).rstrip("/")
 
 

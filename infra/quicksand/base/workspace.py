@@ -21,7 +21,7 @@ WHEEL = re.compile(r"^ +\{ url = .*\},\n", re.MULTILINE)
 
 
 class Package(NamedTuple):
-    """An entry of the lock. `requires` lists its dependencies for each extra, and the unconditional ones for ""."""
+    """A package in the lock. `requires` has its dependencies by extra; the key "" has the unconditional ones."""
 
     name: str
     version: str
@@ -30,7 +30,7 @@ class Package(NamedTuple):
 
     @property
     def path(self) -> str:
-        """Its folder or file, relative to the project. Empty for a package that is downloaded."""
+        """The package's folder or file, relative to the project. Empty for a package that is downloaded."""
         return next(
             (self.source[key] for key in ("editable", "virtual", "directory", "path") if key in self.source), ""
         )
@@ -49,7 +49,7 @@ class Package(NamedTuple):
 
 
 def exists() -> bool:
-    """Whether the project takes Quicksand through a workspace. An older project may have an unrelated `uv.lock`."""
+    """Whether the project gets Quicksand through a uv workspace. An older project may have an unrelated `uv.lock`."""
     return KIT != CHECKOUT and PINNED in content(ROOT)
 
 
@@ -95,7 +95,7 @@ def dependencies(folder: str) -> Iterator[Package]:
 
 
 def installed_files(folder: str) -> Iterator[Path]:
-    """Files that change when a dependency of this member does: its code in the project, or else its metadata."""
+    """Yield the files to watch for changed dependencies of this member: local source code, or installed metadata."""
     sites = sorted(CHECKOUT.glob(".venv/lib/python*/site-packages"))
     for package in dependencies(folder):
         yield from package.modules()

@@ -1,4 +1,4 @@
-"""The subcommands, Quicksand's and the project's, and which one was typed."""
+"""Loads the built-in subcommands and the project's, and finds the one that the command line names."""
 
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
@@ -18,7 +18,7 @@ MORE = "*"  # marks a command that needs more than `up` installs
 
 
 def _read() -> tuple[Mapping[str, Command], str]:
-    """A mistake in the table of the project or of a service hides only the project's commands."""
+    """Return the commands and an error message. An invalid table of the project hides only the project's commands."""
     built_in = table.of_kit(TABLE)
     found = dict(built_in)
     try:
@@ -33,7 +33,7 @@ COMMANDS, MISTAKE = _read()
 
 
 def find(words: Sequence[str]) -> tuple[Command, list[str]]:
-    """The command that these words begin with, and the rest of them. Raises `StackError` naming the nearest one."""
+    """Return the named command and its remaining arguments. Raises `StackError`, suggesting a similar command."""
     for length in (2, 1):
         if command := COMMANDS.get(" ".join(words[:length])):
             return command, list(words[length:])
@@ -48,14 +48,14 @@ def find(words: Sequence[str]) -> tuple[Command, list[str]]:
 
 
 def next_words(words: Sequence[str]) -> list[str]:
-    """What follows these words in the name of some command."""
+    """Return the words that can follow `words` in a command's name."""
     names = (name.split() for name in COMMANDS)
     found = (name[len(words)] for name in names if len(name) > len(words) and name[: len(words)] == list(words))
     return list(dict.fromkeys(found))
 
 
 def listed(commands: Collection[Command]) -> str:
-    """A line for each, under the title of its group."""
+    """Format the commands for the help: one line each, under their group's title."""
     width = max(len(command.synopsis) for command in commands) + 2
     lines: list[str] = []
     for group in dict.fromkeys(command.group for command in commands):

@@ -38,7 +38,7 @@ def main() -> None:
 
 
 def candidates(words: Sequence[str], run: Run) -> list[str]:
-    """What the last of these words may become. Installs nothing: without the libraries it knows fewer."""
+    """Return the completions of the last word. Nothing is installed, so there are fewer without the libraries."""
     *before, begun = words or [""]
     found = commands.next_words(before)
     if before:
@@ -70,7 +70,7 @@ def _services() -> list[str]:
 
 
 def _components() -> list[str]:
-    """Those of the stack that runs."""
+    """Return the names of the running stack's components."""
     if not environment.is_installed("any"):
         return []
     environment.enter("any")
@@ -80,7 +80,7 @@ def _components() -> list[str]:
 
 
 def _help(command: Command, run: Run) -> str:
-    """The options stand in the command's module only, so its help is asked."""
+    """Capture a command's `--help`, because only its module knows its options."""
     command.refuse_unfit()
     if not environment.is_installed(command.libraries):
         return ""

@@ -1,4 +1,4 @@
-"""`docker compose run --rm tools COMMAND`: the command `quicksand`, from a container beside the stack."""
+"""The entry point of `docker compose run --rm tools COMMAND`: runs `quicksand` in a container beside the stack."""
 
 import json
 import os
@@ -24,7 +24,7 @@ def main() -> None:
 
 @contextmanager
 def _load() -> Iterator[None]:
-    """Inside, Prometheus finds the generator by a file, because `docker compose run` gives it no name to ask for."""
+    """Register the load generator with Prometheus in a target file: `docker compose run` gives it no DNS name."""
     host = socket.gethostname()
     targets = RUNS / f"targets-{host}.json"
     address = f"{socket.gethostbyname(host)}:{os.environ['LOAD_METRICS_PORT']}"

@@ -1,11 +1,10 @@
-"""The checkout's Python environment, `.venv`: the libraries of a hashed lock, and the way to the repository's packages.
+"""Creates and maintains `.venv`: installs the locked libraries, and puts the repository's packages on the path.
 
-`python -m quicksand.cli.environment tools|dev` makes or repairs it, and does nothing where it is up to date.
+`python -m quicksand.cli.environment tools|dev` creates or repairs it, and does nothing if it is up to date. In a uv
+workspace, both requirements files stand for parts of `uv.lock`, which uv installs.
 
-In a uv workspace, both requirements files stand for parts of `uv.lock`, which uv installs.
-
-Each installed lock has a stamp in `.venv`: the lock's hash, then a line for each of its packages with the names that
-the package has in site-packages. So one directory listing tells whether something was removed or replaced since.
+Each installed lock has a stamp file in `.venv`: the lock's hash, then one line per package with its entries in
+site-packages. So one directory listing shows whether something was removed or replaced since.
 """
 
 import os
@@ -29,12 +28,12 @@ from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNP
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 
-# The first lock is installed, and holds the others.
+# The first lock of each set is installed. It includes the others.
 LOCKS = {"tools": ("requirements.txt",), "dev": ("requirements-dev.txt", "requirements.txt")}
-GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # the same, as options of uv
-# Into this environment and nowhere else, whatever a pip.conf or PIP_USER says.
+GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # the equivalent options of uv
+# Install only into this environment, whatever a pip.conf or PIP_USER says.
 INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
-FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell has them for another Python
+FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell may set these for another Python
 TEST_HELPERS = ("tests", "services/chassis/tests", "loadtest/tests")
 SCRIPT = f"""#!/bin/sh
 unset {" ".join(FOREIGN)}
@@ -48,10 +47,10 @@ PIN = re.compile(r"^([\w.-]+)==(\S+) *(;?)", re.MULTILINE)  # name, version, and
 
 
 def enter(libraries: str) -> None:
-    """Go on in the environment, with these libraries.
+    """Continue inside `.venv`, after installing `libraries` if necessary: "none", "any", "tools" or "dev".
 
-    From another Python, and after an installation, the command line is run anew in it. Raises `StackError` where they
-    cannot be installed.
+    From another Python, or after an installation, the command line is re-executed there. Raises `StackError` if the
+    installation fails.
     """
     if libraries == "none":
         return
@@ -65,7 +64,7 @@ def _extend_path() -> None:
 
 
 def enter_as_it_is(libraries: str) -> bool:
-    """Like `enter`, but installs nothing. Without an environment, this Python goes on with the repository's packages.
+    """Like `enter`, but install nothing. Without a `.venv`, continue in this Python with the repository's packages.
 
     Returns whether the libraries are installed.
     """
@@ -85,7 +84,7 @@ def enter_as_it_is(libraries: str) -> bool:
 
 
 def follow_working_directory() -> None:
-    """Inside another project, become that project's command: a shell may still have this `.venv` on its PATH."""
+    """Inside another project, re-execute as that project's command: a shell may still have this `.venv` on its PATH."""
     try:
         here = Path.cwd()
     except OSError:
@@ -94,18 +93,18 @@ def follow_working_directory() -> None:
         if place == CHECKOUT:
             return
         if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises in a closed directory
-            import launcher  # noqa: PLC0415  only a project pays for it
+            import launcher  # noqa: PLC0415  only needed in a project
 
-            # This exits if it is another user's. A project's `.quicksand` has a lock, too, but is no project.
+            # Exits if another user owns the project. A project's `.quicksand` has a lock too, but is not a project.
             if launcher.clone_around(place) == place:
                 _become([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
 
 
 def _follow_pin() -> bool:
-    """Whether a project has got another version of these tools: `git pull` may have changed its pin."""
+    """Install the project's pinned version of Quicksand, and return whether it changed, as it may after `git pull`."""
     if KIT == CHECKOUT:
         return False
-    import launcher  # noqa: PLC0415  only a project pays for it
+    import launcher  # noqa: PLC0415  only needed in a project
 
     try:
         return launcher.install_pinned(CHECKOUT)
@@ -114,7 +113,7 @@ def _follow_pin() -> bool:
 
 
 def is_installed(libraries: str) -> bool:
-    """Whether it has all of `tools` or `dev` as they are locked now, or of `any` that were locked once."""
+    """Whether `tools` or `dev` is installed at the current lock. For `any`, an intact older installation is enough."""
     if libraries == "none":
         return True
     if libraries == "any":
@@ -127,7 +126,7 @@ def make(libraries: str) -> bool:
     try:
         if missing := not is_installed(libraries) and not _can_resolve_merge():
             with _alone():
-                if not is_installed(libraries):  # by whoever was waited for
+                if not is_installed(libraries):  # another process may have installed them meanwhile
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
         find_packages()
     except OSError as error:
@@ -158,14 +157,14 @@ def provide_uv() -> None:
 
 
 def source_directories() -> list[str]:
-    """Where the repository's own packages are, relative to the checkout."""
+    """Return the directories of the repository's own packages, relative to the checkout."""
     services = {CHASSIS, *(file.parent for file in CHECKOUT.glob("services/*/pyproject.toml")), *_pinned_simulators()}
     ours = [path.relative_to(CHECKOUT).as_posix() for path in (*sorted(services), PACKAGE.parent)]
     return [*ours, "loadtest", *(TEST_HELPERS if KIT == CHECKOUT else ["tests"])]
 
 
 def _pinned_simulators() -> Iterator[Path]:
-    """The code of the simulators that a project only declares."""
+    """Yield Quicksand's source directories for the simulators that a project declares without their code."""
     for file in CHECKOUT.glob("services/*/simulator.toml"):
         name = file.parent.name
         if not (file.parent / name).exists() and (KIT / "services" / name / file.name).exists():
@@ -173,7 +172,7 @@ def _pinned_simulators() -> Iterator[Path]:
 
 
 def find_packages() -> None:
-    """Let the environment find `quicksand` and the services that there are now, where they are being edited.
+    """Write the `.pth` file that makes `quicksand` and the current services importable from their sources.
 
     The paths are relative: Python reads them in the locale's encoding, which the checkout's own path may not fit.
     """
@@ -192,13 +191,13 @@ def _install(locks: tuple[str, ...]) -> None:
         raise StackError(f"a merge has left conflicts in {source} or a pyproject.toml: run quicksand lock")
     damaged = {package for lock in locks for package in _damaged(lock)}
     for site in _sites():
-        for package in damaged:  # installers take a package for installed while its metadata is there
+        for package in damaged:  # installers consider a package installed while its metadata exists
             shutil.rmtree(site / package, ignore_errors=True)
     texts = {lock: _requirements(lock) for lock in locks}
     pins = PIN.findall(texts[locks[0]])
     wanted = {_key(name, version) for name, version, marker in pins if not marker} - _packages().keys()
     repairing = bool(damaged) and _is_current(locks[0])
-    silent = not (repairing or wanted)  # after `uv sync` all is there, and the installer only confirms it
+    silent = not (repairing or wanted)  # after `uv sync` everything is installed, and the installer only confirms it
     if not silent:
         doing = "repairing" if repairing else "installing"
         print(f"{doing} the Python environment {VENV} from {source}", file=sys.stderr, flush=True)
@@ -233,7 +232,7 @@ def _pip(requirements: str, what: str) -> None:
 
 
 def _provided() -> Iterator[str]:
-    """The locked packages that uv need not install: those that `find_packages` finds, and borrowed ones."""
+    """Yield the locked packages that uv need not install: those on the `.pth` file's paths, and borrowed ones."""
     # A trial copy of the project uses the original's environment, which must not point into the copy.
     is_copy = VENV.is_symlink() and (VENV.resolve().parent / "quicksand.lock").exists()
     own = {path.name.partition("-")[0] for site in _sites() for path in site.glob("*.dist-info")}
@@ -245,7 +244,7 @@ def _provided() -> Iterator[str]:
 
 @contextmanager
 def _progress(wanted: set[str], started: float) -> Iterator[None]:
-    """Reports at intervals how far the installer is. It downloads all packages before it installs the first."""
+    """Print the installer's progress at intervals. It downloads all packages before it installs the first."""
     ended = Event()
 
     def report() -> None:
@@ -296,7 +295,7 @@ def _packages() -> dict[str, Path]:
 
 
 def _contents(metadata: Path) -> str:
-    """A package's line in a stamp. It begins with its metadata directory."""
+    """Return a package's line for a stamp file: its metadata directory, then its other entries in site-packages."""
     record = metadata / "RECORD"
     lines = record.read_text(encoding="utf-8").splitlines() if record.exists() else []
     names = {re.split("[/,]", line)[0] for line in lines} - {metadata.name, "", "..", "__pycache__"}
@@ -305,23 +304,23 @@ def _contents(metadata: Path) -> str:
 
 
 def _damaged(lock: str) -> list[str]:
-    """The metadata directories of the packages that were installed from this lock, and are not all there now."""
+    """Return the metadata directories of this lock's installed packages that have lost files since."""
     there = {path.name for site in _libraries() for path in site.iterdir()}
     return [names[0] for names in map(str.split, _stamped(lock)[1:]) if not there.issuperset(names)]
 
 
 def _libraries() -> list[Path]:
-    """Its site-packages, and those of another environment that it borrows by a `libraries.pth`."""
+    """Return `.venv`'s site-packages, and those that it borrows from another environment through `libraries.pth`."""
     files = (site / "libraries.pth" for site in _sites())
     borrowed = (Path(line) for file in files if file.exists() for line in file.read_text().splitlines())
     return [*_sites(), *filter(Path.is_dir, borrowed)]
 
 
 def _create() -> None:
-    """An environment with nothing but pip. It is of the machine's own Python, so it outlives the one that makes it."""
+    """Create `.venv` with only pip. It uses the base Python, so it outlives the environment that runs this code."""
     import venv  # noqa: PLC0415  once, and not at every start
 
-    for left in set(VENV.iterdir()) - {TURN}:  # of a Python that is gone, or a creation that was interrupted
+    for left in set(VENV.iterdir()) - {TURN}:  # left by a removed Python or an interrupted creation
         if left.is_dir() and not left.is_symlink():
             shutil.rmtree(left)
         else:
@@ -337,7 +336,7 @@ def _create() -> None:
 
 @contextmanager
 def _alone() -> Iterator[None]:
-    """Two at once would install into the same directory."""
+    """Wait for the installation lock, so that two processes do not install into the same directory."""
     VENV.mkdir(exist_ok=True)
     while True:
         with try_lock(TURN) as held:
@@ -382,7 +381,7 @@ def _stamped(lock: str) -> list[str]:
 
 
 def _write(file: Path, text: str, mode: int = 0o644) -> None:
-    """Only what differs, and whole: another Python may be starting."""
+    """Replace the file atomically, and only if it differs: another Python may be reading it."""
     if not file.exists() or file.read_text() != text:
         fresh = file.with_name(f"{file.name}.{os.getpid()}")
         fresh.write_text(text)

@@ -1,4 +1,4 @@
-"""Asks before a command writes test data to a production stack, or injects faults into one."""
+"""Asks for confirmation before a command writes test data to a production stack, or injects faults into one."""
 
 import argparse
 import os
@@ -14,13 +14,13 @@ _confirmed: set[str] = set()  # one command may run several loads
 
 
 def before(impact: str, arguments: Sequence[str]) -> None:
-    """Guard the stack that a command's arguments select. Raises `StackError` as `confirm` does."""
+    """Call `confirm` if a command with this `impact` targets a production stack."""
     if impact in GUARDED and not {"--help", "-h"} & {*arguments} and (name := _production_stack(arguments)):
         confirm(name, impact)
 
 
 def confirm(stack: str, impact: str) -> None:
-    """Raises `StackError` unless a user at a terminal types the stack's name. A script gets a warning."""
+    """Raise `StackError` unless the user types the stack's name or sets CONFIRM. Without a terminal, only warn."""
     if os.environ.get("CONFIRM") == stack or stack in _confirmed:
         return
     risk, outcome = GUARDED[impact]

@@ -1,4 +1,4 @@
-"""Messages say `quicksand up`. Users of make and of the container `tools` have no such command, and get one hint."""
+"""Prints a hint for users of make or the `tools` container, who lack the `quicksand` command that messages name."""
 
 import os
 import shlex
@@ -19,23 +19,23 @@ FAILED = (1, CANNOT)
 
 
 def for_make() -> str:
-    """Empty unless make has called this process, and `quicksand` is not on the PATH. Child processes get no hint."""
+    """Return the hint if make started this process and `quicksand` is not on the PATH. Child processes get none."""
     if not os.environ.pop(BY_MAKE, ""):
         return ""
-    from shutil import which  # noqa: PLC0415  only make pays for it
+    from shutil import which  # noqa: PLC0415  only needed under make
 
     return "" if which(PROGRAM) else f"hint: the command `quicksand` is {shlex.quote(str(PYTHON.with_name(PROGRAM)))}"
 
 
 @contextmanager
 def closing(hint: str, *, always: bool = False) -> Iterator[None]:
-    """Ends a failure with the hint, on standard error; with `always`, a success too."""
+    """Print the hint to standard error if the block fails; with `always`, also if it succeeds."""
     if not hint:
         yield
         return
     try:
         yield
-    except UsageError:  # it names the command as it was typed
+    except UsageError:  # its message already names the command as it was typed
         raise
     except StackError as error:
         raise StackError(f"{error}\n{hint}") from None

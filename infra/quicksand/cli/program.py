@@ -1,4 +1,4 @@
-"""`quicksand COMMAND ..`: find the command, see to its environment, and run its module."""
+"""The entry point of `quicksand COMMAND ..`: finds the command, prepares its environment, and runs its module."""
 
 import os
 import runpy
@@ -17,13 +17,13 @@ from quicksand.cli.commands import COMMANDS, Command
 
 HELP = {"help", "--help", "-h"}
 INSTALL = "--install"  # `help COMMAND --install` installs what the full help needs
-OWN_VERSION = {"init", "upgrade", "completion"}  # as in infra/launcher.py, these do not run as a project's
+OWN_VERSION = {"init", "upgrade", "completion"}  # never delegated to a project's pinned version; see infra/launcher.py
 UNREADABLE = "the working directory cannot be read ({}): change to another one"
-FIRST = {"up", "demo"}  # what a new user runs first
+FIRST = {"up", "demo"}  # a new user's first commands, which always print the hint
 
 
 def main(*, in_container: bool = False) -> None:
-    """The exit status is the command's; 2 where there is no such command, or it cannot run here."""
+    """Run the command and exit with its status, or with 2 if it does not exist or cannot run here."""
     try:
         with output.may_close(), _blaming_closed_directory():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
@@ -94,7 +94,7 @@ def _require_working_directory() -> None:
 
 @contextmanager
 def _blaming_closed_directory() -> Iterator[None]:
-    """Most commands work in a directory that the user may not read, as after `sudo -u`. The others name the cause."""
+    """Explain a `PermissionError` if the working directory is unreadable, as after `sudo -u`. Most commands work."""
     try:
         yield
     except PermissionError as error:
@@ -104,7 +104,7 @@ def _blaming_closed_directory() -> Iterator[None]:
 
 
 def run_module(command: Command, words: Sequence[str], program: str = hints.PROGRAM) -> None:
-    """As `python -m` does. Its help and its errors name the command."""
+    """Run the command's module as `python -m` does, with the command's name in its help and errors."""
     if not _exists(command.module):
         raise StackError(f"{program} {command.name} runs {command.module}, which does not exist or has no __main__.py")
     Parser.called = f"{program} {command.name}"

@@ -25,7 +25,7 @@ NAME = re.compile(r"(?!help( |$))[a-z][a-z0-9-]*( [a-z][a-z0-9-]*)?")
 
 
 class Command(NamedTuple):
-    """One line of a `commands.toml`."""
+    """One entry of a `commands.toml`. The head of Quicksand's own file explains the fields."""
 
     name: str
     group: str
@@ -48,7 +48,7 @@ class Command(NamedTuple):
         return f"{self.name} {self.takes}".strip()
 
     def refuse_unfit(self) -> None:
-        """Raises `StackError` naming what it needs and does not have here."""
+        """Raise `StackError` if this host or checkout lacks something in `needs`."""
         for need in self.needs:
             if need == CLONE and UNPACKED.exists():
                 raise StackError(
@@ -65,7 +65,7 @@ def _matches(pattern: str) -> Callable[[Any], bool]:
 
 
 SWITCH = ("true or false", lambda value: isinstance(value, bool))
-# What each field of a project's command must be. Its package is found only in the environment, so it needs libraries.
+# Rules for a project's commands. Their modules are importable only inside `.venv`, so `libraries` cannot be "none".
 FIELDS: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "does": ("one line of help", _matches(r"\S.*")),
     "runs": ('a module, such as "scenarios.seed"', _matches(r"\w+(\.\w+)*( .*)?")),
@@ -84,7 +84,7 @@ REQUIRED = ("does", "runs")
 
 
 def of_kit(file: Path) -> dict[str, Command]:
-    """By name, in the order of the help."""
+    """Read Quicksand's own commands, by name, in the order of the help."""
     return {
         name: Command(name, group, **{"make": name.replace(" ", "-"), **fields})
         for group, commands in tomllib.loads(file.read_text(encoding="utf-8")).items()
@@ -93,7 +93,7 @@ def of_kit(file: Path) -> dict[str, Command]:
 
 
 def of_project(file: Path, taken: Collection[str]) -> dict[str, Command]:
-    """By name; none if the file is missing. Raises `StackError` naming the file and its first mistake."""
+    """Read a project's commands, by name; none if the file is missing. Raises `StackError` for an invalid one."""
     try:
         groups = tomllib.loads(text.read(file)) if file.exists() else {}
     except tomllib.TOMLDecodeError as error:

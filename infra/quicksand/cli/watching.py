@@ -1,4 +1,4 @@
-"""Runs a command as a child of the container's first process, which survives it if the kernel kills it for memory."""
+"""Forks a container's first process, so that the parent can report it if the kernel kills the command for memory."""
 
 import os
 import signal
@@ -10,7 +10,7 @@ PASSED_ON = {signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM}
 
 
 def continue_as_child(name: str) -> None:
-    """Returns in a child process. The parent passes signals on, and exits with the child's status as a shell does."""
+    """Fork, and return in the child. The parent forwards signals, and exits with the child's status as a shell does."""
     awaited = {*PASSED_ON, signal.SIGCHLD}
     before = signal.pthread_sigmask(signal.SIG_BLOCK, awaited)
     if not (child := os.fork()):
@@ -18,7 +18,7 @@ def continue_as_child(name: str) -> None:
         return
     while not (ended := os.waitpid(child, os.WNOHANG))[0]:
         received = signal.sigwaitinfo(awaited)
-        # The code is positive if the kernel has sent it. A terminal's Ctrl-C has reached the child already.
+        # `si_code` is positive if the kernel sent the signal. A terminal's Ctrl-C has reached the child already.
         if received.si_signo in PASSED_ON and received.si_code <= 0:
             os.kill(child, received.si_signo)
     status = os.waitstatus_to_exitcode(ended[1])

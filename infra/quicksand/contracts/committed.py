@@ -1,6 +1,6 @@
-"""The check of `quicksand generate`: the code against the contracts of the last commit.
+"""The contract check of `quicksand generate`: compares the code's schemas with those of the last commit.
 
-The file carries its own history. So CI needs no other branch, and a draft that was never committed leaves no trace.
+The contracts file includes its own history. So CI needs no other branch, and an uncommitted draft leaves no trace.
 """
 
 import os
@@ -20,9 +20,9 @@ ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names 
 
 
 def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -> tuple[Snapshot, list[str]]:
-    """Returns the file's new content, and warnings. Raises `StackError` for a breaking change that is not accepted.
+    """Return the file's new content, and warnings. Raises `StackError` for a breaking change that is not accepted.
 
-    A project that has no such file yet is only warned, now and later, about the problems that it has.
+    If a project has no contracts file yet, its existing problems only cause warnings, now and later.
     """
     parents, own = baselines(root), generated(root)
     rules.reject_unknown(accept, code, *parents)
@@ -34,7 +34,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     found = [each for each in first if all(each in other for other in others)]
     accepted |= {each.key for each in found if each.name in accept}
     remaining = rules.findings(new, new)
-    # An acceptance outlives its finding, for `up`, but only until the payload changes again.
+    # `up` needs an acceptance after its finding is gone, so it is kept until the payload changes again.
     accepted = {key for key in accepted if any(each.is_in([key]) for each in (*found, *remaining))}
     accepted |= {key for each in parents for key in each.accepted if _is_unchanged(key, each, new)}
     found = [each for each in found if not each.is_in(accepted)]
@@ -51,13 +51,13 @@ def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:
 
 
 def generated(root: Path = CHECKOUT) -> Snapshot | None:
-    """The file in the working tree, if it is intact."""
+    """Parse the contracts file in the working tree. Returns `None` if it is missing or damaged."""
     file = root / FILE
     return _parse(file.read_bytes()) if file.is_file() else None
 
 
 def intact(root: Path = CHECKOUT) -> Snapshot | None:
-    """The file in the working tree, or `None` if there is none. Raises `StackError` if it is damaged."""
+    """Like `generated`, but raise `StackError` if the file is damaged."""
     snapshot = generated(root)
     if snapshot is None and (root / FILE).exists():
         raise StackError(f"{FILE} is not as quicksand generate wrote it: restore it from git, or move it away")
@@ -65,7 +65,7 @@ def intact(root: Path = CHECKOUT) -> Snapshot | None:
 
 
 def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
-    """The file in each parent of the next commit. Else its last committed version, or the working tree's.
+    """Return the contracts of each parent of the next commit; else the last committed ones, or the working tree's.
 
     Raises `StackError` if one of them is damaged: any other version would let some breaking changes pass.
     """
@@ -76,7 +76,7 @@ def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
 
 
 def _came_by_merge(root: Path) -> bool:
-    """Whether a clone has just merged its first such file. That file does not describe the clone's own changes."""
+    """Whether a merge has just brought a clone its first contracts file, which lacks the clone's own changes."""
     if _blob("MERGE_HEAD", root):
         return not _blob("HEAD", root)
     theirs = _blob("HEAD^2", root)

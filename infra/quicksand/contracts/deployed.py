@@ -1,6 +1,6 @@
-"""The check of `quicksand up`: the code against the contracts that the last `up` has deployed.
+"""The contract check of `quicksand up`: compares the code's schemas with those that the last `up` deployed.
 
-They are stored in the stack's database `postgres`. So every clone sees them, and they are deleted with the data.
+The deployed contracts are stored in the database `postgres`. So every clone sees them, and they go with the data.
 """
 
 import subprocess
@@ -25,7 +25,7 @@ COMMAND = "quicksand up"
 
 @contextmanager
 def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Iterator[None]:
-    """Surrounds a deployment, and records its contracts. Raises `StackError` for a breaking change, unless accepted.
+    """Check the contracts around a deployment, and record them. Raises `StackError` for an unaccepted breaking change.
 
     Unbinds the events that a service no longer consumes, and binds them again if the block fails. A stopped stack's
     contracts can only be checked after the block. Before it, the committed ones take their place.
@@ -74,7 +74,7 @@ def _breaks(old: Snapshot, found: list[rules.Finding]) -> list[rules.Finding]:
 
 
 def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collection[str]) -> None:
-    """No previous version has run beside this one. After a breaking change, the old contracts stay the baseline."""
+    """Check a stack that was stopped, so no old version ran beside this one. A break keeps the old baseline."""
     found = [each for each in _unaccepted(old, code, accept) if each.rule is not rules.Rule.FORWARD]
     try:
         rules.reject(_breaks(old, found), "deployed", COMMAND)
@@ -84,14 +84,14 @@ def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collecti
 
 
 def _record(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
-    """The code's contracts, with the stack's history and the lasting problems that were accepted for it."""
+    """Return the code's contracts, plus the stack's history and the remaining problems that were accepted for it."""
     new = code.with_history([old])
     accepted = [each.key for each in rules.findings(new, new) if each.name in accept or each.is_in(old.accepted)]
     return replace(new, accepted=accepted)
 
 
 def _restore(stack: Stack, stored: Snapshot, before: set[tuple[str, float]]) -> None:
-    """Forget the schemas of a deployment that has left all instances as they were."""
+    """Restore the stored contracts after a failed deployment, if it replaced no instance."""
     if before and before == _instances(stack):
         _store(stack, stored)
 
@@ -103,7 +103,7 @@ def _instances(stack: Stack) -> set[tuple[str, float]]:
 
 
 def _of_code(report: Report) -> Snapshot | None:
-    """In a process of its own: the services' code may be broken, or need what only its image has."""
+    """Describe the code's schemas in a subprocess: it may be broken, or need libraries that only its image has."""
     command = [sys.executable, "-P", "-m", "quicksand.contracts.describing"]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module
     if (code := Snapshot.parse(done.stdout)) is None:
@@ -113,7 +113,7 @@ def _of_code(report: Report) -> Snapshot | None:
 
 
 def _unbind(stack: Stack, old: Snapshot, new: Snapshot, report: Report, undo: ExitStack) -> None:
-    """If the broker cannot be reached from here, the topology job lists these bindings."""
+    """Delete the bindings of ended subscriptions. If the broker is unreachable, the topology job reports them."""
     ended = {(service, name) for service, name in old.subscriptions - new.subscriptions if service in new.services}
     with suppress(StackError, ManagementError):
         if not (ended and stack.running and "rabbitmq-management" in stack.places):

@@ -1,4 +1,4 @@
-"""The schemas that the services' code writes and reads. As a program, it prints them."""
+"""Derives the JSON schemas that the services' code writes and reads. Run as a program, it prints them."""
 
 import sys
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
@@ -33,7 +33,7 @@ DECIMAL_LIMITS = {
 
 
 class _Comparable(GenerateJsonSchema):
-    """Describes a type alike for writers and readers, with the constraints that JSON schema has no keyword for."""
+    """Generates comparable schemas for writers and readers, including constraints that JSON Schema cannot express."""
 
     def decimal_schema(self, schema: Mapping[str, Any]) -> Json:
         limits = {name: str(schema[key]) for key, name in DECIMAL_LIMITS.items() if key in schema}
@@ -64,7 +64,7 @@ class _Comparable(GenerateJsonSchema):
 
 class _Written(_Comparable, AsSent):
     def generate_inner(self, schema: Any) -> Json:
-        """With `str` as its serializer, a decimal or a UUID keeps its format."""
+        """Keep the format of a decimal or a UUID whose serializer is `str`."""
         if schema["type"] in ("decimal", "uuid") and schema.get("serialization", {}).get("function") is str:
             schema = {key: value for key, value in schema.items() if key != "serialization"}
         return super().generate_inner(schema)
@@ -97,7 +97,7 @@ def written(model: type[BaseModel]) -> Raw:
 def expected(model: type[BaseModel]) -> Raw:
     """The schema of the JSON that the chassis can parse as this class."""
     schema = _bare(model.model_json_schema(by_alias=False, schema_generator=_Read))
-    if issubclass(model, Event):  # the envelope has its subject
+    if issubclass(model, Event):  # the subject comes from the envelope
         if reference := schema.pop("$ref", None):
             schema |= schema["$defs"][reference.rpartition("/")[2]]
         schema["properties"] = {name: each for name, each in schema.get("properties", {}).items() if name != "subject"}
@@ -106,7 +106,7 @@ def expected(model: type[BaseModel]) -> Raw:
 
 
 def _bare(schema: Json) -> Json:
-    """Without documentation, so that an edited docstring or a moved field makes no new version."""
+    """Strip documentation from a schema, so that an edited docstring or a moved field is not a new version."""
     found = {key: value for key, value in schema.items() if key not in ANNOTATIONS}
     for key, value in found.items():
         if key in ("properties", "$defs"):

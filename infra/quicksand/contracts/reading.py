@@ -27,7 +27,7 @@ EXACT = ("pattern", "multipleOf", "uniqueItems", "timezone")
 
 @dataclass
 class Reading:
-    """The result. A field is named by its path in the reader's class, such as `lines[].amount`."""
+    """The result of a comparison. A field is named by its path in the reader's class, such as `lines[].amount`."""
 
     problems: set[str] = field(default_factory=set)
     sources: dict[str, str] = field(default_factory=dict)  # for each field that is read, its path in the JSON
@@ -41,9 +41,11 @@ class Reading:
 
 @dataclass(frozen=True)
 class _Place:
+    """A position in the payload: `name` is its path in the reader's class, and `source` its path in the JSON."""
+
     name: str = ""
     source: str = ""
-    within: tuple[object, ...] = ()  # the pairs of schemas above it, which end the descent into a recursive model
+    within: tuple[object, ...] = ()  # the enclosing pairs of schemas, to stop the descent into a recursive model
 
     def member(self, name: str, source: str) -> "_Place":
         return replace(self, name=f"{self.name}.{name}".lstrip("."), source=f"{self.source}.{source}".lstrip("."))
@@ -56,7 +58,7 @@ class _Place:
 
 
 def read(writer: Schema, reader: Schema) -> Reading:
-    """Returns what happens when the reader parses any of the writer's values."""
+    """Return the problems and defaulted fields that occur when the reader parses any of the writer's values."""
     return _read(writer, reader, _Place())
 
 
@@ -75,7 +77,7 @@ def _read(writer: Schema, reader: Schema, place: _Place) -> Reading:
 
 
 def _cases(writer: Schema) -> Iterator[Schema]:
-    """The writer's alternatives. Each member of an enum is one, with the limits that it meets."""
+    """Yield the writer's alternatives. Each enum member is one, with the limits that its value implies."""
     for variant in writer.variants:
         if variant.values is None:
             yield variant
@@ -89,7 +91,7 @@ def _cases(writer: Schema) -> Iterator[Schema]:
 
 
 def _tag(schema: Schema) -> Any:
-    """The constant that tells this model from the others in a union, or `None`."""
+    """Return the discriminator value that identifies this model in a union, or `None`."""
     return next((each.raw["const"] for _, each in sorted(schema.properties.items()) if "const" in each.raw), None)
 
 
@@ -104,6 +106,7 @@ def _converts(writer: Schema, reader: Schema) -> bool:
 
 
 def _variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
+    """Compare one alternative of the writer with one of the reader."""
     result, pair = Reading(), (writer.raw, reader.raw)
     if pair in place.within:
         return result
@@ -123,7 +126,7 @@ def _variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
 
 
 def _unmet(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> Iterator[str]:
-    """The reader's constraints that the writer's do not imply."""
+    """Yield the reader's constraints that the writer's do not imply."""
     implied = {"minLength": 0, "minItems": 0, "minProperties": len(writer.get("required", ()))}
     writer = {**implied, **({"decimalPlaces": 0} if writer.get("type") == "integer" else {}), **writer}
     for limit, sign in LIMITS.items():
@@ -135,7 +138,7 @@ def _unmet(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> Iterator[str
 
 
 def _bounds(raw: Mapping[str, Any], limit: str, sign: int) -> dict[str, tuple[Decimal, bool]]:
-    """The inclusive and the exclusive form of a limit, as values of which the greater is the stricter."""
+    """Return a limit's inclusive and exclusive bounds, normalized so that the greater value is the stricter."""
     found = {}
     for name in raw.keys() & {limit, EXCLUSIVE.get(limit, limit)}:
         with suppress(ArithmeticError):  # a limit that is no number, such as a date
@@ -152,7 +155,7 @@ def _matches(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> bool:
 
 
 def _items(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
-    """Each position of a tuple, and then the remaining items."""
+    """Compare two arrays: each position of a tuple, and then the remaining items."""
 
     def at(schema: Schema, index: int) -> Schema:
         prefix = schema.raw.get("prefixItems", ())
@@ -164,7 +167,7 @@ def _items(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
 
 
 def _members(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
-    """The reader's fields, and then the keys for which it has no field."""
+    """Compare two objects: the reader's fields, and then the keys for which it has no field."""
     others = writer.properties
     for name, schema in reader.properties.items():
         present = always = False

@@ -1,4 +1,4 @@
-"""What a change from one snapshot to the next breaks.
+"""The compatibility rules, which find what breaks between two snapshots of the contracts.
 
 A reader must read the current schema and all earlier ones (*transitive backward compatibility*). The previous reader
 must read the current schema, because it runs during the rollout (*forward compatibility*).
@@ -21,7 +21,7 @@ HEADING = "this change breaks the"
 
 
 class Rule(Enum):
-    """Who breaks, and the safe steps. A rule without steps only causes warnings."""
+    """A kind of incompatibility, as (description, advice). A rule without advice only causes warnings."""
 
     CURRENT = (
         "{reader} cannot read what {writer} writes",
@@ -70,11 +70,11 @@ class Finding:
 
     @property
     def key(self) -> str:
-        """Identifies it in users' committed files. So the texts of the problems must not change."""
+        """The finding's id in users' committed files. Therefore the problems' texts must not change."""
         return f"{self.name}, {self.reader}, {self.rule.name.lower()}: {self.problem}"
 
     def is_in(self, keys: Collection[str]) -> bool:
-        """Whether it is listed. A problem with the current schema stays listed when that becomes an earlier one."""
+        """Whether `keys` lists this finding. A CURRENT key still matches once that schema is an earlier one."""
         return self.key in keys or (self.rule is Rule.BACKWARD and replace(self, rule=Rule.CURRENT).key in keys)
 
     @property
@@ -111,7 +111,7 @@ def removals(snapshot: Snapshot) -> set[Finding]:
 
 
 def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
-    """The consumers of an event that lack its newest version."""
+    """Yield a warning for each consumer of an event that does not consume its newest version."""
     events = {name: each for name, each in snapshot.payloads.items() if each.kind == "event"}
     newest = {name.rpartition(".")[0]: name for name in sorted(events, key=lambda name: (len(name), name))}
     for name, payload in events.items():
@@ -122,7 +122,7 @@ def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
 
 
 def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
-    """The events of which a sidecar accepts less than before. Its application may emit all that was accepted."""
+    """Yield the events for which a sidecar accepts less than before: its application may still emit the old form."""
     for name in new.intake.keys() & old.payloads.keys():
         payload, reader = new.payloads[name], new.intake[name]
         # A snapshot of version 1.3 has only what the sidecar writes.
@@ -133,7 +133,7 @@ def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
 
 
 def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple[Rule, str, bool]]:
-    """Each problem with its rule, and whether it is harmless."""
+    """Yield (rule, problem, harmless) for each problem that `service` has with reading this payload."""
     reader, previous = new.readers[service], old.readers.get(service) if old else None
     if new.writes is None:  # an external publisher may write all that was accepted
         problems = _read(previous, reader).problems if previous and reader and previous != reader else ()
@@ -174,7 +174,7 @@ def _fields(writer: Raw) -> set[str]:
 
 
 def _renames(versions: Iterable[Raw], previous: Raw, reader: Raw) -> Iterator[str]:
-    """A reader that drops one field and gains a default for another has probably renamed it."""
+    """Yield probable renames: the new reader drops one field, and falls back to a default for another."""
     for version in versions:
         before, after = _read(version, previous), _read(version, reader)
         if dropped := ", ".join(sorted({*before.sources.values()} - {*after.sources.values()})):
@@ -190,7 +190,7 @@ def warnings(found: Iterable[Finding]) -> list[str]:
 
 
 def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
-    """Raises `StackError` if there are any, with their safe steps and the command that accepts them."""
+    """Raise `StackError` if there are breaks, listing the safe steps and the command that accepts them."""
     if not breaks:
         return
     lines = [f"{HEADING} {baseline} contracts:"]
@@ -201,7 +201,7 @@ def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
 
 
 def reject_unknown(names: Iterable[str], *snapshots: Snapshot) -> None:
-    """Raises `StackError` for an argument of `--accept` that none of the snapshots has."""
+    """Raise `StackError` for an argument of `--accept` that none of the snapshots has."""
     choices = {name for each in snapshots for name in each.payloads}
     if unknown := sorted({*names} - choices):
         raise StackError(f"no event, effect or timer is called {unknown[0]}: choose from {', '.join(sorted(choices))}")

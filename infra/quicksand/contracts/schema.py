@@ -9,18 +9,18 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Schema:
-    """A schema in its document."""
+    """A schema (`raw`), and the `document` against which its references are resolved."""
 
     document: Mapping[str, Any]
     raw: Mapping[str, Any]
 
     def part(self, raw: Mapping[str, Any] | bool | None) -> "Schema":  # noqa: FBT001  JSON schema's `true`
-        """Another schema of this document. `True` and `None` allow any value."""
+        """Wrap another schema of the same document. `True` and `None` allow any value."""
         return Schema(self.document, raw if isinstance(raw, Mapping) else {})
 
     @cached_property
     def variants(self) -> list["Schema"]:
-        """The alternatives, each without a reference, and with all that `allOf` says."""
+        """The alternatives of `anyOf` or `oneOf`, with references resolved and `allOf` merged."""
         raw = dict(self.raw)
         if "$ref" in raw:
             found: Any = self.document
@@ -37,14 +37,14 @@ class Schema:
 
     @property
     def types(self) -> set[str]:
-        """`number` has every integer, too."""
+        """The allowed JSON types. `number` includes `integer`."""
         given_ = self.raw.get("type", ())
         types = {given_} if isinstance(given_, str) else {*given_}
         return types | ({"integer"} if "number" in types else set())
 
     @property
     def values(self) -> list[Any] | None:
-        """All that are possible, if they are listed."""
+        """The allowed values of a `const` or an `enum`, or else `None`."""
         return [self.raw["const"]] if "const" in self.raw else self.raw.get("enum")
 
     @property
@@ -61,5 +61,5 @@ class Schema:
 
 
 def _merged(one: Mapping[str, Any], other: Mapping[str, Any]) -> dict[str, Any]:
-    """The later of two allOf parts narrows a property of the earlier."""
+    """Merge the properties of two `allOf` parts. The later part narrows the earlier."""
     return {name: {**one.get(name, {}), **other.get(name, {})} for name in dict.fromkeys(chain(one, other))}

@@ -11,23 +11,23 @@ OPTIONAL = ("personal", "intake")  # the file has these only if they are not emp
 
 @dataclass(frozen=True)
 class Payload:
-    """An event, an effect or a timer. The schema of an external service is unknown, and `None`."""
+    """The schemas of an event, an effect or a timer. An external service's schema is unknown, and so `None`."""
 
     kind: str
     writer: str
     writes: Raw | None
     readers: Mapping[str, Raw | None]  # by service
-    earlier: list[Raw] = field(default_factory=list)
+    earlier: list[Raw] = field(default_factory=list)  # the schemas that earlier versions wrote
 
     @property
     def versions(self) -> list[Raw]:
-        """All schemas that it has been written with."""
+        """All schemas that the payload has been written with."""
         return [*self.earlier, *([] if self.writes is None else [self.writes])]
 
 
 @dataclass(frozen=True)
 class Snapshot:
-    """`payloads` are named by an event's type, `SERVICE.effect.KIND` or `SERVICE.timer.KIND`.
+    """A project's contracts. `payloads` is keyed by event type, `SERVICE.effect.KIND` or `SERVICE.timer.KIND`.
 
     `accepted` are the findings that the user has allowed. `known` are those that only cause a warning.
     `personal` has the names under which each service stores personal data.
@@ -43,7 +43,7 @@ class Snapshot:
 
     @classmethod
     def parse(cls, text: str) -> Self | None:
-        """Returns `None` if the text is no snapshot: it may be empty, or have a merge conflict."""
+        """Parse a snapshot. Returns `None` for invalid text, such as an empty file or a merge conflict."""
         try:
             raw = json.loads(text)
             payloads = {name: Payload(**each) for name, each in raw["payloads"].items()}
@@ -54,13 +54,13 @@ class Snapshot:
 
     @property
     def subscriptions(self) -> set[tuple[str, str]]:
-        """Each consumer with each event type that it consumes."""
+        """All (consumer, event type) pairs."""
         return {
             (reader, name) for name, each in self.payloads.items() if each.kind == "event" for reader in each.readers
         }
 
     def dump(self) -> str:
-        """As JSON, with one schema on each line."""
+        """Serialize as JSON, with one schema per line."""
         return _text({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
 
     def with_history(self, others: Iterable["Snapshot"]) -> Self:

@@ -20,7 +20,7 @@ WITHOUT_TLS = {"QS_DATABASE_TLS": "false"} | dict.fromkeys(TLS_FILES, "")
 
 @contextmanager
 def scratch_applications(stack: NativeStack) -> Iterator[Settings]:
-    """A temporary server for each sidecar, with the tables of its `application.sql`. Yields the settings for `up`."""
+    """Start a temporary Postgres for each sidecar, with its `application.sql` tables. Yields the settings for `up`."""
     with ExitStack() as servers:
         yield {name: _provide(stack, name, servers.enter_context(temporary_postgres())) for name in SIDECARS}
 

@@ -21,7 +21,7 @@ pytest_plugins = ["quicksand.system_fixtures"]
 REQUEST_SECONDS = 15
 
 for name in [name for name in os.environ if name.startswith("PG")]:
-    del os.environ[name]  # where the caller's psql goes is no concern of the tests' connections
+    del os.environ[name]  # the caller's psql settings must not affect the tests' connections
 
 
 @pytest.fixture(scope="session")
@@ -71,6 +71,6 @@ if "TEST_DATABASE_URL" not in os.environ:
 
     @pytest.fixture(scope="session")
     def database_address() -> Iterator[str]:
-        """Where the fixtures of `chassis.fixtures` create databases. A service's own tests start no stack."""
+        """The Postgres in which `chassis.fixtures` creates databases, so that a service's own tests need no stack."""
         with temporary_postgres() as address:
             yield address

@@ -5,7 +5,7 @@ from pathlib import Path
 
 
 def git(checkout: Path, *words: str | Path) -> str | None:
-    """Its output; None if it fails, or is not installed."""
+    """Run git and return its output, or None if it fails or is not installed."""
     try:
         return subprocess.run(["git", *words], cwd=checkout, capture_output=True, check=True).stdout.decode()  # noqa: S603, S607  no shell; the user's git
     except (OSError, UnicodeError, subprocess.CalledProcessError):

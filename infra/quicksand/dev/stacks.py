@@ -1,4 +1,4 @@
-"""Stacks for a pytest run. `TEST_STACK` names one, and `KEEP_STACK=1` leaves it running for the next run."""
+"""Starts and locks the stacks of a pytest run. `TEST_STACK` names one, and `KEEP_STACK=1` leaves it running."""
 
 import os
 import subprocess
@@ -17,7 +17,7 @@ DRAIN_SECONDS = 60
 
 @contextmanager
 def alone(stack: NativeStack, variable: str) -> Iterator[None]:
-    """Holds a lock on the stack's name. If another run has it, the run ends with a sentence that names the variable.
+    """Lock the stack's name for this run. If another run holds it, exit pytest with advice to set `variable`.
 
     If the block raises, as after a failed `up`, the stack is stopped so that it cannot slow later tests. Its logs stay.
     """
@@ -38,12 +38,12 @@ def alone(stack: NativeStack, variable: str) -> Iterator[None]:
 
 @contextmanager
 def verified_stack(default_name: str, up: Callable[[NativeStack, Ports], object]) -> Iterator[NativeStack]:
-    """A native stack on free ports, which `up` starts. After the block, the test fails if `verify` does."""
+    """Yield a native stack that `up` starts on free ports. After the block, the test fails if `verify` does."""
     keep = "KEEP_STACK" in os.environ
     stack = NativeStack(os.environ.get("TEST_STACK", default_name))
     with alone(stack, "TEST_STACK"):
         if not keep:
-            stack.down(volumes=True)  # what a run that was broken off, or one that kept it, has left
+            stack.down(volumes=True)  # left by an interrupted run, or by KEEP_STACK
         ports = stack.ports if stack.running else Ports(free_base())
         stack = NativeStack(stack.name, base_port=ports.base)
         try:

@@ -1,4 +1,4 @@
-"""`python -m quicksand.topology users|apply|definitions`: what the broker loads when it boots, and what is declared."""
+"""`python -m quicksand.topology users|apply|definitions`: print the broker's definitions, or apply them to it."""
 
 import argparse
 import json

@@ -1,6 +1,6 @@
-"""The topology job: brings the broker to the committed definitions and says what is still different.
+"""The topology job: applies the committed definitions to the broker, and reports the remaining differences.
 
-It adds and overwrites, and never deletes: what should not be there may hold messages, so a person decides.
+The job adds and overwrites, but never deletes: an undeclared queue may hold messages, so an operator decides.
 """
 
 import os
@@ -29,9 +29,8 @@ def run(
 ) -> int:
     """Apply if `change`, then compare. Returns 1 and prints a line per difference if there are any.
 
-    What services that are gone have left is no difference. A line for each warns of it.
-    A running broker is given those of the `rendered` users whom it does not know. `while_serving` leaves out new
-    bindings of queues that are there: a consumer that does not know the event yet would park it.
+    Leftovers of removed services only cause warnings. The `rendered` users that the broker lacks are added to it.
+    `while_serving` omits new bindings of existing queues: a consumer that does not know the event yet would park it.
     """
     refuse_unknown()
     if not (url := os.environ.get("QS_MANAGEMENT_URL")):
@@ -67,8 +66,8 @@ def run(
 def attempt(definitions: Definitions, management: Management) -> list[str]:
     """Import the definitions, section by section, so that a job that dies half-way has left no partial bindings.
 
-    A refusal is a line of its own: the differences after it tell why, and what is left. The markers' bindings come
-    last, because publishers wait for them after a data loss. Sections that the broker has are skipped, because it
+    A rejected import is returned as one line; the differences printed after it show the cause. The markers' bindings
+    come last, because publishers wait for them after a data loss. Sections that the broker has are skipped, because it
     garbage-collects all its processes after an import, which delays confirms.
     """
     last = [row for row in definitions["bindings"] if is_marker(row["destination"])]
@@ -87,10 +86,10 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
 
 
 def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
-    """The definitions without new bindings of queues that the broker has.
+    """Return the definitions without the new bindings of existing queues.
 
-    An event that only such a binding would bring to one subscriber is bound for no new one either. Its publisher then
-    retries it, instead of delivering it to the new subscriber alone.
+    If that leaves an event without any of the broker's current bindings, it is not bound to new queues either. Its
+    publisher then retries it, instead of delivering it to the new subscriber alone.
     """
 
     def event(row: Row) -> tuple[str, ...]:
@@ -109,14 +108,14 @@ def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
 
 
 def admit(rendered: Sequence[Row], management: Management) -> None:
-    """Add users who are new since the broker has booted. Those that it has keep their passwords."""
+    """Add the users that the broker lacks. Existing users keep their passwords."""
     there = {row["name"] for row in management.get("users")}
     if new := [row for row in rendered if row["name"] not in there]:
         management.post("definitions", body={"users": new})
 
 
 def missing_users(definitions: Definitions, management: Management) -> str:
-    """A broker answers before it has loaded its users, and never does if nobody told it to."""
+    """Describe the users that the broker lacks, if any. It responds before loading them, and may never load them."""
     there = {row["name"] for row in management.get("users")}
     missing = [user for user in users_of(definitions) if user not in there]
     if not missing:

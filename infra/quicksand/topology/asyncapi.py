@@ -1,4 +1,4 @@
-"""The events as an AsyncAPI 3.0 document: what can be heard where, who says it, who listens and reads which fields."""
+"""Builds the AsyncAPI 3.0 document of all events: channels, publishers, consumers and the fields that each reads."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -41,7 +41,7 @@ def build(contracts: Sequence[Contract], partitions: int) -> dict[str, Any]:
 
 
 def envelope() -> dict[str, Any]:
-    """The envelope as it is on the wire: what has no value is left out, everything else is always there."""
+    """Return the envelope's schema on the wire: optional fields without a value are omitted, all others required."""
     schema = Envelope.model_json_schema()
     schema["required"] = [name for name, field in Envelope.model_fields.items() if field.default is not None]
     return schema
@@ -73,7 +73,7 @@ def schemas(event: type[Event]) -> dict[str, Any]:
 
 
 def server(contract: Contract) -> dict[str, Any]:
-    """A vhost is a server of its own: one connects to it, with a user that it lets in."""
+    """Describe a vhost as an AsyncAPI server, since it needs its own connection and permissions."""
     return {
         "host": "rabbitmq:5672",
         "protocol": "amqp",
@@ -84,7 +84,7 @@ def server(contract: Contract) -> dict[str, Any]:
 
 
 def channel(contract: Contract, event: type[Event], partitions: int) -> dict[str, Any]:
-    """An event's routing keys, one per partition."""
+    """Describe an event's channel, which has one routing key per partition."""
     return {
         "address": f"p{{partition}}.{event.type}",
         "servers": [{"$ref": f"#/servers/{contract.vhost}"}],
@@ -112,7 +112,7 @@ def channel(contract: Contract, event: type[Event], partitions: int) -> dict[str
 
 
 def message(contract: Contract, event: type[Event]) -> dict[str, Any]:
-    """The envelope, with this type, this source and this data."""
+    """Describe an event's message: the envelope, narrowed to this type, source and data."""
     return {
         "name": event.type,
         "summary": (event.__doc__ or "").strip(),
@@ -145,7 +145,7 @@ def batch(event: type[Event]) -> dict[str, Any]:
 
 
 def operations(contracts: Sequence[Contract]) -> dict[str, Any]:
-    """Per service what it sends and receives; `x-reads` are the fields that its own copy needs or uses."""
+    """Describe each service's send and receive operations. `x-reads` lists the fields that a consumer reads."""
     published = publishers(contracts)
     found: dict[str, Any] = {}
     for contract in contracts:

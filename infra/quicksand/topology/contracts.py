@@ -1,6 +1,6 @@
-"""The services' contracts, from `events.py` or an external one's `service.toml`; rejected if they do not fit together.
+"""Loads the services' messaging contracts, from `events.py` or an external service's manifest, and cross-checks them.
 
-What nobody publishes can never arrive, and what nobody hears is lost without a trace: neither gets as far as a broker.
+An event without a publisher never arrives, and one without a consumer is silently lost. Both are rejected here.
 """
 
 import importlib
@@ -22,11 +22,11 @@ class ContractError(SystemExit):
 
 
 class Undescribed(Event, type=""):
-    """An event of which an external service's declaration has only the type."""
+    """An external service's event, of which only the type is known."""
 
 
 def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
-    """The contract of every service, by name. Raises `ContractError` where one is not as its service is declared."""
+    """Return all contracts, sorted by service. Raises `ContractError` if one contradicts its service's manifest."""
     found = {name: _imported(name, one) for name, one in sorted(services.items()) if not one.external}
     external = [one for one in services.values() if one.external]
     owners = {event.type: services[name] for name, contract in found.items() for event in contract.publishes}
@@ -56,7 +56,7 @@ def _imported(name: str, service: Service) -> Contract:
 
 
 def _declared(service: Service, owners: Mapping[str, Service]) -> Contract:
-    """An external service's. `owners` has the publisher of every event type."""
+    """Build an external service's contract from its manifest. `owners` maps each event type to its publisher."""
     if unknown := [type_ for type_ in service.consumes if type_ not in owners]:
         raise ContractError(
             f"services/{service.name}/service.toml: consumes has {unknown[0]}, which no service publishes: choose from"
@@ -81,12 +81,12 @@ def subscribers(contracts: Sequence[Contract], vhost: str) -> list[Contract]:
 
 
 def publishers(contracts: Sequence[Contract]) -> dict[tuple[str, str], type[Event]]:
-    """The publisher's own class of every (vhost, type)."""
+    """Return the publisher's event class for each (vhost, event type)."""
     return {(contract.vhost, event.type): event for contract in contracts for event in contract.publishes}
 
 
 def refuse_contradictions(contracts: Sequence[Contract]) -> None:
-    """Raises `ContractError` for the first thing that does not fit."""
+    """Raise `ContractError` for the first contradiction between the contracts."""
     for contradiction in _contradictions(contracts):
         raise ContractError(contradiction)
 

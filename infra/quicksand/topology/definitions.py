@@ -1,4 +1,4 @@
-"""The broker's definitions, built from the contracts. Why each part is as it is: docs/concepts/messaging.md."""
+"""Builds RabbitMQ's definitions from the services' contracts. docs/concepts/messaging.md explains the design."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,20 +12,20 @@ from quicksand.topology.files import Definitions, Row
 
 SECTIONS = ("vhosts", "permissions", "exchanges", "topic_permissions", "policies", "queues", "bindings")
 DEAD_LETTERS = "dead-letters"
-# For consumers that die before they can park, which takes seven deaths. Each death counts for everything that was
-# prefetched, too, and several killers must not dead-letter their neighbours.
+# A backstop for consumers that crash before they can park an event, which takes seven crashes. Each crash also counts
+# against all prefetched messages, and several poison messages must not dead-letter their neighbours.
 DELIVERY_LIMIT = 60
-UNLIMITED = 1_000_000  # RabbitMQ 4 drops after 20 deliveries by default, 3.10 knows no "never"
+UNLIMITED = 1_000_000  # RabbitMQ 4 drops after 20 deliveries by default, and 3.10 has no unlimited value
 NOTHING = "^$"
 EVERY_QUEUE = r"^[a-z0-9-]+\.(p[0-9]+|dead)$"
 
-# Replicated by consensus (Raft). A single active consumer keeps the order; the other replicas stand by.
+# Replicated by consensus (Raft). A single active consumer keeps the order; the other instances stand by.
 QUEUE_ARGUMENTS = {"x-queue-type": "quorum", "x-single-active-consumer": True}
 MARKER_ARGUMENTS = {"x-queue-type": "quorum"}
 
 
 def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
-    """Everything that the vhosts hold, without users: the same input gives the same output, in the same order.
+    """Return the definitions of all vhosts, without users. The output is deterministic.
 
     The job applies section after section, so each refers only to those before it.
     """
@@ -50,7 +50,7 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
 
 
 def permissions(owner: Contract, listeners: Sequence[Contract]) -> Iterator[Row]:
-    """Who may do what in the owner's vhost: the least privilege. RabbitMQ searches with these patterns: anchor them."""
+    """Yield the least-privilege permissions in the owner's vhost. The patterns are anchored, as RabbitMQ searches."""
 
     def may(user: str, configure: str, write: str, read: str) -> Row:
         return {"user": user, "vhost": owner.vhost, "configure": configure, "write": write, "read": read}
@@ -59,21 +59,21 @@ def permissions(owner: Contract, listeners: Sequence[Contract]) -> Iterator[Row]
     for listener in listeners:
         if listener.service != owner.service:
             yield may(listener.service, NOTHING, NOTHING, own_queues(listener))
-    # It counts by declaring queues passively. From 4.2.7 on that needs a permission, whichever. This one does nothing
-    # else: to write to a queue is to bind it, which needs an exchange that one may read, too.
+    # `monitor` counts messages by declaring queues passively, which needs any one permission from 4.2.7 on. Write
+    # permission on a queue allows only binding it, and that also needs read permission on an exchange.
     yield may("monitor", NOTHING, EVERY_QUEUE, NOTHING)
     yield may("topology", ".*", ".*", ".*")
 
 
 def topic_permission(owner: Contract) -> Row:
-    """Which routing keys the owner may publish with: its own types, to everybody or as a backfill to one subscriber."""
+    """Limit the owner to the routing keys of its own event types: for all subscribers, or as a backfill to one."""
     types = "|".join(re.escape(event.type) for event in owner.publishes)
     key = rf"^([a-z0-9-]+\.)?p[0-9]+\.({types})$"
     return {"user": owner.service, "vhost": owner.vhost, "exchange": EXCHANGE, "write": key, "read": NOTHING}
 
 
 def own_queues(contract: Contract) -> str:
-    """The pattern of everything that belongs to a subscriber."""
+    """Return the pattern that matches all queues of a subscriber."""
     return rf"^{contract.service}\..*$"
 
 
@@ -90,7 +90,7 @@ def exchange(vhost: str, name: str, kind: str) -> Row:
 
 
 def policies(vhost: str, listeners: Sequence[Contract]) -> Iterator[Row]:
-    """What can change without declaring a queue anew. No max-length: a full queue would refuse everybody's events."""
+    """Yield the queue settings that can change in place. No max-length: a full queue would block every subscriber."""
     for listener in listeners:
         yield policy(
             vhost,
@@ -108,7 +108,7 @@ def policies(vhost: str, listeners: Sequence[Contract]) -> Iterator[Row]:
 
 
 def policy(vhost: str, name: str, pattern: str, definition: dict[str, Any]) -> Row:
-    """A policy for queues. 3.10 does not know `quorum_queues`, and there are no others here."""
+    """Return a policy for all queues. RabbitMQ 3.10 lacks `quorum_queues`, and all queues here are of that type."""
     return {
         "vhost": vhost,
         "name": name,
@@ -120,7 +120,7 @@ def policy(vhost: str, name: str, pattern: str, definition: dict[str, Any]) -> R
 
 
 def queues(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:
-    """A subscriber's partitions, and where its dead letters go."""
+    """Yield a subscriber's partition queues and its dead-letter queue."""
     names = [listener.queue(partition) for partition in range(partitions)]
     for name in [*names, listener.dead_letter_queue]:
         yield queue_row(vhost, name, QUEUE_ARGUMENTS)
@@ -131,7 +131,7 @@ def queue_row(vhost: str, name: str, arguments: Mapping[str, Any]) -> Row:
 
 
 def bindings(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:
-    """Each partition hears its part of every event, and what is republished for this subscriber alone."""
+    """Bind each partition queue to its share of every event type, and to events republished for this subscriber."""
     types = sorted(event.type for event in listener.consumes[vhost])
     for partition in range(partitions):
         queue = listener.queue(partition)

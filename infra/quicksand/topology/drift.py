@@ -1,7 +1,7 @@
-"""How a live broker differs from the definitions: one line per difference, each saying what to do.
+"""Compares a live broker with the definitions. Each difference is one line that says how to fix it.
 
-RabbitMQ exports its definitions as it imports them, so both are compared row by row. Only the vhosts of the definitions
-are looked at, but in them everything: what nobody declared is a difference too.
+RabbitMQ exports definitions in its import format, so both are compared row by row. Only the declared vhosts are
+checked, but these completely: an undeclared object is a difference too.
 """
 
 from collections.abc import Iterator
@@ -13,15 +13,15 @@ from quicksand.topology.management import Management
 from quicksand.topology.users import TAGS
 
 APPLY = "run python -m quicksand.topology apply"
-DEFAULTS = {"internal": False}  # what a broker may leave out: 4.3 does
+DEFAULTS = {"internal": False}  # fields that an export may omit, as that of 4.3 does
 
 
 class Kind(NamedTuple):
-    """What a section's rows are called, and how one is removed: templates over a row."""
+    """Format strings for a section's rows: a row's display name, and the instruction to remove it."""
 
     name: str
     remove: str
-    fixed: bool = False  # what exists cannot be changed
+    fixed: bool = False  # an existing object cannot be changed in place
 
 
 KINDS = {
@@ -45,7 +45,7 @@ KINDS = {
 
 
 def differences(definitions: Definitions, management: Management) -> list[str]:
-    """Compare all of it, but for what services that are gone have left. Raises `ManagementError`."""
+    """Return a line for each difference, ignoring leftovers of removed services. Raises `ManagementError`."""
     live: Definitions = management.get("definitions")
     lines = list(tags(users_of(definitions), live["users"]))
     gone = left(definitions, live)
@@ -68,7 +68,7 @@ def contains(live: Definitions, section: str, rows: list[Row]) -> bool:
 
 
 def named(kind: Kind, vhost: str, rows: list[Row]) -> dict[str, Row]:
-    """A vhost's rows by their names, without the empty parameter that a limit leaves when it is cleared."""
+    """Index a vhost's rows by display name, skipping the empty parameter that a cleared limit leaves behind."""
     here = [row for row in rows if row["vhost"] == vhost and row.get("value", True)]
     return {kind.name.format_map(row): row for row in here}
 
@@ -87,7 +87,7 @@ def compare(kind: Kind, vhost: str, expected: dict[str, Row], found: dict[str, R
 
 
 def deviations(expected: Row, found: Row) -> str:
-    """Every value that differs."""
+    """Describe the fields that differ between two rows. Empty if there are none."""
     wanted, there = flat(expected), flat({field: found.get(field, DEFAULTS.get(field)) for field in expected})
     absent = "absent"
     return ", ".join(
@@ -98,7 +98,7 @@ def deviations(expected: Row, found: Row) -> str:
 
 
 def flat(row: Row) -> dict[str, Any]:
-    """Nested dictionaries flattened: `definition.delivery-limit`."""
+    """Flatten nested dictionaries into keys such as `definition.delivery-limit`."""
     found: dict[str, Any] = {}
     for field, value in row.items():
         found |= {f"{field}.{key}": each for key, each in value.items()} if isinstance(value, dict) else {field: value}
@@ -106,7 +106,7 @@ def flat(row: Row) -> dict[str, Any]:
 
 
 def tags(users: list[str], live: list[Row]) -> Iterator[str]:
-    """A tag opens the management API, and `administrator` every vhost."""
+    """Yield a line for each user with wrong tags. Any tag opens the management API, and `administrator` every vhost."""
     found = {row["name"]: row["tags"] for row in live}
     for user in users:
         wanted = TAGS.get(user, [])

@@ -1,4 +1,4 @@
-"""What the commands are told by their environment. A misspelt variable stops the command."""
+"""Reads the topology commands' settings and secrets from the environment. A misspelt variable is an error."""
 
 import os
 from pathlib import Path
@@ -9,7 +9,7 @@ KNOWN = {"QS_SECRETS_DIR", "QS_MANAGEMENT_URL"}
 
 
 def refuse_unknown() -> None:
-    """Raises `SystemExit` naming every `QS_` variable that no command here reads."""
+    """Raise `SystemExit` naming every `QS_` variable that no command here reads."""
     unknown = sorted(name for name in os.environ if name.startswith("QS_") and name not in KNOWN)
     if unknown:
         raise SystemExit(f"unknown setting {', '.join(unknown)}: remove it or correct its spelling")
@@ -34,4 +34,4 @@ def read_secret(file: Path) -> str:
         ) from None
     if reason := flaw(file.name, content, production=os.environ.get("ENVIRONMENT") == "production"):
         raise SystemExit(reason)
-    return content.decode(errors="replace").partition("\n")[0].strip()  # below it is one that is being replaced
+    return content.decode(errors="replace").partition("\n")[0].strip()  # a second line holds the old password

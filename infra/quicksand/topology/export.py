@@ -1,4 +1,4 @@
-"""All definitions in one document, for a broker that somebody else runs: its administrator imports them."""
+"""Exports all definitions as one document, which the administrator of an external broker imports."""
 
 import os
 import sys
@@ -10,7 +10,7 @@ from quicksand.topology.users import user
 
 
 def run(definitions: Definitions, vhosts: str) -> int:
-    """The topology job's user is left out: it would be one more administrator."""
+    """Print the definitions with their users, except the topology job's: it would be one more administrator."""
     ours = renamed(definitions, names(vhosts, vhosts_of(definitions)))
     ours["permissions"] = [row for row in ours["permissions"] if row["user"] != USER]
     users = [user(name, _password(name), os.urandom(4)) for name in users_of(ours) if name != USER]
@@ -19,7 +19,7 @@ def run(definitions: Definitions, vhosts: str) -> int:
 
 
 def names(vhosts: str, known: list[str]) -> dict[str, str]:
-    """The broker's name of each vhost, from text as in QS_BROKER_VHOSTS. Raises `SystemExit` if that is wrong."""
+    """Map each vhost to its name on the broker, given text as in QS_BROKER_VHOSTS. Raises `SystemExit` if invalid."""
     found = {vhost: vhost for vhost in known}
     for pair in vhosts.split(",") if vhosts else ():
         ours, _, theirs = map(str.strip, pair.partition("="))
@@ -32,6 +32,6 @@ def names(vhosts: str, known: list[str]) -> dict[str, str]:
 
 
 def _password(name: str) -> str:
-    """From the directory of all secrets, or from a job's own."""
+    """Read a user's password from the stack's secrets directory, or else from the job's mounted secrets."""
     file = secrets_directory() / "rabbitmq" / name
     return read_secret(file) if file.exists() else secret(name)

@@ -1,4 +1,4 @@
-"""The generated files: where they are and how they are written, one thing per line, so that a diff reads well."""
+"""Reads, queries and writes RabbitMQ's definitions.json. It has one object per line, so that diffs are readable."""
 
 import json
 from collections.abc import Mapping
@@ -29,12 +29,12 @@ def vhosts_of(definitions: Definitions) -> list[str]:
 
 
 def users_of(definitions: Definitions) -> list[str]:
-    """Everybody who has a permission anywhere, and the stack's own two users, who are there without any vhost, too."""
+    """Return every user with a permission, plus `monitor` and `topology`, which exist even without any vhost."""
     return sorted({"monitor", "topology", *(row["user"] for row in definitions["permissions"])})
 
 
 def renamed(definitions: Definitions, theirs: Mapping[str, str]) -> Definitions:
-    """The definitions with these names for their vhosts."""
+    """Return the definitions with each vhost renamed as `theirs` maps it."""
     fields = {section: "name" if section == "vhosts" else "vhost" for section in definitions}
     return {
         section: [row | {field: theirs[row[field]]} for row in definitions[section]]
@@ -43,7 +43,7 @@ def renamed(definitions: Definitions, theirs: Mapping[str, str]) -> Definitions:
 
 
 def dump_definitions(definitions: Definitions) -> str:
-    """RabbitMQ's definitions format, a row per line."""
+    """Serialize in RabbitMQ's definitions format, with one object per line."""
     sections = []
     for name, rows in definitions.items():
         lines = ",\n".join(f"    {json.dumps(row)}" for row in rows)

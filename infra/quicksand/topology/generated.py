@@ -1,4 +1,4 @@
-"""What is generated from the services' events: the broker's definitions, and the AsyncAPI document."""
+"""Generates the broker's definitions and the AsyncAPI document from the services' contracts."""
 
 import json
 
@@ -11,7 +11,7 @@ PATTERNS: list[str] = []
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository. Raises `ContractError` if the contracts do not fit together."""
+    """Return each file's text by its path. Raises `ContractError` if the contracts contradict each other."""
     contracts = load()
     refuse_contradictions(contracts)
     return {

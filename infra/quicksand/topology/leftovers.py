@@ -1,20 +1,20 @@
-"""What a service that nobody declares any more has left in a broker. Its queues go on filling until they are removed.
+"""Finds services that were removed from the project, but still exist in the broker, where their queues keep filling.
 
-The topology job only warns of it. `quicksand retire-service` shows what waits there, and removes it.
+The topology job only warns about them. `quicksand retire-service` shows their queued messages, and removes them.
 """
 
 from quicksand.topology.files import Definitions, Row
 
 
 def left(definitions: Definitions, live: Definitions) -> list[str]:
-    """The services that only the broker knows: users who may read nothing but what begins with their own name."""
+    """Return the undeclared services in the broker: users whose read permission covers just their own name's queues."""
     declared = {owner(row) for rows in definitions.values() for row in rows}
     theirs = {row["user"] for row in live["permissions"] if row["read"] == rf"^{row['user']}\..*$"}
     return sorted(theirs - declared)
 
 
 def owner(row: Row) -> str:
-    """Whose it is: the user's, or the service's after which a queue or a policy is named."""
+    """Return the user or service that a definition belongs to. Queues and policies are prefixed with its name."""
     name: str = row.get("user") or row.get("destination") or row["name"]
     return name.partition(".")[0]
 

@@ -1,4 +1,4 @@
-"""RabbitMQ's management API, as much of it as the topology needs: read lists, import definitions."""
+"""A minimal client for RabbitMQ's management API, using only the standard library."""
 
 import base64
 import http.client
@@ -16,13 +16,13 @@ from urllib.parse import quote, urlencode
 
 REQUEST_TIMEOUT_SECONDS = 60.0  # importing a few dozen quorum queues takes seconds on a small machine
 POLL_SECONDS = 0.25
-CHECK_FAILED = 503  # the status of a health check that has found something
-CRASHED = 500  # a list with statistics can get this status while its connections or queues come and go
+CHECK_FAILED = 503  # the status of a failed health check
+CRASHED = 500  # listing statistics can fail with it while connections or queues are created or deleted
 READ_BACKOFF_SECONDS = (0.25, 0.5, 1.0)
 
 
 class ManagementError(Exception):
-    """The API did not answer, or refused; the message says which and why."""
+    """The API was unreachable, or rejected the request. The message says which, and why."""
 
 
 class _CrashedError(ManagementError):
@@ -30,7 +30,7 @@ class _CrashedError(ManagementError):
 
 
 class Management:
-    """One broker's management API, used as one user."""
+    """A client for one broker's management API, authenticated as one user."""
 
     def __init__(self, url: str, user: str, password: str, tls: ssl.SSLContext | None = None) -> None:
         self.url = url
@@ -42,7 +42,7 @@ class Management:
         self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *trusting)
 
     def get(self, *path: str, **query: str) -> Any:
-        """A resource; path segments and the query are escaped here. A 500 is retried. Raises `ManagementError`."""
+        """Get a resource, escaping the path segments and the query. A 500 is retried. Raises `ManagementError`."""
         read = partial(self._request, "GET", path, query=urlencode(query))
         for seconds in READ_BACKOFF_SECONDS:
             with suppress(_CrashedError):
@@ -94,11 +94,11 @@ class Management:
             raise ManagementError(f"it does not respond ({getattr(error, 'reason', error)})") from None
 
     def wait(self, problem: Callable[["Management"], str], seconds: float) -> None:
-        """Until `problem` names none. Says once what it waits for; raises `SystemExit` when the time is over."""
+        """Poll until `problem` returns "". Prints the first problem, and raises `SystemExit` after `seconds`."""
         deadline = time.monotonic() + seconds
         told = False
         while True:
-            self.timeout_seconds = max(1.0, deadline - time.monotonic())  # a frozen broker does not stretch the time
+            self.timeout_seconds = max(1.0, deadline - time.monotonic())  # a frozen broker must not extend the wait
             try:
                 fault = problem(self)
             except ManagementError as error:
@@ -122,7 +122,7 @@ def _parsed(answer: bytes) -> Any:
 
 
 def reason(answer: bytes) -> str:
-    """Why the API refused, in its own words."""
+    """Extract the reason from the body of an error response."""
     try:
         document = json.loads(answer)
     except ValueError:
@@ -131,7 +131,7 @@ def reason(answer: bytes) -> str:
 
 
 def words(value: object) -> str:
-    """Text out of what the API makes of Erlang terms: a string may come as the list of its characters."""
+    """Convert a JSON-encoded Erlang term to text. A string may arrive as a list of character codes."""
     if isinstance(value, list):
         if value and all(isinstance(item, int) for item in value):
             return "".join(map(chr, value))

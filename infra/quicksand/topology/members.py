@@ -1,4 +1,4 @@
-"""A cluster of brokers: each quorum queue has a member on several of them, and the leaders are spread."""
+"""Checks that each quorum queue is replicated across a RabbitMQ cluster, and balances the queues' leaders."""
 
 import time
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ POLL_SECONDS = 1.0
 
 
 def missing(count: int, management: Management) -> str:
-    """A queue has its members on the brokers that are there when it is declared. So all of them have to be."""
+    """Describe missing brokers, if any. All must run, because a queue gets its members when it is declared."""
     if count == 1:
         return ""
     running = [row["name"] for row in management.get("nodes") if row["running"]]
@@ -20,7 +20,7 @@ def missing(count: int, management: Management) -> str:
 
 
 def lonely(definitions: Definitions, count: int, management: Management) -> Iterator[str]:
-    """A line for each quorum queue that has fewer members, or no leader."""
+    """Yield a line for each quorum queue that has fewer than `count` members, or no leader."""
     for vhost in vhosts_of(definitions):
         for queue in management.get("queues", vhost):
             members = queue.get("members", [])
@@ -30,9 +30,9 @@ def lonely(definitions: Definitions, count: int, management: Management) -> Iter
 
 
 def spread(count: int, management: Management) -> None:
-    """Let each member lead about as many queues as the others.
+    """Rebalance the queues' leaders across the brokers.
 
-    The broker leaves out a member that has just started and is not ready yet. So it is asked until all of them lead.
+    Rebalancing skips a broker that is not ready yet, so it is repeated until every broker leads a queue.
     """
     deadline = time.monotonic() + SPREAD_SECONDS
     while time.monotonic() < deadline:

@@ -1,4 +1,4 @@
-"""Partitions beyond those of the definitions: `quicksand partitions` adds them while everything runs."""
+"""Extends the definitions with the partitions that `quicksand partitions` adds to a running stack."""
 
 import json
 from itertools import count
@@ -10,12 +10,12 @@ FIRST = "p00"
 
 
 def declared(definitions: Definitions) -> int:
-    """How many partitions the definitions have."""
+    """Return the number of partitions in the definitions."""
     return len({name.partition(".")[2] for name in _names(definitions["queues"]) if not name.endswith(".dead")})
 
 
 def extended(definitions: Definitions, partitions: int) -> Definitions:
-    """The definitions with so many partitions. The further ones are like the first."""
+    """Return the definitions with this many partitions. The added ones are copies of the first."""
     return definitions | {
         section: [
             *definitions[section],
@@ -31,7 +31,7 @@ def extended(definitions: Definitions, partitions: int) -> Definitions:
 
 
 def as_grown(definitions: Definitions, management: Management) -> Definitions:
-    """The definitions with the partitions that the broker has. Raises `ManagementError`."""
+    """Extend the definitions to the number of partitions that the broker has. Raises `ManagementError`."""
     queues = management.get("queues", columns="vhost,name", disable_stats="true")
     own = [row for row in queues if row["vhost"] in vhosts_of(definitions)]
     there = {name.partition(".")[2] for name in _names(own)}

@@ -1,6 +1,6 @@
-"""The definitions a broker loads when it boots: users with password hashes, and what they may do where.
+"""Renders the definitions that a broker loads at boot: users with password hashes, and their permissions.
 
-Rendered from secret files at every start, so that no password is committed and a new one takes effect at the next boot.
+They are rendered from secret files at every start, so no password is committed, and a new one applies at boot.
 """
 
 import base64
@@ -20,7 +20,7 @@ def password_hash(password: str, salt: bytes) -> str:
 
 
 def user(name: str, password: str, salt: bytes) -> Row:
-    """One user. Services have no tag: the management API does not answer them."""
+    """Return a user's definition. Services have no tag, and so no access to the management API."""
     return {
         "name": name,
         "password_hash": password_hash(password, salt),
@@ -30,9 +30,9 @@ def user(name: str, password: str, salt: bytes) -> Row:
 
 
 def boot_definitions(definitions: Definitions, users: list[Row] | None = None) -> Definitions:
-    """What the broker must know before anybody can connect. Raises `SystemExit` naming a secret that is missing.
+    """Return the definitions needed before any client connects. Raises `SystemExit` if a secret is missing.
 
-    The exchanges are part of it: from 4.3.1 on a broker does not boot with a topic permission on one that is missing.
+    Exchanges are included: from 4.3.1 on, a broker does not boot with a topic permission on a missing exchange.
     """
     return {
         "users": users or [user(name, secret(name), os.urandom(4)) for name in users_of(definitions)],

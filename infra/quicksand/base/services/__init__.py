@@ -1,6 +1,6 @@
-"""The services, as each declares itself in `services/<name>/service.toml`. Whatever has to know them reads them here.
+"""Reads and validates the service manifests, `services/<name>/service.toml`. All tools get the services from here.
 
-The declaration is TOML and not Python, because those who read it have none of the service's libraries.
+A manifest is TOML instead of Python, because the tools that read it do not have the service's libraries.
 """
 
 import os
@@ -19,8 +19,8 @@ from quicksand.base.services.schema import EDGE_FIELDS, EXTERNAL_FIELDS, FIELDS,
 from quicksand.base.simulators import SIMULATORS
 
 DECLARATION = "service.toml"
-# What `{host}` stands for, by runtime: the machine on which the stack was started.
-# Of clusters, only Docker Desktop's and kind on it know this name.
+# The value of `{host}` in a manifest, by runtime: the host on which the stack was started. On Kubernetes, only Docker
+# Desktop's cluster and kind on Docker Desktop resolve this name.
 HOSTS = {"native": "127.0.0.1"} | dict.fromkeys(("compose", "swarm", "kubernetes"), "host.docker.internal")
 IN_CONTAINER = "SIDECARS_RUNTIME"  # set for the tools' containers, which reach a sidecar's server as the sidecar does
 # What may differ between a sidecar's environments: LIBRARY_QS_DATABASE_NAME overrides QS_DATABASE_NAME of `library`.
@@ -32,17 +32,16 @@ PER_ENVIRONMENT = (
 
 
 class Address(NamedTuple):
-    """Where a component answers. In a declaration `{edge}` is all of it, `{edge.port}` a part."""
+    """A component's address. In a manifest, `{edge}` expands to `host:port`, and `{edge.port}` to one field."""
 
     host: str
     port: int
 
     def __str__(self) -> str:
-        """As in a URL."""
         return f"{self.host}:{self.port}"
 
 
-# Where a container finds what a service calls.
+# The addresses, inside the container network, of the components that a service may call.
 ADDRESSES = {
     "edge": Address("edge", 8080),
     "edge_internal": Address("edge", 8081),
@@ -52,11 +51,11 @@ ADDRESSES = {
 
 @dataclass(frozen=True, kw_only=True)
 class Service:
-    """One declaration; service.toml says what each field means."""
+    """One service manifest. The comments in a service.toml explain the fields."""
 
     name: str
     vhost: str
-    external: bool = False  # somebody else runs it: it has only a vhost, a broker user and queues
+    external: bool = False  # runs outside the stack, and has only a vhost, a broker user and queues here
     database: str = ""
     sidecar: bool = False  # its database is an existing application's, on a server outside of the stack
     extensions: list[str] = field(default_factory=list)  # of Postgres, created by the superuser before the migrations
@@ -76,37 +75,37 @@ class Service:
     consumes: list[str] = field(default_factory=list)
 
     def variables(self, runtime: str = "compose", /, **addresses: Address) -> dict[str, str]:
-        """Its environment under this runtime, with the addresses put in."""
+        """Return the service's environment for this runtime, with the address placeholders expanded."""
         declared = self.environment | self.overrides.get(runtime, {})
         if self.extensions:
             declared["QS_DATABASE_EXTENSIONS"] = ",".join(self.extensions)
         return {name: value.format(host=HOSTS[runtime], **addresses) for name, value in declared.items()}
 
     def database_variables(self, runtime: str) -> dict[str, str]:
-        """Those that say where a sidecar's database is, for its migration job and the tools. Else empty."""
+        """Return a sidecar's QS_DATABASE_* variables, for its migration job and the tools. Empty for other services."""
         variables = self.variables(runtime, **ADDRESSES) if self.sidecar else {}
         return {name: value for name, value in variables.items() if name.startswith("QS_DATABASE_")}
 
     def passed(self, runtime: str) -> dict[str, str]:
-        """What the shell or .env sets: the variables of `pass_env` that it does not declare, and `overridden`."""
+        """Return the values from the shell or .env: those of `pass_env` that are not declared, and `overridden()`."""
         declared = self.environment | self.overrides.get(runtime, {})
         return login.given(*(name for name in self.pass_env if name not in declared)) | self.overridden()
 
     @property
     def overriding(self) -> dict[str, str]:
-        """For each of a sidecar's settings that differ between environments, the variable that overrides it."""
+        """The variable that overrides each of a sidecar's per-environment settings, by the setting's name."""
         return {name: f"{self.name.upper()}_{name}" for name in PER_ENVIRONMENT if self.sidecar}
 
     def overridden(self, given: Mapping[str, str] = os.environ) -> dict[str, str]:
-        """The settings that those variables override. This process' own environment includes .env."""
+        """Return the sidecar settings that `given` overrides. For `os.environ`, .env is read too."""
         if self.sidecar and given is os.environ and (file := CHECKOUT / ".env").exists():
             given = {**env_file.read(file), **given}
         return {name: given[variable] for name, variable in self.overriding.items() if variable in given}
 
     def in_checkout(self, variables: Mapping[str, str]) -> dict[str, str]:
-        """The variables for a process outside the service's image, with absolute paths of the database's TLS files.
+        """Make the paths of the database's TLS files absolute, for a process outside the service's image.
 
-        A relative path begins at the directory that has the service's package: in the image, the working directory.
+        Relative paths start at the directory that contains the service's package, the image's working directory.
         """
         folder = CHECKOUT / "services" / self.name
         files = {name: folder / variables[name] for name in TLS_FILES if variables.get(name)}
@@ -114,13 +113,13 @@ class Service:
 
     @property
     def calls_host(self) -> bool:
-        """Whether its containers must know the host's address."""
+        """Whether the service's containers need to reach the host."""
         values = self.variables("compose", **ADDRESSES).values()
         return self.sidecar or any(HOSTS["compose"] in value for value in values)
 
 
 def read(directory: Path) -> dict[str, Service]:
-    """Every service in `directory`, by name; external ones last. Raises `DeclarationError` naming what is wrong."""
+    """Return the services in `directory` by name, external ones last. Raises `DeclarationError` for a bad manifest."""
     found = [_service(file) for file in sorted(directory.glob(f"*/{DECLARATION}"))]
     _refuse_shared("vhost", (service.vhost for service in found))
     for unique in ("database", "port_offset"):
@@ -194,4 +193,4 @@ EXTERNAL: Mapping[str, Service] = {name: one for name, one in DECLARED.items() i
 SIDECARS: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if one.sidecar}
 HOSTED: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if not one.sidecar}  # on our Postgres
 ROOM_NAMES = frozenset({"room", "control-room"})
-ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"  # its component, container and port
+ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"  # the control room's name

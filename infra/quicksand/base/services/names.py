@@ -1,4 +1,4 @@
-"""The names that follow from a service's own, and those that the stack has already."""
+"""Derives role, user and password names from a service's name, and detects conflicts with the stack's own names."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -19,12 +19,12 @@ def broker_users(services: Collection[str]) -> tuple[str, ...]:
 
 
 def redis_user(service: str) -> str:
-    """What a service's password for the cache is called; its user there has the service's own name."""
+    """Return the key of a service's Redis password. The Redis user itself is named like the service."""
     return f"{service}_redis"
 
 
 def password_files(services: Collection[str], external: Collection[str] = ()) -> list[tuple[str, str]]:
-    """The name of each password of a stack with these services, and its file in a directory of secrets."""
+    """Return each password's name, with its file relative to the secrets directory."""
     return [
         *((role, f"postgres/{role}") for role in postgres_roles(services)),
         *((user, f"rabbitmq/{user}") for user in broker_users([*services, *external])),
@@ -36,7 +36,7 @@ def password_files(services: Collection[str], external: Collection[str] = ()) ->
 
 
 def conflict(service: str) -> str:
-    """Why the servers' accounts leave no room for a service of this name. Empty if they do."""
+    """Return why this service name conflicts with the servers' accounts, or an empty string if it does not."""
     if f"{service}_".startswith("pg_"):
         return f"a service called {service} would have the role {service}_app, and Postgres reserves names with pg_"
     users, files = zip(*password_files([service]), strict=True)
@@ -46,5 +46,5 @@ def conflict(service: str) -> str:
 
 
 def is_the_edges(path: str) -> bool:
-    """Whether the edge serves this path by itself."""
+    """Whether the edge reserves this path for itself."""
     return any(f"{path}/".startswith(f"{own}/") for own in EDGE_PATHS)

@@ -1,4 +1,4 @@
-"""What each field of a `service.toml` may hold."""
+"""The validation rules for the fields of a `service.toml`."""
 
 from quicksand.base.port_offsets import PORT_OFFSETS
 from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_the_edges

@@ -1,1 +1,1 @@
-"""What programs were written against and a release offered: each thing of it that is gone or has changed."""
+"""Checks backward compatibility: finds what a release offered that has since been removed or changed."""

@@ -1,7 +1,7 @@
-"""`python -m quicksand.dev.compatibility [RELEASE]`: names all that would break a program written against a release.
+"""`python -m quicksand.dev.compatibility [RELEASE]`: list the changes that break programs written against a release.
 
-By default it compares with every release in `releases.toml`. What was changed on purpose is in `corrections.yml`, with
-the reason. The exit status is 1 if anything else breaks.
+By default it compares with every release in `releases.toml`. Intended changes are listed in `corrections.yml`, each
+with its reason. The exit status is 1 if anything else breaks.
 """
 
 import argparse
@@ -27,17 +27,17 @@ KINDS = {
     "make": make.breaks,
     "subcommands": commands.subcommands,
 }
-# These wait for scripts. The others parse Python source, which is not safe in several threads.
+# These checks mostly wait for subprocesses. The others parse Python source, which is not thread-safe.
 IN_THREADS = ("configuration", "subcommands")
 
 
 def breaks(old: Path, new: Path) -> list[str]:
-    """A sentence for each thing that the old tree offers and the new one does not, or not in the same way."""
+    """Return a message for each thing that the old tree offers and the new one has removed or changed."""
     return [broken for kind in KINDS.values() for broken in kind(old, new)]
 
 
 def compare(releases: Sequence[Release], new: Path = CHECKOUT) -> dict[str, list[str]]:
-    """What the new tree breaks of each release, by its name. Raises `StackError` if one cannot be read."""
+    """Return the breaking changes against each release, by its name. Raises `StackError` if one cannot be read."""
     with tempfile.TemporaryDirectory(prefix="quicksand-release-") as directory, ThreadPoolExecutor() as pool:
         trees = {release: Path(directory, str(number)) for number, release in enumerate(releases)}
         for release, tree in trees.items():
@@ -53,7 +53,7 @@ def compare(releases: Sequence[Release], new: Path = CHECKOUT) -> dict[str, list
 
 
 def judge(found: Mapping[str, Sequence[str]], corrections: Mapping[str, Mapping[str, str]]) -> Iterator[str]:
-    """Each break that is no correction, and each correction that is no break.
+    """Yield an error for each break that corrections.yml does not list, and for each stale entry in that file.
 
     A correction is listed under the last release that had the old behaviour, and counts for the earlier ones too.
     """

@@ -1,4 +1,4 @@
-"""Commands and their options."""
+"""Compares the commands and their options between two source trees."""
 
 import ast
 import json
@@ -18,14 +18,14 @@ from quicksand.dev.compatibility import scripts
 
 SOURCES = ("infra", "grafana", "loadtest", "services/*")
 TABLES = ("infra/quicksand/cli/commands.toml", "loadtest/commands.toml")
-TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in releases without these tables, its help lists the container's
+TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # its help lists the container's commands in older releases
 NOT_OFFERED = {"tests", "templates"}
 OPTIONAL = ("?", "*")
 SUBPARSER = re.compile(r'(\w+) = \w+\.add_parser\("([\w-]+)"')
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    """What was typed, and does not work any more."""
+    """Yield each command, argument or option that is gone or has become required."""
     before, now = entry_points(old), entry_points(new)
     for command, words in before.items():
         today = now.get(f"python -m {former.entry_point(command.split()[-1])}") or now.get(command)
@@ -40,7 +40,7 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def subcommands(old: Path, new: Path) -> Iterator[str]:
-    """Those of `quicksand`. Their parsers are asked, because the source does not tell whose option is whose."""
+    """Yield the breaks of `quicksand`'s subcommands. Their parsers are run: the source does not map options to them."""
     known = _table(new)
     for name, was in _table(old).items():
         if name not in known:
@@ -61,13 +61,13 @@ def _options(tree: Path) -> dict[str, list[str]]:
 
 
 def _table(tree: Path) -> dict[str, dict[str, Any]]:
-    """The fields of each command. They differ between releases."""
+    """Read the fields of each command from commands.toml, unvalidated, because they differ between releases."""
     tables = (tomllib.loads((tree / name).read_text(encoding="utf-8")) for name in TABLES if (tree / name).exists())
     return {name: fields for table in tables for group in table.values() for name, fields in group.items()}
 
 
 def _tools(tree: Path) -> set[str]:
-    """What `docker compose run --rm tools` does."""
+    """Return the commands of `docker compose run --rm tools`."""
     if table := _table(tree):
         return {name for name, command in table.items() if command.get("container")}
     return {*re.findall(r"^([a-z]+) .*  ", (tree / TOOLS).read_text(), re.MULTILINE)}
@@ -78,11 +78,11 @@ class Words:
     """The options, arguments and subcommands of a command."""
 
     all: set[str] = field(default_factory=set)
-    required: set[tuple[str, str]] = field(default_factory=set)  # with its subcommand, if the source shows that
+    required: set[tuple[str, str]] = field(default_factory=set)  # (subcommand or "" if unknown, argument)
 
 
 def entry_points(tree: Path) -> dict[str, Words]:
-    """The modules that take arguments, by what is typed: `python -m quicksand.load`."""
+    """Find the modules that take arguments, keyed by their command line, such as `python -m quicksand.load`."""
     found: defaultdict[str, Words] = defaultdict(Words)
     for source in (folder for pattern in SOURCES for folder in tree.glob(f"{pattern}/")):
         for file in sorted(source.rglob("*.py")):
@@ -99,7 +99,7 @@ def entry_points(tree: Path) -> dict[str, Words]:
 
 
 def _module(source: Path, file: Path) -> str:
-    """The file itself if it can be run, else the nearest package around it that can."""
+    """Return the runnable module for a file: the file itself, or the nearest enclosing package with a `__main__`."""
     alone = file.stem != "__main__" and '__name__ == "__main__"' in file.read_text()
     for package in () if alone else file.parents:
         if (package / "__main__.py").exists():
@@ -110,7 +110,7 @@ def _module(source: Path, file: Path) -> str:
 
 
 def _name(node: ast.expr) -> str:
-    """A text, or an f-string such as `f"--{PROJECT.subjects}"`. Empty for anything else."""
+    """Evaluate a string literal, or an f-string such as `f"--{PROJECT.subjects}"`. Empty for anything else."""
     if isinstance(node, ast.JoinedStr):
         return re.sub(r"\{PROJECT\.(subjects?)\}", lambda found: getattr(PROJECT, found[1]), ast.unparse(node)[2:-1])
     return node.value if isinstance(node, ast.Constant) and isinstance(node.value, str) else ""

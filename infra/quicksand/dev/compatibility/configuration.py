@@ -1,4 +1,4 @@
-"""What is configured and measured: settings, the Compose file's names, metrics."""
+"""Compares the settings, the Compose file's names and ports, and the metrics between two source trees."""
 
 import re
 from collections.abc import Iterator
@@ -9,12 +9,12 @@ from typing import Any
 from quicksand.base.compose_files import below, merged
 from quicksand.dev.compatibility import scripts
 
-PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # whatever address it listens on
+PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # ignores the listen address
 METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    """What a file, a script or a dashboard of one's own does not find any more."""
+    """Yield each removed or changed name that a user's configuration, script or dashboard may rely on."""
     yield from _settings(_variables(old), _variables(new))
     yield from _compose(merged(below(old)), merged(below(new)))
     before, now = ({name: rest for name, *rest in METRIC.findall(_metrics(tree))} for tree in (old, new))
@@ -29,7 +29,7 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _metrics(tree: Path) -> str:
-    """The manual's tables of metrics. Releases have them in different pages."""
+    """Return the manual's metric tables, whose page differs between releases."""
     for page in (tree / "docs" / "reference" / "metrics.md", tree / "docs" / "metrics.md"):
         if page.exists():
             return page.read_text()
@@ -38,7 +38,7 @@ def _metrics(tree: Path) -> str:
 
 @cache
 def _variables(tree: Path) -> dict[str, dict[str, bool]]:
-    """By process, the variables that it reads, and whether it needs them."""
+    """Return, for each process, the variables that it reads and whether each is required."""
     services = {file.parent.name for file in (tree / "services").glob("*/*/settings.py")} - {"chassis"}
     found: dict[str, dict[str, bool]] = scripts.read("variables", tree, *sorted(services))
     return found

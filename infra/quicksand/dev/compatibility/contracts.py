@@ -1,4 +1,4 @@
-"""The HTTP API and the events, from their generated documents."""
+"""Compares the HTTP API and the events between two source trees, using their OpenAPI and AsyncAPI documents."""
 
 import json
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ METHODS = ("get", "head", "post", "put", "patch", "delete")
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    """What was asked of a service and is refused now, and what is missing from its answers and events."""
+    """Yield the requests that a service now rejects, and the data that its responses and events now lack."""
     for file in sorted((old / "docs" / "openapi").glob("*.json")):
         document = new / "docs" / "openapi" / file.name
         if document.exists():
@@ -41,7 +41,7 @@ def _api(old: Document, new: Document) -> Iterator[str]:
 
 
 def _asked(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
-    """What clients send."""
+    """Yield the breaking changes of an operation's parameters and request body."""
     before, now = ({(each["in"], each["name"]): each for each in one.get("parameters", ())} for _, one in (old, new))
     for (place, parameter), each in before.items():
         where = f"{name}: {place} parameter {parameter}"
@@ -64,7 +64,7 @@ def _asked(name: str, old: tuple[Document, Document], new: tuple[Document, Docum
 
 
 def _answered(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
-    """What clients read: answers to requests that succeed, and their headers."""
+    """Yield the breaking changes of an operation's successful responses, including their headers."""
     for status, answer in old[1]["responses"].items():
         if not status.startswith("2"):
             continue

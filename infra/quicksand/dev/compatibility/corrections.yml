@@ -1,4 +1,4 @@
-# What was changed on purpose: the sentence of `make compatibility`, and the reason. Each entry is under the last release
+# Intended breaking changes: the message of `make compatibility`, and the reason. Each entry is under the last release
 # that had the old behaviour, and counts for the earlier ones too.
 "63e3d7c":  # all of these were released with f96d57c
   "event notification.sent.v1: data.order_id is required, but not written": &subject The envelope's `subject` is the order's id.

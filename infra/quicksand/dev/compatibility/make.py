@@ -1,4 +1,4 @@
-"""The Makefile's targets and variables."""
+"""Compares the Makefile's targets and variables between two source trees."""
 
 import re
 from collections.abc import Iterator
@@ -6,7 +6,7 @@ from pathlib import Path
 
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
 VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[)=]|,\S)")  # read in a recipe, or named in a target's help
-SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # by the Makefile itself
+SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # variables that the Makefile itself assigns
 INCLUDE = re.compile(r"^include (.+)$", re.MULTILINE)
 
 
@@ -17,7 +17,6 @@ def makefile(tree: Path) -> str:
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    """Each target and variable that is gone."""
     for what, pattern in (("make {}", TARGET), ("make .. {}=", VARIABLE)):
         gone = _names(old, pattern) - _names(new, pattern)
         yield from (f"{what.format(name)}: is gone" for name in sorted(gone))

@@ -1,4 +1,4 @@
-"""A script: from JSON of what each command runs, JSON of its options. The modules are imported from PYTHONPATH."""
+"""A script that prints each command's options as JSON. Its argument maps command names to modules on PYTHONPATH."""
 
 import argparse
 import json
@@ -8,7 +8,7 @@ from typing import NoReturn
 
 
 class _HelpError(Exception):
-    """Carries the parser whose help was asked for."""
+    """Raised instead of printing the help, with the parser as its argument."""
 
 
 def _help(parser: argparse.ArgumentParser, *_: object) -> NoReturn:
@@ -16,7 +16,7 @@ def _help(parser: argparse.ArgumentParser, *_: object) -> NoReturn:
 
 
 def options(runs: str) -> list[str]:
-    """Those of a module, or of one of its subcommands."""
+    """Return the options of `runs`: a module's name, optionally followed by a subcommand."""
     sys.argv = [*runs.split(), "--help"]
     try:
         runpy.run_module(sys.argv[0], run_name="__main__", alter_sys=True)

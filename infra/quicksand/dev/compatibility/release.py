@@ -1,4 +1,4 @@
-"""The releases of `releases.toml`, and their files."""
+"""Reads the list of releases from `releases.toml`, and extracts a release's files from git."""
 
 import subprocess
 import tomllib
@@ -15,7 +15,7 @@ OFFERED = ("Makefile", ".env", "docker-compose.yml", FILE, "docs", "grafana", "i
 
 
 class Release(NamedTuple):
-    """A release; `without` has the kinds of things that it did not offer yet."""
+    """A release. `without` names the checks to skip, because the release did not offer those things yet."""
 
     name: str
     commit: str
@@ -29,7 +29,7 @@ RELEASES = tuple(  # oldest first
 
 
 def find(name: str) -> Release:
-    """The release with this tag or commit. One that is not listed is taken to offer everything."""
+    """Return the release with this tag or commit. All checks apply to one that is not listed."""
     commit = _git("rev-parse", "--verify", "--quiet", f"{name}^{{commit}}").stdout.decode().strip()
     return next((release for release in RELEASES if release.commit == commit), Release(name, name))
 

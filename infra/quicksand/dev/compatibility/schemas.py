@@ -1,6 +1,6 @@
-"""Two versions of a JSON schema. What clients send must still be accepted, what they read must still be there.
+"""Compares two versions of a JSON schema: old requests must stay valid, and responses must keep their fields.
 
-`jsoncompat` (0.3.1) tells whether a schema breaks, but not where, and it takes a narrower pattern for the same.
+`jsoncompat` (0.3.1) reports whether a schema breaks, but not where, and it misses a narrowed pattern.
 """
 
 import re
@@ -15,7 +15,7 @@ from quicksand.contracts.schema import Schema
 
 LEAST = ("minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties")
 MOST = ("maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties")
-SAMPLING = settings(  # of an old pattern, against the new one; the same samples each time
+SAMPLING = settings(  # for `counterexample`; deterministic
     max_examples=200,
     derandomize=True,
     database=None,
@@ -26,14 +26,14 @@ SAMPLING = settings(  # of an old pattern, against the new one; the same samples
 
 
 def accepts_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
-    """What was valid and is not any more."""
+    """Yield a message for each input that the old schema accepts and the new one rejects."""
     for variant in old.variants:
         reasons = [[*_refuses(where, variant, other)] for other in new.variants]
         yield from min(reasons, key=len, default=[])
 
 
 def says_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
-    """What is missing from a response, or may be something else."""
+    """Yield a message for each response field that is gone, has become optional, or may have another type."""
     for variant in new.variants:
         reasons = [[*_lacks(where, other, variant)] for other in old.variants]
         yield from min(reasons, key=len, default=[])
@@ -98,7 +98,7 @@ def _listed(values: Any) -> str:
 
 
 def counterexample(old: str, new: str) -> str | None:
-    """A text that fits the old pattern and not the new one, if some samples have one."""
+    """Search generated samples for a string that matches the old pattern but not the new one."""
     found: list[str] = []
 
     @settings(SAMPLING)

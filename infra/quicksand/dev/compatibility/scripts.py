@@ -11,7 +11,7 @@ from quicksand.base.errors import StackError
 
 
 def read(what: str, tree: Path, *words: str) -> Any:
-    """The JSON that the script `what`.py beside this module prints. Raises `StackError` if it fails."""
+    """Run `<what>.py` from this directory, and parse the JSON that it prints. Raises `StackError` if it fails."""
     paths = [tree / "infra", tree / "loadtest", *sorted((tree / "services").glob("*/"))]
     done = subprocess.run(  # noqa: S603  our own script
         [PYTHON, "-P", Path(__file__).with_name(f"{what}.py"), *words],

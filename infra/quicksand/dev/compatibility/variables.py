@@ -1,4 +1,4 @@
-"""A script: which variables these services' settings read, as JSON. They are imported from PYTHONPATH."""
+"""A script that prints, as JSON, the environment variables of each named service. It imports them from PYTHONPATH."""
 
 import importlib
 import json
@@ -11,7 +11,7 @@ PREFIX = "QS_"
 
 
 def variables(model: type[BaseModel], prefix: str = PREFIX) -> Iterator[tuple[str, bool]]:
-    """Each with whether there is no default. A group's fields have its name before theirs."""
+    """Yield (variable, required) for each setting. A nested group's name is a prefix of its variables."""
     for name, info in model.model_fields.items():
         if isinstance(info.annotation, type) and issubclass(info.annotation, BaseModel):
             known = info.default.model_fields_set if isinstance(info.default, BaseModel) else set()

@@ -1,1 +1,1 @@
-"""The files that follow from the project's declarations."""
+"""`quicksand generate`: the generators of all files that are derived from the project's declarations."""

@@ -1,9 +1,8 @@
 """`quicksand generate`: write every file that is generated and committed; `--check` only compares.
 
-Each of `GENERATORS`, and the project's `generated`, is a module: `files()` has the content of each file by its path
-below the repository, and `PATTERNS` says where nothing else may be.
-
-During a merge it resolves the conflicts in generated text, and separates services that have the same ports.
+Each generator is a module, listed in `GENERATORS` or provided by the project as `generated`. Its `files()` returns the
+content of each file by path. Other files that match its `PATTERNS` are stale, and are deleted. During a merge, the
+command also resolves conflicts in generated text, and separates services that have the same ports.
 """
 
 import difflib
@@ -42,7 +41,7 @@ GENERATORS = (
 
 
 def main() -> None:
-    """Write or compare; exit status 1 where something is out of date.
+    """Write the files, or with `--check` exit with status 1 if one is out of date.
 
     Modules that read the manifests are imported late, because they reject two services with the same ports.
     """
@@ -92,7 +91,7 @@ def _check() -> None:
 
 
 def _check_contracts(accept: list[str]) -> None:
-    """First, so that a breaking change leaves all files as they are."""
+    """Check the contracts before any file is written, so that a breaking change leaves the tree as it is."""
     from quicksand.dev.generate import contracts, openapi  # noqa: PLC0415  see `main`
 
     snapshot, warnings = contracts.checked(accept)
@@ -103,7 +102,7 @@ def _check_contracts(accept: list[str]) -> None:
 
 
 def _renew_topology() -> None:
-    """Before the others, because the page on drills is generated from its files. A project has no such page."""
+    """Write the topology first, because the page on drills is generated from it. A project has no such page."""
     if KIT == CHECKOUT:
         for path, text in import_module("quicksand.topology.generated").files().items():
             _update(CHECKOUT / path, text.encode())
@@ -122,7 +121,7 @@ def _refuse_conflicts() -> None:
 
 
 def generated() -> tuple[dict[Path, bytes], set[Path]]:
-    """What each file must hold, and the files that lie among them and are generated no more."""
+    """Return the expected content of each generated file, and the stale files that are no longer generated."""
     from quicksand.runtimes.kubernetes import chart_files  # noqa: PLC0415  see `main`
 
     modules = [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
@@ -154,7 +153,7 @@ def _written() -> dict[str, bytes]:
 
 
 def drift() -> Iterator[str]:
-    """Each file that is out of date, and the first lines in which it is: `-` is there and should not be."""
+    """Yield a message for each outdated or stale file, with the first lines of its diff."""
     files, stale = generated()
     for path, content in files.items():
         there = path.read_bytes() if path.is_file() else b""

@@ -1,4 +1,4 @@
-"""The services in docker-compose.yml, and infra/compose/generated.yml: their migrations, who gets which password."""
+"""Generates the Compose configuration of the services: their containers, migration jobs, secrets and overlay files."""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -74,7 +74,7 @@ services:
 
 
 def regions() -> dict[str, dict[str, str]]:
-    """The generated parts of the Compose files that are otherwise written by hand, by path and name."""
+    """Return the text of the generated regions in the hand-written Compose files, by path and region name."""
     own = sorted(file.relative_to(CHECKOUT).as_posix() for file in CHECKOUT.glob(compose_files.OWN))
     image = f"    image: ${{COMPOSE_PROJECT_NAME}}-{ROOM}\n"
     owners = [f"{name}_owner" for name in HOSTED][:1]  # the control room's drills lock a table of the first service
@@ -101,7 +101,7 @@ def regions() -> dict[str, dict[str, str]]:
 
 
 def refuse_unknown_dependencies(read: compose_files.Read) -> None:
-    """Raises `DeclarationError` for a `depends_on` that names no container with a network of the same name."""
+    """Raise `DeclarationError` for a `depends_on` that names no container with a network of the same name."""
     document = compose_files.merged(read)
     known = sorted(document["services"].keys() & document["networks"].keys() - {*NETWORKS, "hands"})
     for one in SERVICES.values():
@@ -114,7 +114,7 @@ def refuse_unknown_dependencies(read: compose_files.Read) -> None:
 
 
 def _plain(word: str) -> str:
-    """In quotes where YAML would read something else, such as `on`."""
+    """Quote a word that YAML would not read as a string, such as `on`."""
     return word if yaml.safe_load(word) == word else json.dumps(word)
 
 
@@ -131,7 +131,7 @@ def _edge() -> str:
 
 
 def _frontends(checkout: str, below: str = "") -> str:
-    """A container's line that mounts the front ends' files, if there are any."""
+    """Return the `volumes` line that mounts the front ends' files, or an empty string if there are none."""
     mounts = ", ".join(f'"{checkout}/{one.place}:{below}/{one.place}:ro"' for one in FRONTENDS.values())
     return f"    volumes: [{mounts}]\n" if mounts else ""
 
@@ -147,7 +147,7 @@ def watch() -> str:
 
 
 def own_servers(tools: str) -> str:
-    """The text of infra/compose/own-servers.yml, from that of tools.yml."""
+    """The text of infra/compose/own-servers.yml. `tools` is the text of tools.yml."""
     absent = (f"  {name}: {{profiles: !override [our-servers]}}\n" for name in OUR_SERVERS)
     return "".join([OWN_SERVERS, *absent, *map(_on_own_servers, SERVICES.values()), _tools_on_own_servers(tools)])
 
@@ -171,7 +171,7 @@ def _tools_on_own_servers(tools: str) -> str:
 
 
 def _on_own_servers(one: Service) -> str:
-    """`environment` goes before `env_file`, and Compose cannot take a variable out of it. So it is written anew."""
+    """Return a service's overlay. It replaces `environment`, which would win over `env_file` and cannot be trimmed."""
     name = one.name
     bases = yaml.safe_load((KIT / compose_files.COMMON).read_text())["services"]
     common = bases["service"]["environment"] | (bases["spooling"]["environment"] if _spools(one) else {})
@@ -209,6 +209,7 @@ def _watched(name: str) -> str:
 
 
 def _holders() -> str:
+    """Return the part of generated.yml that mounts secrets into the servers', jobs' and tools' containers."""
     redis = {"redis": "redis", "redis_exporter": "redis_exporter"}
     broker = {user: f"{user}_password" for user in RABBITMQ_USERS}
     overriding = dict.fromkeys(variable for one in SIDECARS.values() for variable in one.overriding.values())
@@ -283,7 +284,7 @@ def _spools(one: Service) -> bool:
 
 
 def _variables(one: Service) -> dict[str, str | None]:
-    """Compose takes a variable without a value from the shell or from .env."""
+    """Return a service's environment. For a `None` value, Compose takes the variable from the shell or from .env."""
     return dict.fromkeys(one.pass_env) | one.variables(**ADDRESSES) | _paths(_shared_with(one))
 
 
@@ -300,7 +301,7 @@ def _shared_with(one: Service) -> list[SharedSecret]:
 
 
 def _paths(shared: Iterable[SharedSecret]) -> dict[str, str]:
-    """No process reads these variables. Compose replaces a container when they change, but not for a secret's path."""
+    """Return variables that no process reads. They make Compose replace a container when a secret's path changes."""
     return {each.variable: f"${{{each.variable}:-}}" for each in shared}
 
 
@@ -313,11 +314,11 @@ def _started(component: str) -> str:
 
 
 def _secret(user: str) -> str:
-    """What the file calls a password."""
+    """Return the name of a user's password among Compose's secrets."""
     return FILES[user].replace("/", "-")
 
 
 def _mounted(passwords: Mapping[str, str]) -> str:
-    """Whose passwords a container sees, and the names of their files there."""
+    """Return a container's `secrets` entries. `passwords` maps each user to the file's name in the container."""
     lines: Iterable[str] = (f"- {{source: {_secret(user)}, target: {file}}}" for user, file in passwords.items())
     return "".join(f"      {line}\n" for line in lines)

@@ -1,4 +1,4 @@
-"""Merge conflicts that generated text causes: both sides have run `quicksand generate`, for different services."""
+"""Resolves merge conflicts in generated regions, as when two branches have each generated for another service."""
 
 import re
 import tempfile
@@ -8,7 +8,7 @@ from quicksand.dev.git import git
 
 MARKER = re.compile(rb"^<{7} ", re.MULTILINE)
 OURS, BASE, THEIRS = 2, 1, 3  # git's stages of a file that is being merged
-# A part of a file, between two remarks; the rest of the file is written by hand.
+# A generated region: the lines between two marker comments in a hand-written file.
 REGION = re.compile(
     r"^(?P<begin> *(?:#|--) generated: (?P<name>[a-z]+)\b[^\n]*\n).*?(?P<end>^ *(?:#|--) end of generated\n)",
     re.MULTILINE | re.DOTALL,
@@ -23,7 +23,7 @@ def unresolved(checkout: Path) -> list[Path]:
 
 
 def resolve(checkout: Path) -> None:
-    """Merge each such file again with its generated parts empty. One that conflicts even then stays as it is."""
+    """Merge each conflicted file again with its generated regions emptied. A file that still conflicts is unchanged."""
     for file in unresolved(checkout):
         name = file.relative_to(checkout).as_posix()
         sides = [git(checkout, "show", f":{stage}:./{name}") or "" for stage in (OURS, BASE, THEIRS)]

@@ -1,4 +1,4 @@
-"""The schemas of all events, effects and timers. They are only written if they fit the committed ones."""
+"""Generates docs/contracts.json: the schemas of all events, effects and timers, if compatible with committed ones."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -12,7 +12,7 @@ PATTERNS: list[str] = []
 
 
 def files() -> dict[str, str]:
-    """The file by its path below the repository. Raises `StackError` for a breaking change."""
+    """Return the file's text by its path. Raises `StackError` for a breaking change."""
     return {committed.FILE: checked()[0].dump()}
 
 

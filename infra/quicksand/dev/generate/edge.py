@@ -13,7 +13,7 @@ from quicksand.base.services import ROOM, SERVICES, Service
 from quicksand.base.simulators import SIMULATORS
 from quicksand.dev.generate.frontends import LARGEST_BYTES, backend, route
 
-# What the pages link to: each port's name, and the variable that has its number in the edge's environment.
+# The ports that the edge's pages link to, each with the variable that holds its number in the edge's environment.
 LINKED = {
     "prometheus": "PROMETHEUS_PORT",
     **{one.http.name: one.http.host_variable for one in SIMULATORS.values()},
@@ -21,7 +21,7 @@ LINKED = {
     "grafana": "GRAFANA_PORT",
     "loadtest": "LOADTEST_PORT",
 }
-# The services ignore them, so they must not get a request past a rule.
+# Services ignore trailing slashes, so strip them: they must not let a request bypass a rule.
 FINAL_SLASHES = r"http-request replace-path ^(.*[^/])/+$ \1"
 SECTION = re.compile(
     r"^\s*(global|defaults|frontend|backend|listen|cache|resolvers|peers|userlist|program|ring)(\s|$)", re.MULTILINE
@@ -84,7 +84,7 @@ def regions(
 
 
 def own_rules(file: Path) -> str:
-    """The lines of an `edge.cfg` for the frontend; none without the file. Raises `StackError` if it opens a section."""
+    """Return the frontend rules of a service's `edge.cfg`, if it has one. Raises `StackError` if it opens a section."""
     if not file.is_file():
         return ""
     rules = text.read(file)
@@ -100,7 +100,7 @@ def _indented(*lines: str) -> str:
 
 
 def _routes(services: Collection[Service]) -> Iterator[str]:
-    """The last rule that matches wins. So a path below another one is repeated, the longest last."""
+    """Yield the routing rules. The last match wins, so nested paths are repeated at the end, the longest last."""
     owners = {path: service.name for service in services for path in service.paths}
     for service in services:
         yield from (_route(service.name, paths) for paths in _by_line(service.paths))
@@ -119,7 +119,7 @@ def _route(service: str, paths: Collection[str]) -> str:
 
 
 def _cached(paths: list[str]) -> Iterator[str]:
-    """A `*` stands for one segment of a path."""
+    """Yield the rules that mark requests for these paths as cacheable. A `*` matches one path segment."""
     if not paths:
         return
     prefixes = dict.fromkeys(f"{path}/".partition("*")[0] for path in paths)
@@ -132,6 +132,7 @@ def _cached(paths: list[str]) -> Iterator[str]:
 
 
 def _shield(service: str) -> Iterator[str]:
+    """Yield the rules that track a service's queue and request rate, for throttling while it sheds load."""
     chosen = f"{{ var(txn.service) -m str {service} }} !{{ var(txn.page) -m bool }}"
     yield f"http-request set-var(txn.queued) queue({service}) if {chosen}"
     yield f"http-request track-sc1 int(1) table {service}_load if {chosen}"

@@ -1,6 +1,6 @@
-"""`.env`, which belongs to the user: a variable is added if it is missing, and no value is ever changed.
+"""Adds missing variables to `.env`. The file belongs to the user, so no existing value is changed.
 
-The exception is a project's image pins. They are a generated part, so that `quicksand upgrade` moves them on.
+The exception is a project's image pins. They are a generated region, so that `quicksand upgrade` updates them.
 """
 
 from quicksand.base import compose_files, env_file, text
@@ -11,7 +11,7 @@ from quicksand.dev.generate.conflicts import REGION
 
 PATTERNS: list[str] = []
 FILE = ".env"
-OWN = "\n# -- the project's own"  # from this heading on, the kit's file is about its own services
+OWN = "\n# -- the project's own"  # below this heading, Quicksand's .env configures its own services
 HEAD = """\
 # Settings for `docker compose`. Edit anything but the generated image pins: to use another image, set its variable
 # again below them. The shell overrides every line, as in EDGE_PORT=9080 docker compose up.
@@ -23,7 +23,7 @@ IMAGES = "# generated: images, by `quicksand generate`\n{}# end of generated\n"
 
 
 def files() -> dict[str, str]:
-    """The file by its path below the repository, if it has to change."""
+    """Return the new text of .env by its path, or nothing if it needs no change."""
     file = CHECKOUT / FILE
     known = {statement["name"] for statement in env_file.statements(file)} if file.exists() else set()
     before = text.read(file) if file.exists() else HEAD
@@ -46,7 +46,7 @@ def _with_defaults(content: str, known: set[str]) -> str:
 
 
 def _missing(lines: list[str], known: set[str]) -> str:
-    """A paragraph's heading, and those of its variables that are not known, each with its comment. Empty if all are."""
+    """Return a paragraph's heading and its variables that are not `known`, with their comments. Empty if all are."""
     heading, *rest = lines
     kept, comment = list[str](), list[str]()
     for line in rest:

@@ -28,12 +28,12 @@ def declared() -> Code:
 def check(
     contracts: Sequence[Contract], code: Code, earlier: Sequence[Snapshot]
 ) -> tuple[dict[str, list[str]], list[str]]:
-    """Returns the names of each service's personal fields, and warnings. Raises `StackError` for a mistake."""
+    """Return the names of each service's personal fields, and warnings. Raises `StackError` for a wrong declaration."""
     taking_part = {name: each for name, found in code.items() for each in found if isinstance(each, Member)}
     fields: dict[str, Any] = {}
     remembered = {name: {field for each in earlier for field in each.personal.get(name, ())} for name in code}
     known = None
-    while known != fields:  # as in the rounds of an erasure
+    while known != fields:  # iterate to a fixed point, as an erasure's rounds do
         known = fields
         for name, member in taking_part.items():
             with _naming(name):
@@ -57,7 +57,7 @@ def _naming(service: str) -> Iterator[None]:
 
 
 def _still_erased(inventory: Inventory, fields: Mapping[str, Any], before: set[str]) -> set[str]:
-    """The service's personal fields. Raises `ValueError` if it has lost one: stored rows and events may have it."""
+    """Return the service's personal fields. Raises `ValueError` if one was removed: stored data may still have it."""
     published = {name for each in fields_of(*inventory.consumer.contract.publishes) for name in each.names}
     now = {*inventory.fields(fields), *published.intersection(inventory.in_events(fields))}
     if lost := sorted(before - now - inventory.kept_paths):

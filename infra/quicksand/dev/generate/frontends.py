@@ -1,4 +1,4 @@
-"""What the edge needs to serve the project's front ends: a backend for each, with a rule for each of its files."""
+"""Generates the HAProxy configuration that serves the front ends: one backend each, with one rule per file."""
 
 import re
 from collections.abc import Iterator
@@ -37,13 +37,13 @@ VARIABLES = {"environment": "ENVIRONMENT", **login.FOR_BROWSERS}
 
 
 def route(frontend: Frontend) -> str:
-    """The rule of haproxy.cfg that chooses its backend."""
+    """Return the rule for haproxy.cfg that routes a front end's requests to its backend."""
     chosen = f"{{ path {frontend.path} }} || {{ path_beg {frontend.path}/ }}"
     return f"http-request set-var(txn.service) str(frontend.{frontend.name}) if {chosen}"
 
 
 def backend(frontend: Frontend) -> str:
-    """Its section of front.cfg. Raises `DeclarationError` for a file that the edge cannot serve."""
+    """Return a front end's section of front.cfg. Raises `DeclarationError` for a file that the edge cannot serve."""
     return f"backend frontend.{frontend.name} from common\n" + "".join(f"    {rule}\n" for rule in _rules(frontend))
 
 
@@ -74,7 +74,7 @@ def _rules(frontend: Frontend) -> Iterator[str]:
 
 
 def _policy(frontend: Frontend) -> str:
-    """The declared sources are added to a directive's own. They replace `'none'`, which tolerates no other."""
+    """Build the Content-Security-Policy. Declared sources extend the defaults, but replace the exclusive `'none'`."""
     policy = dict(POLICY)
     for directive, sources in frontend.policy.items():
         before = policy.get(directive, "'self'" if directive.endswith("-src") else "")
@@ -83,7 +83,7 @@ def _policy(frontend: Frontend) -> str:
 
 
 def _files(directory: Path) -> list[str]:
-    """Their names below the directory. Hidden files are not served."""
+    """List and validate the files to serve, relative to the directory. Hidden files are skipped."""
     found = (file.relative_to(directory).as_posix() for file in directory.rglob("*") if file.is_file())
     names = sorted(name for name in found if "/." not in f"/{name}")
     if INDEX not in names:

@@ -1,4 +1,4 @@
-"""What FastAPI does not know of an operation, because the chassis reads and writes it: the token, headers, the body."""
+"""Completes an OpenAPI operation with what the chassis handles outside FastAPI: the token, headers and body limits."""
 
 from typing import Any
 
@@ -34,7 +34,7 @@ BODY = "JSON in UTF-8, not compressed, at most {limit} bytes. No duplicate keys,
 
 
 def complete(operation: dict[str, Any], route: RouteContext) -> None:
-    """Add who may ask, how a body is written, and the headers of the request and of a successful response."""
+    """Add the security requirements, the body's description, and the headers of the request and of its response."""
     reads = is_query(route.methods, route.dependant)
     if "requestBody" in operation:
         limit = MAX_BODY_BYTES if route.max_body_size is None else route.max_body_size
@@ -58,7 +58,7 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
 
 
 def _security(route: RouteContext, declared: list[dict[str, list[str]]]) -> list[dict[str, list[str]]]:
-    """The alternatives. A service's own authentication counts as accepting tokens if it takes the `Request`."""
+    """Return the alternative security requirements. Custom authentication that takes the `Request` may use tokens."""
     scopes = sorted({scope for each in walk(route.dependant) for scope in scopes_of(each)})
     if (authenticate := authentication_of(route.dependant)) is None:
         return [own | {"bearer": scopes} for own in declared or [{}]]

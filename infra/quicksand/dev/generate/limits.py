@@ -1,4 +1,4 @@
-"""Warnings about limits that only some deployments have, so that `generate` must not fail: docs/reference/limits.md."""
+"""Warns of exceeded limits that only some deployments have, so `generate` does not fail: docs/reference/limits.md."""
 
 import zlib
 from base64 import b64encode
@@ -14,11 +14,11 @@ from quicksand.runtimes.kubernetes.chart_files import CHART
 
 OBJECT_BYTES = 2**20  # the data of a ConfigMap, and of the Secret in which Helm stores a release
 NETWORKS = 30  # Docker's default address pools have 31, and its own bridge takes one
-MANIFEST_BYTES, SERVICE_BYTES = 20_000, 1000  # compressed: the rendered objects without the files, and a service's
+MANIFEST_BYTES, SERVICE_BYTES = 20_000, 1000  # compressed size of the rendered objects: the base, and per service
 
 
 def warnings(chart: Mapping[str, bytes], networks: int, services: Collection[Service]) -> Iterator[str]:
-    """One sentence for each limit that is exceeded. `chart` has the chart's files, by their paths below it."""
+    """Yield a warning for each exceeded limit. `chart` has the Helm chart's files, by relative path."""
     size, instances = sizing.size(services), sizing.instances(services)
     if instances > size.instances:
         yield (
@@ -54,7 +54,7 @@ def read_chart(directory: Path) -> dict[str, bytes]:
 
 
 def release_bytes(chart: Mapping[str, bytes], services: int) -> int:
-    """An estimate. Helm stores the chart's files in Base64 and the rendered objects, compressed and in Base64 again."""
+    """Estimate a Helm release's size: the files in Base64 plus the rendered objects, compressed and Base64 again."""
     rendered = (
         b64encode(content) if path.startswith(("files/edge/", "files/frontend-")) else content
         for path, content in chart.items()
@@ -65,7 +65,7 @@ def release_bytes(chart: Mapping[str, bytes], services: int) -> int:
 
 
 def _config_maps(chart: Mapping[str, bytes]) -> Counter[str]:
-    """The bytes of each dashboard, and of each other directory in `files`."""
+    """Return the size in bytes of each ConfigMap: one per dashboard, and one per other directory in `files`."""
     sizes = Counter[str]()
     for path, content in chart.items():
         if path.startswith("files/") and not path.startswith("files/prometheus-operator/"):  # no ConfigMap

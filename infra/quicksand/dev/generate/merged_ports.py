@@ -1,7 +1,7 @@
-"""Separates the services that two branches have given the same `port_offset`.
+"""After a merge, reassigns the ports of services that two branches have given the same `port_offset`.
 
-The one that reached the default branch first may be deployed, so it keeps its ports, in whichever direction the
-branches are merged or rebased. If neither is there, the current branch's own keeps them.
+The service that reached the default branch first may be deployed, so it keeps its ports, whichever way the branches are
+merged or rebased. If neither is on that branch, the current branch's service keeps them.
 """
 
 import math
@@ -20,7 +20,7 @@ ANSWERS = ".copier-answers.yml"
 def separate(checkout: Path) -> dict[str, int]:
     """Rewrite the manifests of the later services, and return their new offsets by name. Raises `StackError`.
 
-    A collision that an edit has caused, and no merge, is left for the manifests' reader to report.
+    A collision that comes from an edit instead of a merge is left for the manifest validation to report.
     """
     holders: dict[int, list[Path]] = {}
     for file in sorted(checkout.glob("services/*/service.toml")):
@@ -43,13 +43,13 @@ def _later(files: list[Path], offset: int) -> list[Path]:
 
 
 def _is_new(file: Path, offset: int) -> bool:
-    """Whether git tracks it with this offset, and the default branch does not know it with another one."""
+    """Whether git tracks the manifest with this offset, and the default branch does not have another offset for it."""
     deployed = next(filter(None, (_committed(file, branch) for branch in BRANCHES[:-1])), offset)
     return _committed(file, "") == deployed == offset
 
 
 def _arrival(file: Path, offset: int, branch: str) -> float:
-    """The number of the branch's commit that brought this offset. Infinite if the branch does not have it."""
+    """Return the position in the branch's history of the commit that set this offset, or infinity if there is none."""
     if _committed(file, branch) != offset:
         return math.inf
     search = ("--first-parent", "-m", "--no-patch", "--pickaxe-regex", f"-Sport_offset *= *{offset}")
@@ -58,7 +58,7 @@ def _arrival(file: Path, offset: int, branch: str) -> float:
 
 
 def _committed(file: Path, branch: str) -> int | None:
-    """Its offset on this branch; without a branch, in the index."""
+    """Return a manifest's offset on this branch, or in git's index if `branch` is empty."""
     return _offset(git(file.parent, "show", f"{branch}:./{file.name}") or "")
 
 

@@ -1,6 +1,6 @@
-"""Prometheus' and Alertmanager's configuration: whom to scrape, and where alerts go.
+"""Generates the configuration of Prometheus and Alertmanager: scrape targets and alert receivers.
 
-As a program it writes all files of the monitoring into a directory, for a project that does not commit them.
+Run as a program, it writes all monitoring files into a directory, for a project that does not commit them.
 """
 
 import json
@@ -23,7 +23,7 @@ EMAIL = {"email_configs": [{"to": f"on-call@{PROJECT.name}.example", "send_resol
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository. Raises `StackError`."""
+    """Return each file's text by its path in the repository. Raises `StackError`."""
     parts = regions()
     for path in SCRAPING:
         parts[path]["own"] = indent(own_settings("scrape.yml"), "  ")
@@ -87,7 +87,7 @@ def _smtp() -> str:
 
 
 def _receiver() -> str:
-    """The project's own; else email to a simulator that takes it; else one that sends nothing."""
+    """Return the alert receiver: the project's own, else email to an SMTP simulator, else one that sends nothing."""
     receiver = PROJECT.tables["receiver"] or (EMAIL if SMTP else {})
     for key, value in receiver.items():
         if not (key.endswith("_configs") and isinstance(value, list) and all(isinstance(one, dict) for one in value)):

@@ -1,4 +1,4 @@
-"""What is generated from the services' routes: an OpenAPI document for each service, and the edge's, which has all."""
+"""Generates an OpenAPI document for each service from its routes, and the merged document that the edge serves."""
 
 import importlib
 import inspect
@@ -53,7 +53,6 @@ Document = dict[str, Any]
 
 @cache  # the edge's configuration depends on the merged document's size
 def files() -> dict[str, str]:
-    """Each file by its path below the repository."""
     documents = {name: document(name) for name in SERVICES}
     return {
         **{f"docs/openapi/{name}.json": _text(found) for name, found in documents.items()},
@@ -62,14 +61,14 @@ def files() -> dict[str, str]:
 
 
 def warnings(services: Iterable[str] = SERVICES) -> Iterator[str]:
-    """A line for each service that has routes without authentication which are not marked as public."""
+    """Yield a warning for each service with unauthenticated routes that are not marked as public."""
     for name in services:
         if routes := unauthenticated(routes_of(name)):
             yield f"warning: {name} serves {', '.join(routes)} to everybody, because {UNAUTHENTICATED}"
 
 
 def merged(documents: dict[str, Document]) -> Document:
-    """All operations in one document, as the edge serves them."""
+    """Merge the services' documents into the one that the edge serves."""
     schemas: Document = {}
     paths: Document = {}
     schemes: Document = {"bearer": BEARER}
@@ -113,12 +112,12 @@ def _text(document: Document) -> str:
 
 
 def _methods(route: RouteContext) -> list[str]:
-    """Without HEAD, which every GET answers, too."""
+    """Return a route's documented methods. HEAD is omitted, because every GET route serves it."""
     return sorted((route.methods or set()) - {"HEAD"}) if route.include_in_schema else []
 
 
 def _described(route: RouteContext, method: str) -> APIRoute:
-    """The route with this method only. FastAPI names schemas after an arbitrary member of its set of methods."""
+    """Copy the route with only this method. Otherwise FastAPI names schemas after an arbitrary one of its methods."""
     options = {name: getattr(route, name) for name in inspect.signature(APIRoute).parameters if hasattr(route, name)}
     if route.stream_item_type is not None:
         del options["response_model"]  # FastAPI then finds the items' type in the return annotation
@@ -134,7 +133,7 @@ def routes_of(service: str) -> Iterator[RouteContext]:
     """The routes of every router that a module of the service defines, except those for webhooks."""
     found = {id(member): member for member in members(service) if isinstance(member, APIRouter)}
     listed = [route for router in found.values() for route in iter_route_contexts(router.routes)]
-    # Of a router that is included without a prefix, the route counts that also has the outer router's dependencies.
+    # A router included without a prefix lists a route twice: keep the one with the outer router's dependencies.
     listed.sort(key=lambda route: len(getattr(route, "dependencies", ())))
     routes = {(id(route.original_route), route.path): route for route in listed}.values()
     for route in routes:
@@ -147,5 +146,5 @@ def routes_of(service: str) -> Iterator[RouteContext]:
 
 
 def _is_below(route: RouteContext, other: RouteContext) -> bool:
-    """Whether its path is the other's with a prefix."""
+    """Whether the path of `route` is that of `other` with a prefix."""
     return route.path != other.path and str(route.path).endswith(str(other.path))

@@ -1,7 +1,7 @@
-"""The services' Redis scripts as functions, in a file that Redis reads whenever it starts.
+"""Generates an RDB file that holds the services' Lua scripts as Redis functions. Redis loads it at every start.
 
-Services may call these functions, and run no other script. Redis keeps functions with its data, and a cache keeps no
-data. So they come in a database file that holds nothing else, as Redis' manual advises for caches ("Redis functions").
+Services may call these functions, but may run no other script. Redis persists functions with its data, and a cache
+persists nothing. So they ship in an otherwise empty RDB file, as Redis' manual advises ("Redis functions").
 """
 
 from chassis.cache.redis import Script
@@ -16,7 +16,6 @@ NO_CHECKSUM = bytes(8)
 
 
 def files() -> dict[str, bytes]:
-    """Each file by its path below the repository."""
     defined = (member for package in ("chassis", *SERVICES) for member in members(package))
     scripts = {member.function: member.lua for member in defined if isinstance(member, Script)}
     functions = (f"redis.register_function('{name}', function(KEYS, ARGV){scripts[name]}end)\n" for name in scripts)

@@ -8,13 +8,13 @@ from quicksand.dev.generate.conflicts import REGION
 
 
 def own_settings(name: str) -> str:
-    """The project's `config/NAME`, which ends a server's configuration and so overrides it. Empty without one."""
+    """Return the project's `config/NAME`, if any. It is appended to a server's configuration, and so overrides it."""
     file = CHECKOUT / "config" / name
     return "".join(f"{line}\n" for line in text.read(file).splitlines()) if file.exists() else ""
 
 
 def fill(template: str, regions: Mapping[str, str]) -> str:
-    """The file's text with each of its regions made anew. Raises `ValueError` where it has others than these."""
+    """Replace the content of each region. Raises `ValueError` unless the template has exactly these regions."""
     there = [found["name"] for found in REGION.finditer(template)]
     if sorted(there) != sorted(regions):
         raise ValueError(f"the file has the generated parts {there}, and should have {list(regions)}")

@@ -1,4 +1,4 @@
-"""The edge's rules that recognize requests to `@idempotent` routes. It may send only those writes again."""
+"""Generates the edge's rules that recognize requests to `@idempotent` routes, the only writes that it may retry."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -11,7 +11,7 @@ PARAMETER = re.compile(r"(\{[^}]*\})")
 
 
 def rules(routes: Iterable[RouteContext]) -> Iterator[str]:
-    """They set `txn.idempotent`, unless a route that is not idempotent may match the request, too."""
+    """Yield rules that set `txn.idempotent`, unless a route that is not idempotent may match the request too."""
     keyed: set[tuple[str, str]] = set()
     others: set[tuple[str, str]] = set()
     for route in routes:
@@ -25,7 +25,7 @@ def rules(routes: Iterable[RouteContext]) -> Iterator[str]:
 
 
 def condition(method: str, path: str) -> str:
-    """The services decode a path before they match it, and ignore a final slash."""
+    """Return an HAProxy condition for a route. Like the services, it decodes the path and ignores a trailing slash."""
     pattern = "".join(map(_pattern, PARAMETER.split(path)))
     return f"{{ method {method} }} {{ path,url_dec -m reg '^{pattern}/?$' }}"
 

@@ -1,4 +1,4 @@
-"""Services name their models and routes independently, and the edge's OpenAPI document has one namespace for all."""
+"""Resolves name collisions when the services' OpenAPI documents are merged into the edge's single namespace."""
 
 import json
 import re
@@ -13,7 +13,7 @@ REFERENCE = re.compile(r'(?<="#/components/schemas/)[^"/]+')
 
 
 def qualified(documents: Mapping[str, Document]) -> dict[str, Document]:
-    """The services' documents, with `SERVICE.Name` for an ambiguous schema and `SERVICE_name` for such an operation."""
+    """Copy the documents, renaming a colliding schema to `SERVICE.Name` and a colliding operation to `SERVICE_name`."""
     found = deepcopy(dict(documents))
     while names := _ambiguous(found.values()):  # equal schemas differ once their references are renamed
         found = {service: _renamed(document, service, names) for service, document in found.items()}

@@ -1,4 +1,4 @@
-"""What is generated from the services' declarations, for those who cannot read them."""
+"""Generates the configuration that derives from the service manifests: Compose, the edge, Postgres and monitoring."""
 
 import json
 import re
@@ -12,14 +12,13 @@ from quicksand.cli.environment import source_directories
 from quicksand.dev.generate import compose, edge, monitoring, openapi, retries, sizing, uploads
 from quicksand.dev.generate.regions import fill, own_settings
 
-SECRETS = "infra/compose/secrets"  # development's own passwords
+SECRETS = "infra/compose/secrets"  # the development passwords
 DATABASES = "-- Generated from services/*/service.toml by `quicksand generate`: each service's database and roles.\n"
 CONFIGURABLE = ("infra/postgres/postgresql.conf", "infra/rabbitmq/rabbitmq.conf", "infra/redis/redis.conf")
 PATTERNS = [f"{SECRETS}/{server}/*" for server in ("postgres", "rabbitmq", "redis")]
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository."""
     routes = [route for name in SERVICES for route in openapi.routes_of(name)]
     parts = {
         **compose.regions(),
@@ -33,7 +32,7 @@ def files() -> dict[str, str]:
     }
     for path, regions in sizing.regions(sizing.size()).items():
         parts.setdefault(path, {}).update(regions)
-    if KIT == CHECKOUT:  # a project's is its owner's
+    if KIT == CHECKOUT:  # a project's pyproject.toml belongs to its user
         parts["pyproject.toml"] = {"paths": _code(), "pins": _pins(), "editable": _editable()}
     filled = {path: fill((KIT / path).read_text(), regions) for path, regions in parts.items()}
     found = {
@@ -62,16 +61,16 @@ def _database(service: Service) -> str:
 
 
 def _code() -> str:
-    """Where mypy finds the repository's own packages."""
+    """Return the `mypy_path` setting, with which mypy finds the repository's own packages."""
     return f"mypy_path = {json.dumps(sorted(source_directories()))}\n"
 
 
 def _editable() -> str:
-    """What an editable installation puts on the path."""
+    """Return the setting that lists the directories of an editable installation."""
     return f"dev-mode-dirs = {json.dumps(source_directories())}\n"
 
 
 def _pins() -> str:
-    """The developers' lock without its hashes, as a dependency group."""
+    """Return the pins of requirements-dev.txt as a dependency group, without their hashes."""
     pins = re.findall(r"^(\S+==.*?) \\$", (CHECKOUT / "requirements-dev.txt").read_text(), re.MULTILINE)
     return "".join(["locked = [\n", *(f"  {json.dumps(pin)},\n" for pin in pins), "]\n"])

@@ -1,6 +1,6 @@
-"""The servers' limits, which grow with the services' declared instances.
+"""Sizes the servers' connection and memory limits for the number of declared service instances.
 
-They grow in few steps, because another `max_connections` restarts Postgres.
+There are only a few sizes, because changing `max_connections` restarts Postgres.
 """
 
 from collections.abc import Collection
@@ -10,7 +10,7 @@ from quicksand.base.services import SERVICES, Service
 
 
 class Size(NamedTuple):
-    instances: int  # of all services together, at most
+    instances: int  # the maximum, over all services
     connections: int  # infra/postgres/renew_settings.py lists these values, too
 
 

@@ -1,4 +1,4 @@
-"""infra/swarm/stack.yml, derived from docker-compose.yml for `docker stack deploy`, and what its Prometheus reads."""
+"""Derives infra/swarm/stack.yml for `docker stack deploy` from docker-compose.yml, with its Prometheus settings."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ PROMETHEUS = "infra/swarm/prometheus.yml"
 OPENAPI = "edge-pages-openapi.json"
 PATTERNS = [STACK, PROMETHEUS]
 HEAD = "# Generated from {} by `quicksand generate`: see docs/how-to/docker-swarm.md.\n"
-# What Compose does not have. quicksand.runtimes.swarm.broker_secrets makes the first two when the stack is deployed.
+# Secrets that only Swarm needs. quicksand.runtimes.swarm.broker_secrets creates the first two at deployment.
 OWN = {
     "broker-users": "${RENDERED}/users.json",
     "broker-cookie": "${RENDERED}/cookie",
@@ -33,10 +33,10 @@ Dumper.add_representer(Octal, lambda dumper, mode: dumper.represent_scalar("tag:
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository. None in a project, which has no Swarm runtime."""
+    """Return each file's text by its path. Empty in a project, which has no Swarm runtime."""
     if KIT != CHECKOUT:
         return {}
-    own = generated.files()  # what is being generated now, not what was there before
+    own = generated.files()  # the new content, which may not be on disk yet
     described = stack(merged(lambda path: own.get(path) or HERE(path)))
     if OPENAPI_FILE not in own["infra/edge/front.cfg"]:  # too large for the edge, and maybe for a config
         del described["configs"][OPENAPI]
@@ -51,7 +51,7 @@ def files() -> dict[str, str]:
 
 
 def stack(compose: Row) -> Row:
-    """The whole stack, without what Compose starts only when it is asked to, and what serves the machine's own user."""
+    """Translate the Compose document into a Swarm stack, without `localhost` and the containers that have a profile."""
     sources: Row = {TOKEN_KEYS["source"]: {"file": "${SECRETS}/token-keys/token_keys.json"}}
     wanted = {name: one for name, one in compose["services"].items() if "profiles" not in one and name != "localhost"}
     del wanted["edge"]["environment"]["EDGE_ROOM"]  # the control room has a profile
@@ -86,11 +86,11 @@ def stack(compose: Row) -> Row:
 
 
 def _owner_of_volumes(job: Row, others: Row) -> Row:
-    """Compose's first job checks the passwords, which the deploying does here. Its image owns simulators' volumes."""
+    """Reduce the job `secrets` to setting the owner of simulators' volumes. On Swarm, deploying checks passwords."""
     assert is_job(job)
     left = {key: value for key, value in job.items() if key not in {"network_mode", "secrets", "environment"}}
     owned = {name: volume for name in others for volume in job["volumes"] if str(volume).startswith(f"{name}-data:")}
-    networks = [others[name]["networks"][0] for name in owned] or ["monitoring"]  # Swarm has no task without one
+    networks = [others[name]["networks"][0] for name in owned] or ["monitoring"]  # every Swarm task needs a network
     return left | {"command": ["true"], "volumes": [*owned.values()], "networks": networks}
 
 
@@ -99,7 +99,7 @@ def _used(services: Row, kind: str) -> list[str]:
 
 
 def prometheus(compose: Row) -> Row:
-    """The same jobs, and every member of a cluster."""
+    """Adapt Compose's Prometheus configuration to scrape every member of each cluster."""
     for job in compose["scrape_configs"]:
         targets = job.get("static_configs", [])
         match job["job_name"]:

@@ -1,4 +1,4 @@
-"""What follows from a route's `max_body_size`: the edge passes its bodies on, and its service gets a disk for them."""
+"""Applies a route's `max_body_size`: the edge lets its large bodies through, and its service gets a spool disk."""
 
 from collections.abc import Iterable
 
@@ -10,7 +10,7 @@ from quicksand.dev.generate.retries import condition
 
 
 def rules(routes: Iterable[RouteContext]) -> list[str]:
-    """They exempt these routes from the edge's body limit. The service enforces each route's own."""
+    """Return HAProxy rules that exempt these routes from the edge's body limit. The service enforces their own."""
     return sorted(
         f"http-request set-var(txn.large_body) bool(true) if {condition(method, str(route.path).rstrip('/'))}"
         for route in routes
@@ -20,5 +20,5 @@ def rules(routes: Iterable[RouteContext]) -> list[str]:
 
 
 def spools(routes: Iterable[RouteContext]) -> bool:
-    """Whether one of them accepts bodies that go to a temporary file."""
+    """Whether any route accepts bodies large enough to be spooled to a temporary file."""
     return any((route.max_body_size or 0) > MEMORY_BYTES for route in routes)

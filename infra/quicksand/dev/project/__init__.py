@@ -1,1 +1,1 @@
-"""A project of your own: `quicksand init`, `upgrade`, `lock` and `test`. See docs/tutorials/new-project.md."""
+"""The commands for a user's project: `init`, `upgrade`, `lock` and `test`. See docs/tutorials/new-project.md."""

@@ -1,4 +1,4 @@
-"""`quicksand init` and `quicksand upgrade`. They run in any Python, and leave the rest to the version that they pin."""
+"""`quicksand init` and `quicksand upgrade`. They run in any Python: they pin a version, which then generates files."""
 
 import argparse
 import os
@@ -61,7 +61,7 @@ def _init(arguments: argparse.Namespace) -> None:
             launcher.write(project / path, content)
         move_to(project, pinned)
     except BaseException as error:
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # a second one would leave half a project
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # a second signal would leave half a project
             signal.signal(number, signal.SIG_IGN)
         if project.exists():
             _remove(project, keep_directory=existed)
@@ -82,7 +82,7 @@ def _refuse_used(project: Path) -> None:
 
 
 def own_files(name: str, *, empty: bool) -> Iterator[tuple[Path, bytes]]:
-    """Those that are the user's from now on: an empty project, with the starter's files laid over it."""
+    """Yield a new project's user-owned files: the project template, overlaid with the starter unless `empty`."""
     files = dict(_template("project", name))
     if not empty:
         files = {path: content for path, content in files.items() if path.name != ".gitkeep"}
@@ -91,7 +91,7 @@ def own_files(name: str, *, empty: bool) -> Iterator[tuple[Path, bytes]]:
 
 
 def _template(folder: str, name: str) -> Iterator[tuple[Path, bytes]]:
-    """A file's template ends in .in, so that no tool takes it for our own settings."""
+    """Yield a template folder's files. Those with placeholders end in .in, so that no tool reads them as settings."""
     for file in sorted((TEMPLATES / folder).rglob("*")):
         path = file.relative_to(TEMPLATES / folder)
         if file.suffix == ".in":
@@ -118,7 +118,7 @@ def commit(project: Path) -> None:
         launcher.git("-C", project, "add", "--all")
         try:
             launcher.git("-C", project, *FIRST_COMMIT)
-        except PinError:  # git does not know who the user is
+        except PinError:  # git has no user name or email configured
             launcher.git("-C", project, "-c", "user.name=quicksand", "-c", "user.email=", *FIRST_COMMIT)
 
 
@@ -160,7 +160,7 @@ def move_to(project: Path, pinned: pin.Pin) -> None:
     if not (project / INSTALLED / REFRESH).exists():
         raise StackError(f"Quicksand {pinned} has no projects yet: name a later version")
     command = [sys.executable, "-E", "-m", "quicksand.dev.project.refresh"]
-    # A process group of its own, so that no pip or generator goes on writing after an interruption.
+    # Use a separate process group, so that no pip or generator keeps writing after an interruption.
     with subprocess.Popen(command, cwd=project / INSTALLED / "infra", process_group=0) as refresh:  # noqa: S603  our own module
         try:
             if refresh.wait():

@@ -34,7 +34,7 @@ def build_editable(wheel_directory: str, config_settings: object = None, metadat
     simulators = sorted(file.parent for file in KIT.glob("services/*/simulator.toml"))
     paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators))
     command = "[console_scripts]\nquicksand = quicksand.__main__:main\n"
-    # Python reads these files by name, and a service of the project may be named like one of our simulators.
+    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows a simulator of its name.
     return _wheel(wheel_directory, {"zz_quicksand.pth": paths.encode()}, command)
 
 

@@ -46,7 +46,7 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
 
 @contextmanager
 def restoring_locks() -> Iterator[None]:
-    """If the block fails, the locks and the root's `pyproject.toml` are as before."""
+    """Restore the lock files and the root `pyproject.toml` if the block fails."""
     paths = (workspace.LOCK, workspace.ROOT, *requirements.paths())
     before = {file: file.read_bytes() if file.exists() else None for file in paths}
     try:
@@ -61,21 +61,21 @@ def restoring_locks() -> Iterator[None]:
 
 
 def files() -> dict[str, str]:
-    """What belongs among the project's generated files."""
+    """Return the dependency files that count as generated, by path."""
     if workspace.exists():
         return members.files()
     return {name: workspace.content(CHECKOUT / name) for name in requirements.COMMON}
 
 
 def drift() -> str | None:
-    """The name of the lock, if it is out of date."""
+    """Return the lock's name if it is out of date, else None."""
     if KIT == CHECKOUT or _is_locked():
         return None
     return "uv.lock" if workspace.exists() else "a requirements.txt"
 
 
 def warnings() -> Iterator[str]:
-    """Imports that work in the common environment, and would fail in a service's image."""
+    """Yield a warning for each undeclared import of a shared package: it works in `.venv`, but fails in an image."""
     shared = [package for package in workspace.packages() if package.is_shared]
     for member in workspace.packages() if shared else ():
         sources = (file for module in member.modules() if member.path != "." for file in module.rglob("*.py"))

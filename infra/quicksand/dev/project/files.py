@@ -1,4 +1,4 @@
-"""What a project gets from Quicksand: the servers' configuration, the Compose files, the Dockerfiles, the locks.
+"""The files that a project gets from Quicksand: server configuration, Compose files, Dockerfiles and locks.
 
 In Quicksand's repository they are sources, some with generated regions. In a project each is generated as a whole.
 """
@@ -42,7 +42,7 @@ USERS_OWN = (".env", "pyproject.toml")  # generators may fill regions in these, 
 
 
 def static(generated: Iterable[str]) -> dict[str, bytes]:
-    """The sources as they are, without those that match a pattern of generated files."""
+    """Read Quicksand's source files for a project, except those that match a pattern in `generated`."""
     ours = {file for pattern in generated for file in KIT.glob(pattern)}
     files = (file for pattern in SOURCES for file in sorted(KIT.glob(pattern)) if file.is_file() and file not in ours)
     named = ((file.relative_to(KIT).as_posix(), file) for file in files)
@@ -50,7 +50,7 @@ def static(generated: Iterable[str]) -> dict[str, bytes]:
 
 
 def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
-    """These files as a project has them, with its locks and the list of them all. Raises `StackError`."""
+    """Adapt the files to the project, and add its locks and the manifest that lists them all. Raises `StackError`."""
     pinned = pin.read(CHECKOUT)
     assert pinned, "the launcher has installed it"
     if extras.are_listed():  # a project of an earlier release may use any file
@@ -71,7 +71,7 @@ def _refuse_overwriting(files: Mapping[Path, bytes]) -> None:
 
 
 def listed() -> Iterator[Path]:
-    """What was generated last time, maybe by another version. A service's lock may have become its own since."""
+    """Yield the files of the previous manifest, except the services' locks, which the user may have taken over."""
     manifest = CHECKOUT / MANIFEST
     for name in manifest.read_text().splitlines() if manifest.exists() else ():
         file = (CHECKOUT / name).resolve()
@@ -80,6 +80,7 @@ def listed() -> Iterator[Path]:
 
 
 def _adapted(name: str, content: bytes, pinned: pin.Pin) -> bytes:
+    """Adapt a file to the project, and add the "do not edit" notice if its format has comments."""
     path = PurePosixPath(name)
     if path.match("chart/templates/*"):
         return f"{{{{- /* {NOTICE} */ -}}}}\n".encode() + content

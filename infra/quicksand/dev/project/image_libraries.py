@@ -1,4 +1,4 @@
-"""Takes an image's libraries from `uv.lock`, while Docker builds it: `export|install [SERVICE]`.
+"""Installs an image's libraries from `uv.lock` during `docker build`. Usage: `export|install [SERVICE]`.
 
 `export` prints those from PyPI, which pip installs in a layer that stays cached. `install` adds the others: shared
 packages, and those of another index. Without a service, the libraries are the tools'.
@@ -42,7 +42,7 @@ def main(step: str, service: str = "") -> None:
 
 
 def _compile_added() -> None:
-    """Without timestamps, so that the same code gives the same layer, and Compose replaces no container for it."""
+    """Compile new modules without timestamps: equal code then gives an equal layer, and Compose keeps the container."""
     for file in map(str, TARGET.glob("lib/**/*.py")):
         if not Path(cache_from_source(file)).exists():
             py_compile.compile(file, quiet=2, invalidation_mode=py_compile.PycInvalidationMode.UNCHECKED_HASH)

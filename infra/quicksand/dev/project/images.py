@@ -1,4 +1,4 @@
-"""A project's images take the code of the tools and the chassis from the pinned version, with Docker alone."""
+"""Rewrites Quicksand's Dockerfiles and Compose files for a project, so that Docker alone fetches the pinned version."""
 
 import json
 import re
@@ -53,7 +53,7 @@ RUN --mount=from=workspace,source=/project,target=/project,rw {WITH_INDEX} UV_NO
 
 
 def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
-    """A Dockerfile or a Compose file of Quicksand's repository, for a project. Any other file stays as it is."""
+    """Rewrite a Dockerfile, .dockerignore or Compose file for a project. Any other file is returned unchanged."""
     if path.suffix == ".yml":
         return WATCHED_SERVICE.sub(_with_rebuilds, WATCH.sub("", MOUNT.sub("", text)))
     if path.name == ".dockerignore" and workspace.exists():
@@ -92,7 +92,7 @@ def _workspace() -> str:
 
 
 def _shared_elsewhere() -> list[str]:
-    """What images install from outside `packages`: other members, wheels, and a service that another one requires."""
+    """Return the paths outside `packages` that images install: other members, wheels, and required services."""
     local = [package for package in workspace.packages() if package.path]
     services = [package.path for package in local if package.path.startswith("services/")]
     paths = {each.path for folder in services for each in workspace.dependencies(folder) if each.path in services}
@@ -108,13 +108,14 @@ def _with_rebuilds(rule: re.Match[str]) -> str:
 
 
 def _jobs() -> str:
-    """What the jobs of Quicksand's repository mount."""
+    """Return COPY lines for the code that the jobs mount in Quicksand's own repository."""
     mounts = dict.fromkeys(MOUNT.findall((KIT / JOBS).read_text()))
     code = ((source, target) for source, target in mounts if not target.startswith("/sources/"))
     return "".join(f"COPY --chmod=755 infra/quicksand/{source} {target}\n" for source, target in code)
 
 
 def _stage(base: str, pinned: Pin) -> str:
+    """Return the build stage `quicksand`, which has the pinned version's files from git or from its wheel."""
     if "git" in pinned.fields:
         url = pinned.fields["git"].removesuffix("/").removesuffix(".git")
         return f"FROM scratch AS quicksand\nADD {url}.git#{pinned.fields['commit']} /quicksand\n"

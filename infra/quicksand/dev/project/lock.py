@@ -42,7 +42,7 @@ def main() -> None:
 
 
 def _declare_workspace() -> None:
-    """Put the tables of a new project before the user's settings, with every package of the project as a member."""
+    """Prepend the workspace tables to the user's pyproject.toml, with every package of the project as a member."""
     own = toml_file.load(workspace.ROOT)
     if {"project", "dependency-groups"} & own.keys() or {"workspace", "sources"} & {*own.get("tool", {}).get("uv", ())}:
         raise StackError(

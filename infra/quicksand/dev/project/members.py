@@ -1,6 +1,6 @@
-"""What the project's packages and Quicksand require, and the generated members of a project's uv workspace.
+"""Reads the requirements of the project's packages and of Quicksand, and generates the members of its uv workspace.
 
-Each name of Quicksand is a member, so uv never looks for it at an index.
+Each of Quicksand's package names is a workspace member, so uv never looks it up in an index.
 """
 
 import json
@@ -68,18 +68,17 @@ def shared() -> dict[str, Path]:
 
 
 def chassis() -> list[str]:
-    """What the chassis requires without an extra. The tools run on Windows, too, which has no uvloop."""
+    """The chassis' requirements without extras. uvloop gets a marker, because the tools also run on Windows."""
     return [f"{line}; sys_platform != 'win32'" if name_of(line) == "uvloop" else line for line in libraries(CHASSIS)]
 
 
 def tools() -> list[str]:
-    """What the tools and Quicksand's simulators require, beside the chassis."""
+    """The requirements of the tools and of Quicksand's simulators, apart from the chassis."""
     folders = [KIT / "loadtest", *(each for each in services(KIT) if (each / "simulator.toml").exists())]
     return sorted({*group("tools"), *(line for folder in folders for line in libraries(folder))})
 
 
 def group(name: str) -> list[str]:
-    """One of Quicksand's dependency groups."""
     return list(toml_file.load(KIT / "pyproject.toml")["dependency-groups"][name])
 
 
@@ -102,7 +101,7 @@ def files() -> dict[str, str]:
 
 
 def root() -> str:
-    """The root's `pyproject.toml`, with the folders of `services` excluded that have none: uv rejects those."""
+    """Return the root `pyproject.toml`, excluding the `services` folders that are not packages: uv rejects those."""
     used = {file.parent for file in CHECKOUT.glob("services/*/[!.]*") if file.is_file()}
     lines = "".join(f"  {json.dumps(f'services/{each.name}')},\n" for each in sorted(used - {*services()}))
     return EXCLUDED.sub(lambda region: region[1] + lines + region[2], workspace.content(workspace.ROOT))

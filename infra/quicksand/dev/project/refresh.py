@@ -1,4 +1,4 @@
-"""Brings a project's environment and generated files to this version. `init` and `upgrade` of any version run it."""
+"""Updates a project's environment and generated files to this version. `init` and `upgrade` of any version run it."""
 
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-"""The hashed requirements files of a project that is no uv workspace, as `init` wrote it before 1.3."""
+"""Locks dependencies in hashed requirements files, for projects created before 1.3, which are not uv workspaces."""
 
 import re
 import tempfile
@@ -28,7 +28,7 @@ def paths() -> list[Path]:
 
 
 def is_current() -> bool:
-    """Whether every file is there without a conflict, and each service's file satisfies its requirements."""
+    """Whether every lock file exists without a merge conflict, and each service's lock satisfies its requirements."""
     for service in members.services():
         # A marker may rule a library out everywhere.
         if not all(
@@ -51,7 +51,7 @@ def _satisfies(locked: str, requirement: str) -> bool:
 
 
 def copy_to_new_services() -> None:
-    """Give a service without a file that of a service with the same libraries, which needs no index."""
+    """Give a service without a lock the lock of a service with the same libraries. This needs no package index."""
     files = [(service / TOOLS, frozenset(members.libraries(service))) for service in members.services()]
     existing = {libraries: file for file, libraries in files if file.exists()}
     for file, libraries in files:
@@ -70,7 +70,7 @@ def lock(options: Sequence[str] = ()) -> None:
     extras = members.declared(CHASSIS)["optional-dependencies"].values()
     chassis = [*members.chassis(), *(line for extra in extras for line in extra)]
     requested = [*options, *(line for lines in own.values() for line in lines)]
-    if not any(re.search(r"\bcryptography *[<>=~]", line) for line in requested):  # the project's own bound counts
+    if not any(re.search(r"\bcryptography *[<>=~]", line) for line in requested):  # a bound set by the project wins
         chassis += [f"cryptography<49; {INTEL_MAC}", f"cryptography>=49; {NOT_INTEL_MAC}"]
     # Such a project's scripts and tests may import any library of Quicksand's services.
     folders = [*own, *(folder for folder in members.services(KIT) if folder != CHASSIS)]

@@ -1,4 +1,4 @@
-"""Which of the generated files a project commits, and how its images get the others.
+"""Selects the generated files that a project commits, and makes its images get the others at build time.
 
 Postgres' scripts come from the pinned version. Without the extra `monitoring`, a build stage renders the dashboards,
 rules and settings, and each monitoring server gets an image with its files in place of their mounts.
@@ -43,7 +43,7 @@ RUN PYTHONPATH=/project/.quicksand/infra python -m quicksand.dev.generate.monito
 
 
 def committed(files: Mapping[str, bytes], chosen: Collection[str]) -> dict[str, bytes]:
-    """The files of a project that has these extras, by path."""
+    """Return the files to commit in a project with the `chosen` extras, by path."""
     absent = (*NEVER, *(path for extra, paths in extras.PATHS.items() if extra not in chosen for path in paths))
     if SHARED_SECRET.encode() not in files["docker-compose.yml"]:
         absent += (SHARED_SECRET,)

@@ -1,7 +1,7 @@
 """Writes a project's `uv.lock`, starting from the versions that Quicksand was tested with.
 
-uv prefers the versions of an existing lock, the highest first, and leaves them where a requirement says so. So the
-starting versions are given to it as a lock with names and versions only. Constraints would forbid newer ones.
+uv prefers the versions in an existing lock, the highest first, and departs from them only if a requirement demands it.
+So it gets the starting versions as a lock with only names and versions. Constraints would forbid newer ones.
 """
 
 import json
@@ -54,7 +54,7 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
 
 
 def _refuse_undeclared_packages() -> None:
-    """Without a source, uv would take a package of the same name from the index."""
+    """Reject a local package without a uv source, because uv would fetch one of the same name from the index."""
     tables = (toml_file.load(folder / "pyproject.toml").get("tool", {}) for folder in members.folders())
     sources = {members.name_of(name) for table in tables for name in table.get("uv", {}).get("sources", ())}
     for name, folder in members.shared().items():

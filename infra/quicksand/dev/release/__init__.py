@@ -1,1 +1,1 @@
-"""A release: our images in a registry, and a bundle that runs without a clone. CONTRIBUTING.md says how one is made."""
+"""Builds a release: images in a registry, and a bundle that runs without a clone. CONTRIBUTING.md has the steps."""

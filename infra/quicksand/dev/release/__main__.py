@@ -11,7 +11,6 @@ from quicksand.stack import DEFAULT_STACK
 
 
 def main() -> None:
-    """A mistake of the user's is one sentence and exit status 1."""
     parser = argparse.ArgumentParser(prog="python -m quicksand.dev.release", description=__doc__)
     parser.add_argument("--stack", default=os.environ.get("STACK") or DEFAULT_STACK, help="whose images (env STACK)")
     commands = parser.add_subparsers(dest="command", required=True)

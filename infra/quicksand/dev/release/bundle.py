@@ -1,4 +1,4 @@
-"""The bundle: `compose.yaml`, made from docker-compose.yml, with its settings and every file that it mounts."""
+"""Writes the release bundle: a `compose.yaml` derived from docker-compose.yml, its settings, and the mounted files."""
 
 import subprocess
 import tarfile
@@ -21,14 +21,14 @@ HEAD = """\
 #   docker compose run --rm tools demo    sends requests, and verifies the invariants
 """
 MADE = ("compose.yaml", ".env")
-ALWAYS = ("LICENSE", "infra/compose")  # passwords, and what every container's environment has
-UNWANTED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml has all that these say
+ALWAYS = ("LICENSE", "infra/compose")  # includes the passwords and the containers' common environment
+UNWANTED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml replaces these Compose files
 
 
 def write(image: Callable[[str], str]) -> Path:
     """Write `quicksand-<version>.tar.gz` into the working directory.
 
-    `image` says what is pulled for each image that docker-compose.yml names.
+    `image` maps each image name in docker-compose.yml to the reference to pull.
     """
     name = f"quicksand-{version()}"
     document = merged()
@@ -42,7 +42,7 @@ def write(image: Callable[[str], str]) -> Path:
 
 
 def released(document: Document, image: Callable[[str], str]) -> Document:
-    """The same services, whose images are pulled instead of built."""
+    """Rewrite the Compose document so that its images are pulled instead of built."""
     images = {named: image(named) for named in {one["image"] for one in document["services"].values()}}
     services = {
         name: {key: value for key, value in one.items() if key not in {"build", "pull_policy"}}
@@ -55,17 +55,17 @@ def released(document: Document, image: Callable[[str], str]) -> Document:
 
 
 def settings() -> str:
-    """The paragraphs of .env that are not about images or this repository."""
+    """Return the bundle's .env: our own without the paragraphs on images and builds."""
     _, *paragraphs = text.read(OFFICIAL).split("\n\n")
     kept = [each for each in paragraphs if "\nIMAGE_" not in each and "\nBUILD_" not in each]
     return "\n\n".join(["# Every line can be overruled from the shell: EDGE_PORT=9080 docker compose up", *kept])
 
 
 def mounted(document: Document) -> list[str]:
-    """The files of the checkout that containers see."""
+    """List the checkout's files that containers mount."""
     paths = [*ALWAYS, *_sources(document), *UNWANTED]
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths]
-    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True)  # noqa: S603  words
+    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True)  # noqa: S603  no shell
     return done.stdout.split("\0")[:-1]
 
 
@@ -78,7 +78,7 @@ def _sources(document: Document) -> Iterator[str]:
 
 
 def _for_everybody(entry: tarfile.TarInfo) -> tarfile.TarInfo:
-    """Containers read the files as users of their own, whatever umask the checkout was made under."""
+    """Make an entry world-readable, whatever the checkout's umask was: containers run as other users."""
     entry.mode = 0o755 if entry.mode & 0o100 else 0o644
     entry.uid = entry.gid = 0
     entry.uname = entry.gname = ""

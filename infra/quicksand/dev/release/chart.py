@@ -1,4 +1,4 @@
-"""A release's Helm chart, whose default images are the release's, and the manifests that it renders."""
+"""Packages a release's Helm chart, with the release's images as defaults, and renders its manifests."""
 
 import json
 import re
@@ -11,7 +11,7 @@ from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import StackError
 from quicksand.runtimes.kubernetes import chart_files, lab
 
-NAMESPACE = "quicksand"  # of the manifests, and their release's name
+NAMESPACE = "quicksand"  # the manifests' namespace and Helm release name
 HEAD = f"""\
 # Quicksand {{}} with the chart's default values, and so with the development passwords, which everybody knows.
 #   kubectl create namespace {NAMESPACE}
@@ -37,7 +37,7 @@ def write(registry: str) -> list[Path]:
 
 
 def _with_images(values: str, **fields: str) -> str:
-    """Edited as text, because `helm show values` shows the comments."""
+    """Set fields of `image` in values.yaml. It is edited as text to keep the comments that `helm show values` shows."""
     for field, value in fields.items():
         pattern = rf"^(image:\n(?:  .*\n)*?  {field}: )\S+"
         values, count = re.subn(pattern, rf"\g<1>{json.dumps(value)}", values, flags=re.MULTILINE)

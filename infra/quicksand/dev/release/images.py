@@ -1,4 +1,4 @@
-"""A release's images: pushed from a machine of each architecture, then joined under the version."""
+"""Publishes a release's images: each architecture is pushed from its own host, then all are joined under one tag."""
 
 import json
 import os
@@ -12,7 +12,7 @@ from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker.images import BUILT, choose
 from quicksand.stack import StackError
 
-OWN = "${COMPOSE_PROJECT_NAME}-"  # so docker-compose.yml names what is built here
+OWN = "${COMPOSE_PROJECT_NAME}-"  # the prefix of the images that docker-compose.yml builds
 PUSH_SECONDS = 1200.0
 PUSHED_AT_ONCE = 4  # the engine compresses each layer on one core
 
@@ -36,14 +36,14 @@ def push(stack: str, registry: str) -> None:
 
 
 def join(registry: str, architectures: Iterable[str]) -> None:
-    """Let `<registry>/NAME:1.0.0` stand for the images of these architectures."""
+    """Create the multi-architecture tag `<registry>/NAME:1.0.0` for each image."""
     for name in BUILT:
         image = f"{registry}/{name}:{version()}"
         docker.run("buildx", "imagetools", "create", "--tag", image, *(f"{image}-{each}" for each in architectures))
 
 
 def pinned(registry: str, named: str) -> str:
-    """An image of docker-compose.yml with its digest, which stands for every architecture that it has."""
+    """Return the pull reference for an image of docker-compose.yml, pinned to its multi-architecture digest."""
     if named.startswith(OWN):
         image = f"{registry}/{named.removeprefix(OWN)}:{version()}"
     else:

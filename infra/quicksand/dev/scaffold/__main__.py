@@ -1,4 +1,4 @@
-"""`python -m quicksand.dev.scaffold new|debug|remove|retire|export NAME`: one sentence where it cannot be."""
+"""The command line for managing services: `python -m quicksand.dev.scaffold new|debug|remove|retire|export NAME`."""
 
 import sys
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What the template is filled in with, checked before anything is written."""
+"""Validates the arguments of `new-service`, and turns them into the answers for the service's Copier template."""
 
 import re
 from collections import Counter
@@ -22,15 +22,15 @@ from quicksand.topology.contracts import load
 NAME = re.compile(r"[a-z][a-z0-9]{1,19}")
 TYPE = re.compile(r"(?P<thing>[a-z][a-z0-9]{1,19})\.(?P<done>[a-z][a-z_]{0,19}[a-z])(?P<version>\.v[1-9]\d*)?")
 PROXY = re.compile(r"^(?:backend|frontend|listen) (\S+)", re.MULTILINE)
-# What the template's own code calls otherwise, as a class or in a function.
+# Names that the template's own code uses for classes or variables.
 MEANT_OTHERWISE = {
     *("adapter", "attempt", "consumer", "contract", "database", "effect", "event", "model", "performer", "service"),
     *("session", "settings", "status", "table", "verdict", "outcome", "operation", "revision"),
 }
-CLASSES = {"field", "query", "response", "transaction"}  # which the template imports beside the model
+CLASSES = {"field", "query", "response", "transaction"}  # imported by the template beside the model
 TABLES = {"effects", "heartbeat", "idempotency", "inbox", "outbox", "parked", "partitions", "quarantine", "suspects"}
 TABLES |= {"members", "timers"}
-GROUPS = {"broker", "rate", "redis", "shedding", "token"}  # of settings: QS_<effect>_URL would belong to them
+GROUPS = {"broker", "rate", "redis", "shedding", "token"}  # settings groups: QS_<effect>_URL would collide with them
 OWN_NAMES = "say what one and several of its rows are called, as in --names grant,grants"
 
 
@@ -45,7 +45,7 @@ class Heard(TypedDict):
 
 @dataclass(frozen=True)
 class Answers:
-    """The answers to the questions in infra/templates/service/copier.yml."""
+    """The answers to infra/templates/service/copier.yml. `thing` and `things` name a row, in singular and plural."""
 
     name: str
     listens_to: list[Heard]
@@ -59,7 +59,7 @@ class Answers:
     def parse(
         cls, name: str, listens_to: str | None, emits: str | None, effect: str | None, names: str | None = None
     ) -> "Answers":
-        """Raises `StackError` for a name that cannot be or is taken, and for an event that nobody publishes."""
+        """Validate the arguments. Raises `StackError` for an invalid or taken name, or an event without a publisher."""
         refuse_name(name)
         heard, told = heard_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")
         thing, things = _names(names, told)
@@ -81,7 +81,7 @@ def refuse_name(name: str) -> None:
 
 
 def _components() -> set[str]:
-    """The names in Compose, Swarm, the native runtime and the edge. The control room gives way to a service."""
+    """Return the names used by Compose, Swarm, the native runtime and the edge. The control room can be renamed."""
     on_swarm = INFRA / "swarm" / "stack.yml"  # a project has none
     swarm = parsed(on_swarm.read_text())["services"] if on_swarm.exists() else {}
     edge = (name for file in (INFRA / "edge").glob("*.cfg") for name in PROXY.findall(file.read_text()))
@@ -89,7 +89,7 @@ def _components() -> set[str]:
 
 
 def new_event(text: str) -> str:
-    """The type with its version. Raises `StackError` if it is malformed, or has a publisher."""
+    """Return a new event's type with its version. Raises `StackError` if it is malformed, or has a publisher."""
     found = TYPE.fullmatch(text)
     if found is None or found["done"] == "waiting":
         raise StackError(f"'{text}' is no type of event: say what happened to what, as in shipment.dispatched")
@@ -100,7 +100,7 @@ def new_event(text: str) -> str:
 
 
 def _names(given: str | None, told: str) -> tuple[str, str]:
-    """What one row is called, and what several are: also the table, the database, the vhost and the path."""
+    """Return a row's singular and plural name. The plural also names the table, database, vhost and path."""
     words = listed(given or told.partition(".")[0])
     if len(words) not in (1, 2) or not all(map(NAME.fullmatch, words)):
         raise StackError(f"'{given}' cannot be the names: {OWN_NAMES}")
@@ -132,12 +132,12 @@ def heard_events(text: str) -> list[Heard]:
 
 
 def listed(text: str) -> list[str]:
-    """The words of a list with commas or spaces."""
+    """Split a list that is separated by commas or spaces."""
     return text.replace(",", " ").split()
 
 
 def _newest(text: str) -> Heard:
-    """An event that somebody publishes. Without a version it is the newest one."""
+    """Look up a published event. Without a version suffix, return its newest version."""
     known = _published()
     versions = [type_ for type_ in known if text in {type_, type_.rpartition(".")[0]}]
     if not versions:

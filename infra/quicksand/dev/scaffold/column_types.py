@@ -17,13 +17,13 @@ PINNED = sa.text("""
 
 
 def stored_as(declared: Any) -> Any:
-    """The type that a service's own `TypeDecorator` stores; any other type as it is."""
+    """Unwrap a custom `TypeDecorator` to the type that it stores. Any other type is returned unchanged."""
     is_own = isinstance(declared, sa.TypeDecorator) and not type(declared).__module__.startswith("sqlalchemy.")
     return stored_as(declared.impl_instance) if is_own else declared
 
 
 def holds(stored: Any, declared: Any) -> bool:
-    """Whether the column holds the model's values."""
+    """Whether a column of the type `stored` can hold the values of the model's type `declared`."""
     declared = stored_as(declared)
     if (enum := enums.native(declared)) is not None:
         return getattr(enums.native(stored), "name", None) == enum.name
@@ -40,7 +40,7 @@ def holds(stored: Any, declared: Any) -> bool:
 
 
 def same_kind(stored: Any, declared: Any) -> bool:
-    """Whether both have the same type in Python, as far as that is known."""
+    """Whether both column types map to the same Python type. An unknown one matches anything."""
     if any(isinstance(stored, each) and isinstance(stored_as(declared), each) for each in (sa.Numeric, sa.Float)):
         return True  # `asdecimal` only converts what is read
     try:
@@ -68,7 +68,7 @@ def _scale(type_: Any) -> int | None:
 
 
 def widening(connection: sa.Connection, table: str, column: str, stored: Any, declared: Any) -> str | None:
-    """The statement that gives a column the larger type, if Postgres does that without rewriting the table."""
+    """Return the statement that widens a column's type, or None unless Postgres can do so without a table rewrite."""
     declared, quote = stored_as(declared), connection.dialect.identifier_preparer.quote
     sql = declared.compile(dialect=connection.dialect)
     is_longer = isinstance(stored, sa.VARCHAR) and sql.startswith(("TEXT", "VARCHAR")) and "[" not in sql

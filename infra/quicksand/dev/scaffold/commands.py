@@ -1,4 +1,4 @@
-"""The commands. Each prints what it does, and what to do next."""
+"""Adds, copies, removes and exports services. Each command prints what it does, and what to do next."""
 
 import re
 import shutil
@@ -29,13 +29,13 @@ SHOWN_FILES = 8
 
 
 def new(answers: Answers, *, dry_run: bool) -> None:
-    """Make a service. Raises `StackError`."""
+    """Create a service from the template. Raises `StackError`."""
     _say(f"making services/{answers.name} from {template.TEMPLATE}, in a copy of the repository")
     add(answers.name, lambda trial: template.make(trial, answers), dry_run=dry_run)
 
 
 def copy(plan: Plan, *, dry_run: bool) -> None:
-    """Make a service from one of the pinned version. Raises `StackError`."""
+    """Create a service by copying one of the pinned version. Raises `StackError`."""
     _say(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
     try:
         add(plan.name, lambda trial: writing.make(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
@@ -108,7 +108,7 @@ def remove(names: Sequence[str], *, dry_run: bool) -> None:
 
 
 def _refuse_needed(names: Sequence[str]) -> None:
-    """The removed services' own code is not imported: it may be broken."""
+    """Reject the removal if another service consumes their events. Their own code may be broken, so is not imported."""
     vhosts = {DECLARED[name].vhost: name for name in names}
     for contract in load({name: service for name, service in DECLARED.items() if name not in names}):
         for type_, vhost in contract.homes.items():
@@ -120,7 +120,7 @@ def _refuse_needed(names: Sequence[str]) -> None:
 
 
 def _callers(paths: Sequence[str]) -> list[str]:
-    """The scripts and tests that have one of these paths at the start of a string."""
+    """Return the scripts and tests in which a string literal begins with one of these URL paths."""
     scripts = sorted(file for folder in ("loadtest", "tests") for file in CHECKOUT.glob(f"{folder}/**/*.py"))
     texts = {file.relative_to(CHECKOUT).as_posix(): file.read_text(errors="replace") for file in scripts}
     return [name for name, text in texts.items() if any(re.search(rf"[\"']{path}\b", text) for path in paths)]
@@ -164,7 +164,7 @@ def _refuse_unknown(name: str, known: Mapping[str, Service]) -> None:
 
 
 def _refuse_loss(trial: Trial, folder: Path) -> None:
-    """What is neither committed nor as the template makes it exists nowhere else."""
+    """Reject the removal if a file would be lost: one that is neither committed nor reproducible from the template."""
     if nested := next(folder.rglob(".git"), None):  # git reports none of its files
         raise StackError(f"{nested.parent.relative_to(CHECKOUT)} is a repository of its own: move it away first")
     found = _unsaved([folder])
@@ -184,7 +184,7 @@ def _refuse_loss(trial: Trial, folder: Path) -> None:
 
 
 def _unsaved(paths: Iterable[Path]) -> list[Path] | None:
-    """Those that differ from the last commit, or `None` if git cannot tell."""
+    """Return the files under `paths` that differ from the last commit, or `None` if git cannot tell."""
     prefix = git(CHECKOUT, "rev-parse", "--show-prefix")  # a project may be below its repository's root
     status = git(CHECKOUT, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *paths)
     if prefix is None or status is None:
@@ -193,7 +193,7 @@ def _unsaved(paths: Iterable[Path]) -> list[Path] | None:
 
 
 def _show(changes: Changes, names: Sequence[str]) -> None:
-    """The services' files, and what else changes."""
+    """Print the changed files: first the services' own, then the generated ones."""
     folders = [CHECKOUT / "services" / name for name in names]
     for folder in folders:
         _say(f"services/{folder.name}/")

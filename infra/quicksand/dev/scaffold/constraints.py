@@ -1,4 +1,4 @@
-"""Primary keys and CHECK constraints of existing tables, which Alembic's autogenerate does not compare."""
+"""Compares primary keys and CHECK constraints with the models, which Alembic's autogenerate does not do."""
 
 import re
 from collections.abc import Collection, Iterator
@@ -45,6 +45,8 @@ def changes(
 
 
 class _Table:
+    """Compares one existing table's constraints with its model."""
+
     def __init__(self, connection: sa.Connection, model: sa.Table) -> None:
         self._connection = connection
         self._model = model
@@ -62,7 +64,7 @@ class _Table:
 
     def new_checks(self) -> Iterator[str]:
         declared = {each for owner in (self._model, *self._model.columns) for each in owner.constraints}
-        # Those that an enum's type has made are compared by their members.
+        # Checks that an enum type created are compared in `new_members` instead.
         checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
         options = {"literal_binds": True, "include_table": False}
         conditions = {
@@ -92,7 +94,7 @@ class _Table:
             )
 
     def new_members(self) -> Iterator[tuple[sa.Column[Any], str, str]]:
-        """For each `CHECK (column IN (..))` that lacks members of a text enum: those, and what allows them."""
+        """Yield (column, missing values, ALTER statement) for each `CHECK (column IN (..))` that lacks enum members."""
         for column in self._model.columns:
             if not isinstance(enum := stored_as(column.type), sa.Enum) or enum.native_enum:
                 continue

@@ -1,6 +1,6 @@
-"""Runs one service as a child of this process, in the place of its instances in a running stack.
+"""Runs one service as a child process for debugging, replacing its instances in a running stack.
 
-A debugger that follows child processes stops in its code. The service is started again when one of its files is saved.
+A debugger that follows child processes stops in the service's code. The service restarts when a file is saved.
 """
 
 import os
@@ -22,8 +22,8 @@ from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes.docker import containers
 from quicksand.stack import Stack, StackError
 
-POLL_SECONDS = 0.3  # between looks at the files
-STOP_SECONDS = 10.0  # a service that stands at a breakpoint does not end by itself
+POLL_SECONDS = 0.3  # between checks for changed files
+STOP_SECONDS = 10.0  # then it is killed: a service stopped at a breakpoint does not exit by itself
 # A process at a breakpoint sends no heartbeat, and the broker would redeliver its events.
 FOR_BREAKPOINTS = {"QS_BREAKPOINTS": "true", "QS_BROKER_HEARTBEAT_SECONDS": "3600"}
 
@@ -50,7 +50,7 @@ def debug(stack: Stack, name: str) -> None:
 
 
 def _variables(stack: Stack, name: str) -> dict[str, str]:
-    """What the service is told on this machine. It reaches containers by their published ports."""
+    """Return the service's environment on this host. It reaches containers through their published ports."""
     if stack.runtime == "native":
         return stack.variables(name)
     if stack.runtime != "compose" or containers.in_production(stack.name):
@@ -102,11 +102,11 @@ def _wait_for_change(name: str, seen: Mapping[Path, int], process: "subprocess.P
 
 
 def _saved(name: str) -> dict[Path, int]:
-    """When each file of the service and the chassis was changed, without compiled code and editors' own files."""
+    """Return the modification time of each file of the service and the chassis, except bytecode and editor files."""
     found = {}
     for package in (CHECKOUT / "services" / name / name, CHASSIS / "chassis"):
         for file in package.rglob("[!.#]*[!~]"):
-            with suppress(FileNotFoundError):  # an editor replaces it just now
+            with suppress(FileNotFoundError):  # an editor is replacing it
                 if file.is_file() and "__pycache__" not in file.parts:
                     found[file] = file.stat().st_mtime_ns
     return found

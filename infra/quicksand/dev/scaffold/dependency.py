@@ -1,4 +1,4 @@
-"""The chassis as a dependency of an exported service: where it comes from, and a wheel of it."""
+"""Makes the chassis a dependency of an exported service: a git URL for pip, and a wheel for its image."""
 
 import re
 from pathlib import Path
@@ -21,7 +21,7 @@ RUN python3 -m zipfile --extract /wheels/quicksand_chassis-*.whl /wheel
 
 
 def address(repository: str | None = None, checkout: Path = CHECKOUT) -> str:
-    """Where pip finds this checkout's chassis: at the tag of its version if it is as released, else at this commit.
+    """Return pip's URL for this checkout's chassis: at its version's tag if unchanged since then, else at this commit.
 
     The repository is by default `origin` if that has the commit, else the checkout. Without git, it is the folder.
     """
@@ -36,12 +36,12 @@ def address(repository: str | None = None, checkout: Path = CHECKOUT) -> str:
 
 
 def is_changed(checkout: Path = CHECKOUT) -> bool:
-    """Whether the chassis has changes that no commit has."""
+    """Whether the chassis has uncommitted changes."""
     return (checkout / ".git").exists() and bool(_git(checkout, "status", "--porcelain", "--", FOLDER))
 
 
 def depend(repository: Path, source: str) -> None:
-    """Let the packages of an exported repository name this address, and its image take the chassis from `wheels`."""
+    """Make an exported repository's packages require the chassis from `source`, and its image use `wheels/`."""
     for project in repository.glob("services/*/pyproject.toml"):
         project.write_text(REQUIRED.sub(lambda found: f'"{found[1]} @ {source}"', project.read_text()))
     dockerfile = repository / "services" / "Dockerfile"
@@ -52,7 +52,7 @@ def depend(repository: Path, source: str) -> None:
 
 
 def _url(repository: str) -> str:
-    """As pip wants it, and without a password: it is written into files that are committed."""
+    """Normalize a repository's address to a URL for pip. Credentials are removed, because it gets committed."""
     if scp := SCP.fullmatch(repository):
         return f"ssh://{scp[1]}/{scp[2]}"
     if "://" in repository:
@@ -63,6 +63,6 @@ def _url(repository: str) -> str:
 
 
 def _git(checkout: Path, *words: str) -> str | None:
-    """What it prints; `None` if it fails, or is not installed."""
+    """Return git's stripped output, or `None` if it fails or is not installed."""
     output = git(checkout, *words)
     return output and output.strip()

@@ -1,6 +1,6 @@
-"""What brings a service's tables to its models: Alembic's autogenerate, with the rules of expand and contract.
+"""Finds the operations that migrate a service's tables to its models: Alembic's autogenerate, plus expand/contract.
 
-Models declare columns. Indexes, constraints and exact types may stand in migrations alone, so none of those is removed.
+Indexes, constraints and exact types may exist only in migrations and not in the models, so these are never removed.
 """
 
 import json
@@ -31,7 +31,7 @@ UNUSED = "{0} is in no model, and stays. If nothing uses it any more: --drop {0}
 
 @dataclass(frozen=True)
 class Intent:
-    """What the models cannot tell: the options `--drop`, `--rename` and `--new`."""
+    """The user's decisions that the models cannot express: the options `--drop`, `--rename` and `--new`."""
 
     drop: Collection[str] = ()
     rename: Collection[str] = ()
@@ -40,7 +40,7 @@ class Intent:
 
 @dataclass
 class Differences:
-    """`notes` say what was left out, or needs a step by hand. It `contracts` if older code cannot work with it."""
+    """A migration's `operations`, and `notes` on omitted or manual steps. `contracts`: older code would break."""
 
     operations: list[ops.MigrateOperation] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -50,7 +50,7 @@ class Differences:
     def find(
         cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], intent: Intent
     ) -> "Differences":
-        """Compare, without the `ignored` tables. The caller rolls the connection's transaction back.
+        """Compare the database with the models, except `ignored` tables. The caller must roll the transaction back.
 
         Raises `StackError` for a new column that existing rows or older code cannot fill, a likely rename, or a wrong
         name in the intent.
@@ -84,6 +84,7 @@ class Differences:
         return differences
 
     def _judge(self, operation: ops.MigrateOperation, new_tables: Collection[str], *, drop: Collection[str]) -> None:
+        """Keep one of Alembic's operations, or replace it with a safe variant or a note."""
         match operation:
             case ops.CreateTableOp():
                 self._create(operation, new_tables)
@@ -149,7 +150,7 @@ class Differences:
             )
 
     def _retire(self, table: str, column: sa.Column[Any]) -> None:
-        """Older code still uses the column. The new code must be able to insert rows without it."""
+        """Keep a column that left the models, for older code. The new code must be able to insert without it."""
         if not column.nullable and column.server_default is None:
             self._allow_null(table, column.name)
         self.notes.append(UNUSED.format(f"{table}.{column.name}"))
@@ -160,7 +161,7 @@ class Differences:
 
 
 def _reject_changed_indexes(operations: Collection[ops.MigrateOperation]) -> None:
-    """Alembic drops and creates it under its name, which locks the table meanwhile."""
+    """Reject an index that changed under the same name: Alembic would drop and recreate it, locking the table."""
     dropped = {each.index_name for each in operations if isinstance(each, ops.DropIndexOp)}
     for each in operations:
         if isinstance(each, ops.CreateIndexOp) and each.index_name in dropped:
@@ -174,7 +175,7 @@ def _dropped(operation: ops.MigrateOperation) -> str | None:
 
 
 def _addable(operation: ops.AddColumnOp) -> sa.Column[Any]:
-    """The column, with a constant default as the server's, for the existing rows and the inserts of older code."""
+    """Return the column with its constant default as a server default, for existing rows and older code's inserts."""
     column, name = operation.column, f"{operation.table_name}.{operation.column.name}"
     default = getattr(column.server_default, "arg", None)
     if default is None and column.default is not None and column.default.is_scalar:
@@ -189,7 +190,7 @@ def _addable(operation: ops.AddColumnOp) -> sa.Column[Any]:
 
 
 def _constant(name: str, column: sa.Column[Any]) -> str:
-    """The default as Postgres reads it from a quoted string, whatever the column's type is."""
+    """Return a column's default as the content of an SQL string literal, which Postgres casts to the column's type."""
     value = getattr(column.default, "arg", None)
     if isinstance(column.type, sa.JSON):
         return json.dumps(value)
@@ -201,7 +202,7 @@ def _constant(name: str, column: sa.Column[Any]) -> str:
 
 
 def _new_sequences(connection: sa.Connection, models: sa.MetaData) -> Iterator[ops.MigrateOperation]:
-    """The missing sequences that columns name with `Sequence(..)`. Alembic ignores them."""
+    """Create the missing sequences that columns declare with `Sequence(..)`. Alembic ignores them."""
     defaults = (column.default for table in models.tables.values() for column in table.columns)
     for name, sequence in {each.name: each for each in defaults if isinstance(each, sa.Sequence)}.items():
         if not sequence.optional and not sa.inspect(connection).has_sequence(name, sequence.schema):
@@ -211,7 +212,7 @@ def _new_sequences(connection: sa.Connection, models: sa.MetaData) -> Iterator[o
 def _new_defaults(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
 ) -> Iterator[ops.MigrateOperation]:
-    """Each `server_default` that only the model has. Two expressions are not compared: Postgres rewrites them.
+    """Add each `server_default` that only the model has. Existing defaults are not compared: Postgres rewrites them.
 
     Alembic's hook for this comparison fails on a table with an identity or a generated column.
     """

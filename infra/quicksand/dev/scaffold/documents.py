@@ -1,4 +1,4 @@
-"""What an exported service takes along: its OpenAPI and AsyncAPI, and a sample of each event that it consumes."""
+"""Builds an exported service's documents: its OpenAPI and AsyncAPI, and a sample of each event that it consumes."""
 
 import importlib
 import json
@@ -11,7 +11,7 @@ from quicksand.base.services import SERVICES
 Document = dict[str, Any]
 
 ID = "01900000-0000-7000-8000-000000000000"
-TIME = "2100-01-01T00:00:00Z"  # a deadline in a sample has not passed
+TIME = "2100-01-01T00:00:00Z"  # in the future, so that no deadline in a sample has passed
 OWN = PROJECT.module("export")  # it may have SAMPLES, values by field, and FIRST_STEPS, shell lines by service
 BY_NAME = {"customer": "me", **getattr(OWN, "SAMPLES", {})}
 BY_FORMAT = {"uuid": ID, "date-time": TIME, "date": TIME[:10], "time": "09:00:00", "duration": "PT1H", "decimal": "1"}
@@ -20,7 +20,7 @@ TOKENS = "`docker compose run --rm tools token me` prints one; with `--scope adm
 
 
 def files(name: str) -> dict[str, Document]:
-    """Each document by its path in the repository."""
+    """Return each document by its path in the exported repository."""
     routes = _routes(name)
     routes["components"]["securitySchemes"]["bearer"]["description"] = TOKENS
     events = _of_service(json.loads((CHECKOUT / "docs" / "asyncapi.json").read_text()), name)
@@ -29,17 +29,17 @@ def files(name: str) -> dict[str, Document]:
 
 
 def consumed(name: str) -> list[str]:
-    """The types of the events that it consumes, as its contract lists them."""
+    """Return the event types that the service's contract consumes."""
     return list(importlib.import_module(f"{name}.events").CONTRACT.homes)
 
 
 def first_steps(name: str) -> str:
-    """The project's own lines for the README's first example; empty if it has none for this service."""
+    """Return the project's shell lines for the first example in this service's README, or an empty string."""
     return str(getattr(OWN, "FIRST_STEPS", {}).get(name, ""))
 
 
 def shown_at(name: str) -> str:
-    """A path of the service that shows what it knows of the subject `$id`, as far as its routes tell."""
+    """Guess from the service's routes a URL path that shows the subject `$id`."""
     root = next(iter(SERVICES[name].paths), "/")
     for path, operations in sorted(_routes(name)["paths"].items(), key=lambda each: each[0].count("/")):
         parameters = operations.get("get", {}).get("parameters", [])
@@ -56,7 +56,7 @@ def _routes(name: str) -> Document:
 
 
 def _of_service(document: Document, name: str) -> Document:
-    """The AsyncAPI document with only what this service publishes or consumes."""
+    """Reduce the AsyncAPI document to the events that this service publishes or consumes."""
     operations = {key: each for key, each in document["operations"].items() if key.startswith(f"{name}.")}
     channels = {type_: document["channels"][type_] for type_ in (_named(one["channel"]) for one in operations.values())}
     servers = {_named(server) for channel in channels.values() for server in channel["servers"]}
@@ -75,7 +75,7 @@ def _of_service(document: Document, name: str) -> Document:
 
 
 def _sample(document: Document, type_: str) -> Document:
-    """The event as its publisher would send it."""
+    """Build a sample event, as its publisher would send it."""
     own = document["components"]["messages"][type_]["payload"]["allOf"][1]["properties"]
     return {
         "specversion": "1.0",
@@ -93,7 +93,7 @@ def _sample(document: Document, type_: str) -> Document:
 
 
 def _value(schema: Document, schemas: Document, name: str = "") -> Any:
-    """Something that fits the JSON schema."""
+    """Return a sample value that satisfies the JSON schema."""
     if "$ref" in schema:
         return _value(schemas[_named(schema)], schemas, name)
     if "anyOf" in schema:

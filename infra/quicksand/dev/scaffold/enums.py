@@ -1,4 +1,4 @@
-"""Postgres' enum types, which Alembic's autogenerate does not compare."""
+"""Compares Postgres' enum types with the models, which Alembic's autogenerate does not do."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -19,7 +19,7 @@ OLD_VALUE = "{0} stays in the enum type {1}, but the new code cannot read it: up
 
 
 def native(type_: Any) -> sa.Enum | None:
-    """The enum type of Postgres that a column of this type needs, also within an array or a `TypeDecorator`."""
+    """Return the native enum type that a column type needs, if any, also inside an array or a `TypeDecorator`."""
     if isinstance(type_, sa.TypeDecorator):
         return native(type_.impl_instance)
     if isinstance(type_, sa.ARRAY):

@@ -92,8 +92,8 @@ def write(
 ) -> tuple[Path | None, list[str]]:
     """Write the migration. Returns its file, or `None` if the tables fit the models, and notes for its author.
 
-    It is applied once, on trial. `address` is a PostgreSQL in which the database `test_<service>` is made anew. Raises
-    `StackError`, and then nothing is written. The keywords are the fields of `Intent`.
+    The migration is applied once as a test. `address` is a Postgres server on which the database `test_<service>` is
+    recreated. On `StackError`, nothing is written. The keyword arguments are the fields of `Intent`.
     """
     what = " ".join(what.split())
     if not (slug := "_".join(re.findall(r"[a-z0-9]+", what.lower()))[:40].strip("_")) or len(what) > MAX_DESCRIPTION:
@@ -147,7 +147,7 @@ async def _compare(service: str, models: sa.MetaData, address: str, intent: Inte
 
 
 def _rendered(operations: list[ops.MigrateOperation]) -> tuple[str, set[str]]:
-    """The code, and the modules of the column types that it takes from other libraries, such as pgvector."""
+    """Render the operations as Python code. Also return the third-party modules of its types, such as pgvector."""
     modules: set[str] = set()
     render_item = partial(_render_type, modules)
     context = MigrationContext.configure(dialect=DIALECT)
@@ -156,7 +156,7 @@ def _rendered(operations: list[ops.MigrateOperation]) -> tuple[str, set[str]]:
 
 
 def _render_type(modules: set[str], kind: str, item: Any, context: Any) -> str | Literal[False]:
-    """`str` becomes text. A migration imports nothing of the service, so a custom type becomes the one it stores."""
+    """Render a column type for Alembic. A custom type becomes its stored type: migrations import no service code."""
     if kind != "type":
         return False
     if (stored := stored_as(item)) is not item:
@@ -170,7 +170,7 @@ def _render_type(modules: set[str], kind: str, item: Any, context: Any) -> str |
 
 
 def _tidied(source: str, file: Path) -> str:
-    """Formatted, and without the imports that it does not need."""
+    """Format the source with ruff, and remove its unused imports."""
     for step in (("check", "--fix-only", "--select=F401,I"), ("format",)):
         command = [sys.executable, "-m", "ruff", *step, "--quiet", f"--stdin-filename={file}"]
         source = subprocess.run(command, input=source, capture_output=True, encoding="utf-8", check=True).stdout  # noqa: S603  our own command

@@ -1,4 +1,4 @@
-"""The Compose files and the broker's topology, without what one service does not need. The rest reads as before."""
+"""Prunes the Compose files and the broker's topology to what one exported service needs, keeping their formatting."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -19,7 +19,7 @@ ENVIRONMENT = "# Settings for `docker compose`. A variable in the shell override
 
 REMARK = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
-ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # with the remarks above it
+ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # including the comments above it
 MOUNTED = re.compile(r"^ +- (\.[^:]+):.*\n", re.MULTILINE)
 FRONTENDS = re.compile(r'^ +volumes: \["(\.[^:]+):/sources/.*\n', re.MULTILINE)  # the job `secrets` checks them
 INCLUDED = re.compile(r"^ +- (\S+\.yml)\b.*\n", re.MULTILINE)
@@ -27,7 +27,7 @@ EXTENDED = re.compile(r"extends: .*service: (\w+)")
 
 
 def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
-    """Write our Compose files and .env with this service, which gets a port on the host, and whatever that needs.
+    """Write the Compose files and .env with only this service and its dependencies. The service gets a host port.
 
     `generated` has the files that differ from the checkout's. `out` has everything that containers mount.
     """
@@ -57,28 +57,28 @@ def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
 
 
 def keeping(text: str, **kept: set[str]) -> str:
-    """The file with only these entries in the sections that are named."""
+    """Keep only the given entries in each top-level section that a keyword argument names."""
     return SECTION.sub(lambda one: entries(one[0], kept[one[1]].__contains__) if one[1] in kept else one[0], text)
 
 
 def entries(section: str, keep: Callable[[str], bool]) -> str:
-    """The section with these entries only."""
+    """Keep only the section's entries whose name satisfies `keep`."""
     left = ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
     return left if ENTRY.search(left) else re.sub(r"^([\w-]+):$", r"\1: {}", left, flags=re.MULTILINE)  # not null
 
 
 def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:
-    """The text without the lines of this kind whose path is not in the directory."""
+    """Remove the lines that match `line` and whose captured path does not exist in `directory`."""
     return line.sub(lambda found: found[0] if (directory / found[1]).exists() else "", text)
 
 
 def source(volume: str | Row) -> str:
-    """What is mounted, in the short or the long form."""
+    """Return the source of a Compose volume, given in the short or the long syntax."""
     return volume.partition(":")[0] if isinstance(volume, str) else str(volume.get("source", ""))
 
 
 def needed(services: dict[str, Any], name: str) -> set[str]:
-    """A component with all that it waits for."""
+    """Return a container and all its direct and indirect `depends_on`."""
     return {name}.union(*(needed(services, each) for each in services[name].get("depends_on", [])))
 
 
@@ -90,12 +90,12 @@ def environment(text: str) -> str:
 
 
 def topology(definitions: Definitions, name: str) -> Definitions:
-    """What the broker has to have for this service: where it publishes, and where it consumes."""
+    """Reduce the broker's definitions to what this service needs to publish and consume."""
     vhosts = {row["vhost"] for row in definitions["permissions"] if row["user"] == name}
     everybody = {*OPERATORS, *vhosts, "events", "dead-letters"}
 
     def concerns(row: Row) -> bool:
-        """Whether it is for everybody, or for this service."""
+        """Whether the definition is shared, or belongs to this service."""
         owner: str = row.get("user") or row.get("destination") or row["name"]
         return row.get("vhost", row.get("name")) in vhosts and (owner in everybody or owner.partition(".")[0] == name)
 

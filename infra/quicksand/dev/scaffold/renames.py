@@ -1,4 +1,4 @@
-"""Renamed tables and columns. Alembic's autogenerate takes them for an old one to drop, and a new, empty one."""
+"""Detects and applies renames of tables and columns. Alembic's autogenerate sees only a drop and an empty addition."""
 
 from collections.abc import Collection, Iterator
 from difflib import SequenceMatcher
@@ -10,7 +10,7 @@ from alembic.operations import ops
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.column_types import same_kind
 
-SIMILAR = 0.7  # of two names, or of two tables' lists of columns
+SIMILAR = 0.7  # the minimum similarity of two names, or of two tables' column lists
 # Such columns are often in no model on purpose, so an equal type alone is no sign of a rename.
 SET_BY_TRIGGERS = sa.text(r"""
     SELECT relname || '.' || (regexp_matches(prosrc, 'NEW\.(\w+)\s*:=', 'gi'))[1]
@@ -49,7 +49,7 @@ def _stored(connection: sa.Connection, ignored: Collection[str]) -> Iterator[str
 def reject_likely(
     connection: sa.Connection, operations: Collection[ops.MigrateOperation], new: Collection[str]
 ) -> None:
-    """Raise `StackError` if something is added that resembles what has left the models, unless it is named as `new`."""
+    """Raise `StackError` if an added table or column resembles a removed one, unless `new` lists it."""
     if likely := [each for each in _likely(operations, {*connection.scalars(SET_BY_TRIGGERS)}) if each[2] not in new]:
         _, old, added = max(likely)
         table, _, column = old.partition(".")
@@ -65,7 +65,7 @@ def reject_likely(
 def _likely(
     operations: Collection[ops.MigrateOperation], set_by_triggers: Collection[str]
 ) -> Iterator[tuple[float, str, str]]:
-    """The similarity, the old name and the new one."""
+    """Yield (similarity, old name, new name) for each probable rename."""
     for old, new in product(operations, repeat=2):
         if isinstance(old, ops.DropColumnOp) and isinstance(new, ops.AddColumnOp) and old.table_name == new.table_name:
             similarity = SequenceMatcher(a=old.column_name, b=new.column.name).ratio()

@@ -1,8 +1,7 @@
 """`python -m quicksand.dev.scaffold.repository NAME DIRECTORY CHASSIS`: write one service as a repository of its own.
 
-It runs in a copy of the checkout in which no other service is declared. So what is generated from the declarations is
-for this one, and the Compose file is ours without the components that it does not need. CHASSIS is where pip finds the
-chassis.
+It runs in a copy of the checkout in which no other service is declared, so the generated files cover only this one. The
+Compose files are ours without the components that it does not need. CHASSIS is pip's URL for the chassis.
 """
 
 import json
@@ -36,7 +35,7 @@ ENTRY = re.compile(r"^(([a-z0-9][a-z0-9.-]*)(?:\[[^]]*\])?==.*\n(?: .*\n)*)", re
 
 
 def main() -> None:
-    """Copy, generate, and add what only a repository has."""
+    """Copy the service and its infrastructure, generate its files, and add those of the repository template."""
     name, out, chassis = sys.argv[1], Path(sys.argv[2]), sys.argv[3]
     simulators = [one.name for one in sources.simulators_of(CHECKOUT / "services" / name)]
     for place in (*COPIED, *(f"services/{each}" for each in (name, *simulators))):
@@ -72,14 +71,14 @@ def main() -> None:
 
 
 def include_tools(compose: Path) -> None:
-    """The repository has tools of its own, in the place of ours."""
+    """Include the exported repository's own tools.yml, which replaces ours, in the Compose file."""
     before, jobs, after = compose.read_text().partition("      - infra/compose/jobs.yml")
     assert jobs
     compose.write_text(f"{before}      - infra/compose/tools.yml       # a token, and a sample event\n{jobs}{after}")
 
 
 def copy(source: Path, target: Path, *, tests: bool) -> None:
-    """A file or a folder. Most tests need more than one service, and so do its checks and operations."""
+    """Copy a file or a folder, without checks, operations or (unless `tests`) tests: most need several services."""
     if source.is_file():
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
@@ -89,12 +88,12 @@ def copy(source: Path, target: Path, *, tests: bool) -> None:
 
 
 def without_dead_links(page: Path) -> str:
-    """The page with the words of links to what was not copied."""
+    """Return the page with each link to a file that was not copied replaced by its text."""
     return sources.relinked(page.read_text(), lambda path: path if (page.parent / path).exists() else None)
 
 
 def locked(name: str) -> Iterator[str]:
-    """What its tests need beside its own requirements, with versions and hashes."""
+    """Yield the hashed requirements that the service's tests need in addition to its own."""
     there = set(entries(CHECKOUT / "services" / name / "requirements.txt"))
     wanted = set().union(*map(installed, TESTING)) - there
     yield from (text for each, text in entries(CHECKOUT / "requirements-dev.txt").items() if each in wanted)
@@ -106,7 +105,7 @@ def entries(file: Path) -> dict[str, str]:
 
 
 def installed(package: str) -> set[str]:
-    """A package with all that it requires."""
+    """Return the names of an installed package and of all its direct and indirect requirements."""
     required = (Requirement(line) for line in requires(package) or [])
     names = {
         canonicalize_name(each.name) for each in required if not each.marker or each.marker.evaluate({"extra": ""})

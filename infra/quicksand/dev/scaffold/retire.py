@@ -1,4 +1,4 @@
-"""What a service that was taken away has left in the running servers: shown, and removed if somebody says so."""
+"""`quicksand retire-service`: lists what a removed service has left on the servers, and deletes it on confirmation."""
 
 import os
 from collections.abc import Callable, Iterator
@@ -19,13 +19,13 @@ DATABASES = """
     WHERE pg_get_userbyid(datdba) = '{0}_owner'
 """
 STATISTICS_SECONDS = 15.0  # the broker counts consumers every 5 s, also those of a process that has just ended
-Leftover = tuple[str, Callable[[], object]]  # what it is, and what removes it
+Leftover = tuple[str, Callable[[], object]]  # a description, and the function that removes it
 
 
 def retire(stack: Stack, service: str, *, volumes: bool) -> None:
-    """Show what is left of it, ask, and remove that. The database stays, closed, unless `volumes`.
+    """List a service's leftovers, ask for confirmation, and remove them. Its database stays, locked, unless `volumes`.
 
-    Raises `StackError` where the service is declared or runs, nothing is left of it, or somebody says no.
+    Raises `StackError` if the service is still declared or running, has left nothing, or the user does not confirm.
     """
     if not NAME.fullmatch(service):
         raise StackError(f"'{service}' cannot be a service's name: write small letters and digits, as in shipping")
@@ -46,7 +46,7 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
 
 
 def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
-    """The user goes last: by that the others are known."""
+    """Yield the leftovers in RabbitMQ. The user is last, because the other leftovers are identified through it."""
     declared, live = read_definitions(), broker.get("definitions")
     if service not in leftovers.left(declared, live):
         return
@@ -76,7 +76,7 @@ def _consumers(broker: Management, service: str) -> int:
 
 
 def _in_servers(stack: Stack, service: str, *, volumes: bool) -> Iterator[Leftover]:
-    """Users of Redis and Postgres. Who does not own a database any more is dropped, the others are locked out."""
+    """Yield the leftovers in Redis and Postgres. Roles are dropped with their database, or else lose their login."""
     if service in stack.control("redis", "ACL", "USERS").split():
         yield f"user {service} of Redis", partial(stack.control, "redis", "ACL", "DELUSER", service)
     for line in stack.sql(DATABASES.format(service)).splitlines() if volumes else []:
@@ -92,7 +92,7 @@ def _in_servers(stack: Stack, service: str, *, volumes: bool) -> Iterator[Leftov
 
 
 def _ask(service: str) -> None:
-    """Raises `StackError` unless somebody types the service's name, or has set CONFIRM to it."""
+    """Raise `StackError` unless the user types the service's name, or has set CONFIRM to it."""
     if os.environ.get("CONFIRM") == service:
         return
     try:

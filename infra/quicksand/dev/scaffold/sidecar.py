@@ -18,7 +18,7 @@ LOCAL = ("localhost", "127.0.0.1", "::1")
 URL = "postgresql://ROLE@HOST:PORT/DATABASE"
 TEMPLATE = f"{template.TEMPLATE.rpartition('/')[0]}/sidecar"
 CA_FILE = "database-ca.crt"  # in the sidecar's package, so that every image has it
-# The parameters that demand TLS, as libpq, JDBC, asyncpg and node-postgres write them, and the values that do not.
+# The URL parameters that select TLS in libpq, JDBC, asyncpg and node-postgres, and their values by meaning.
 SWITCHES = ("sslmode", "ssl", "requiressl")
 REQUIRED = ("require", "verify-ca", "verify-full", "true", "1")
 NOT_REQUIRED = ("prefer", "allow")
@@ -33,7 +33,7 @@ then the application can: SELECT {name}_sidecar.emit_event('{type}', KEY, JSON)"
 
 
 def server(name: str, address: str) -> dict[str, object]:
-    """The template's answers from the application's URL, without its password. Raises `StackError`."""
+    """Derive the template's answers from the application's database URL, without its password. Raises `StackError`."""
     malformed = StackError(f"--database must be the application's URL, as in {URL}")
     try:
         url = urlsplit(address)
@@ -50,7 +50,7 @@ def server(name: str, address: str) -> dict[str, object]:
 
 
 def tls(address: str) -> tuple[bool, str]:
-    """Whether the URL demands TLS, and the certificates of the CA that it names, in PEM.
+    """Return whether the URL requires TLS, and the PEM certificates of the CA that it names.
 
     As for libpq, PGSSLMODE and PGSSLROOTCERT are defaults. Raises `StackError` for a parameter that would be lost.
     """
@@ -78,7 +78,7 @@ def tls(address: str) -> tuple[bool, str]:
 
 
 def _certificates(path: str) -> str:
-    """Without whatever else the file has, such as a private key."""
+    """Read the certificates from a PEM file, and nothing else, such as a private key."""
     try:
         content = home.expanded(path).read_bytes()
         found = "".join(f"{each}\n" for each in CERTIFICATES.findall(content.decode(errors="replace")))
@@ -98,7 +98,7 @@ def _write(trial: Trial, name: str, given: dict[str, object], certificates: str)
 
 
 def _events(text: str) -> dict[str, str]:
-    """The types, by the names of their classes."""
+    """Parse `--emits` into event types, keyed by class name."""
     found = {}
     for type_ in map(answers.new_event, answers.listed(text) or [text]):
         found[re.sub(r"[._]", "", type_.removesuffix(".v1").title())] = type_

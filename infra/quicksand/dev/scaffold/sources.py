@@ -1,4 +1,4 @@
-"""What a service takes along when it leaves Quicksand's repository: for `export-service` and `new-service --from`."""
+"""Finds a service's files and simulators, and rewrites its links, for `export-service` and `new-service --from`."""
 
 import re
 from collections.abc import Callable
@@ -9,7 +9,7 @@ from quicksand.base.services import DECLARATION
 from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold import trial
 
-TEMPLATE = "template"  # the folder with what only a copy of the service has
+TEMPLATE = "template"  # the subfolder with the files that only a copy of the service has
 LINK = re.compile(r"\[(?P<words>[^\]]+)\]\((?!\w+://|#)(?P<path>[^)#\s]+)(?P<anchor>[^)\s]*)\)")
 
 
@@ -19,13 +19,13 @@ def files(folder: Path, *without: str) -> dict[str, Path]:
 
 
 def simulators_of(folder: Path) -> list[Simulator]:
-    """The simulators beside a service's folder that it depends on."""
+    """Return the simulators that the service in `folder` depends on."""
     needed = toml_file.load(folder / DECLARATION).get("depends_on", ())
     return [one for one in simulators.read(folder.parent).values() if one.container in needed]
 
 
 def relinked(page: str, target: Callable[[str], str | None]) -> str:
-    """Markdown in which each relative link leads to `target` of its path. For `None`, only the link's words stay."""
+    """Replace the path of each relative Markdown link with `target(path)`. For `None`, keep only the link's text."""
 
     def replace(link: re.Match[str]) -> str:
         path = target(link["path"])

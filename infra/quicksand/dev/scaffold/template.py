@@ -1,4 +1,4 @@
-"""The template, filled in with Copier."""
+"""Renders a service's template with Copier."""
 
 import json
 import shutil
@@ -37,7 +37,7 @@ def _written(value: object) -> str:
 
 
 def made_from(folder: Path) -> Answers | None:
-    """What a service was made from; `None` where it was written by hand, or made from an older template."""
+    """Return the answers that a service was created from; `None` if it is hand-written or from an older template."""
     file = folder / RECORD
     if not file.is_file():
         return None

@@ -1,4 +1,4 @@
-"""A copy of the checkout in which a change is tried. The tree gets it as a whole, or not at all."""
+"""Tries a change in a temporary copy of the checkout, and then applies it to the real one entirely or not at all."""
 
 import hashlib
 import os
@@ -17,12 +17,12 @@ from quicksand.contracts import committed, rules
 
 LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".compose", ".reports", ".site")
 
-Changes = Mapping[Path, bytes | None]  # the new content by the path in the checkout; `None` where the file goes
+Changes = Mapping[Path, bytes | None]  # the new content by path in the checkout; `None` deletes the file
 
 
 @dataclass(frozen=True)
 class Trial:
-    """The copy, at `root`. That of a project includes `.quicksand`: the tools find their project by their own path.
+    """A temporary copy at `root`. It includes `.quicksand`, because the tools locate their project by their own path.
 
     `before` has a hash of each file as it was copied.
     """
@@ -33,7 +33,7 @@ class Trial:
     @classmethod
     @contextmanager
     def begin(cls) -> "Iterator[Trial]":
-        """A copy that is there for as long as the block."""
+        """Copy the checkout for the duration of the block."""
         with TemporaryDirectory(prefix="quicksand-") as directory:
             root = Path(directory) / "quicksand"
             shutil.copytree(CHECKOUT, root, ignore=left_out, symlinks=True)
@@ -41,7 +41,7 @@ class Trial:
             yield cls(root, _hashes(root))
 
     def python(self, *words: str) -> None:
-        """Run the copy's Python there. Raises `StackError` with its last message, without the copy's path."""
+        """Run Python in the copy. On failure, raises `StackError` with its last message, without the copy's path."""
         # A new service is not on the environment's own path yet, and `uv sync` puts the checkout's tools there.
         services = (file.parent for file in self.root.glob("services/*/pyproject.toml"))
         kit = (self.root / folder.relative_to(CHECKOUT) for folder in (PACKAGE.parent, CHASSIS))
@@ -59,7 +59,7 @@ class Trial:
             raise StackError(message.replace(f"{self.root.resolve()}/", "").replace(f"{self.root}/", ""))
 
     def changes(self) -> Changes:
-        """What has changed in the copy. Raises `StackError` if one of these files has changed in the checkout, too."""
+        """Return the copy's changes. Raises `StackError` if one of those files has changed in the checkout too."""
         changed: dict[Path, bytes | None] = {}
         for name in dict.fromkeys([*self.before, *files(self.root)]):
             file, before = self.root / name, self.before.get(name)
@@ -79,13 +79,13 @@ def _hash(file: Path) -> bytes | None:
 
 
 def left_out(directory: str, names: Sequence[str]) -> set[str]:
-    """Those of a directory's entries that are made when something runs; for `shutil.copytree`."""
+    """Return the directory's entries that are caches or run-time output; an `ignore` function for `shutil.copytree`."""
     reports = {RUNS.name} if Path(directory).name == RUNS.parent.name else set()
     return shutil.ignore_patterns(*LEFT_OUT)(directory, [*names]) | reports
 
 
 def files(root: Path) -> dict[str, Path]:
-    """Every file below a directory, by its path there, without what is made when something runs."""
+    """Return every file below `root` by relative path, except caches and run-time output."""
     found: dict[str, Path] = {}
     for directory, folders, names in os.walk(root):
         ignored = left_out(directory, [*folders, *names])
@@ -96,7 +96,7 @@ def files(root: Path) -> dict[str, Path]:
 
 
 def apply(changes: Changes) -> None:
-    """Make the changes in the checkout. If one cannot be made, all are taken back."""
+    """Apply the changes to the checkout. If one fails, all are rolled back."""
     before = {path: path.read_bytes() if path.is_file() else None for path in changes}
     try:
         _write(changes)
@@ -117,7 +117,7 @@ def _write(changes: Changes) -> None:
 
 
 def _forget_empty(folder: Path) -> None:
-    """Remove a folder that holds nothing but what Python has compiled, and likewise those above it."""
+    """Remove the folder, and then its parents, while they contain nothing but caches."""
     while not files(folder):
         shutil.rmtree(folder)
         folder = folder.parent

@@ -2,7 +2,7 @@
 
 import re
 
-Rules = tuple[tuple[str, str], ...]  # an ending, and what takes its place; the first that fits counts
+Rules = tuple[tuple[str, str], ...]  # (ending, replacement); the first match wins
 
 PLURAL = re.compile(r"(?<![sui])(?<!alia)s$")  # not: address, bonus, analysis
 TO_SINGULAR: Rules = ((r"(?<=\w\w)ies$", "y"), (r"(ss|x|zz|[^a]ch|[eo]ach|sh|[^aeo]us|alias)es$", r"\1"), (r"s$", ""))
@@ -10,7 +10,7 @@ TO_PLURAL: Rules = ((r"(?<![aeiou])y$", "ies"), (r"(?<=s)is$", "es"), (r"(s|x|z|
 
 
 def forms(noun: str) -> tuple[str, str]:
-    """Singular and plural, from either of them."""
+    """Return the singular and the plural, given either of them."""
     return (_changed(noun, TO_SINGULAR), noun) if PLURAL.search(noun) else (noun, _changed(noun, TO_PLURAL))
 
 

@@ -1,1 +1,1 @@
-"""Pages of docs/reference: every command, setting, crash point and metric, from where each is declared."""
+"""Generates the pages of docs/reference that list every command, setting, crash point and metric."""

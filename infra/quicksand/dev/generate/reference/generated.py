@@ -1,4 +1,4 @@
-"""The pages of all commands, settings, crash points and metrics."""
+"""Renders the reference pages of commands, settings, crash points and metrics from the Jinja templates here."""
 
 from pathlib import Path
 
@@ -13,13 +13,12 @@ from quicksand.dev.generate.reference.settings import SIMULATORS, Setting, of_pr
 from quicksand.metrics.declared import FOREIGN, declared
 
 TEMPLATES = {f"docs/reference/{file.stem}": file for file in sorted(Path(__file__).parent.glob("*.md.jinja"))}
-# Pages of Quicksand's manual, which a project does not have. A merge can bring back the last two, which releases had.
+# A project has none of these pages. The last two existed in releases, and a merge can bring them back.
 PATTERNS = [*TEMPLATES, "docs/reference.md", "docs/metrics.md"] if KIT == CHECKOUT else []
 GROUPS = {(*SERVICES, *SIMULATORS): "all", tuple(SERVICES): "services", SIMULATORS: "simulators"}
 
 
 def files() -> dict[str, str]:
-    """Each file by its path below the repository."""
     if not PATTERNS:
         return {}
     values = {
@@ -38,7 +37,6 @@ def files() -> dict[str, str]:
 
 
 def _commands() -> dict[str, list[Command]]:
-    """By group, in the order of the help."""
     if MISTAKE:
         raise StackError(MISTAKE)
     groups: dict[str, list[Command]] = {}

@@ -1,4 +1,4 @@
-"""The settings: those of the processes as their classes declare them, and those of a whole stack, which are in .env."""
+"""Collects the settings for the reference: each process's from its `Settings` class, and the stack's from .env."""
 
 import importlib
 import re
@@ -22,7 +22,7 @@ LINE = re.compile(r"(?:export )?(?P<name>\w+)=(?P<value>.*)")
 
 @dataclass(frozen=True)
 class Setting:
-    """An environment variable. `readers` are the processes that know it."""
+    """An environment variable. `readers` are the processes that read it."""
 
     name: str
     default: str
@@ -31,7 +31,7 @@ class Setting:
 
 
 def of_processes() -> list[Setting]:
-    """By variable, in the order in which the classes declare them."""
+    """Return the settings of all services and simulators, in the order of their declaration."""
     found: dict[str, Setting] = {}
     for process in (*SERVICES, *SIMULATORS):
         for name, default, meaning in _fields(importlib.import_module(f"{process}.settings").Settings, PREFIX):
@@ -42,7 +42,7 @@ def of_processes() -> list[Setting]:
 
 
 def of_stack() -> list[Setting]:
-    """Those of .env but for the images. The comment above a line says what it is for, or else its section's heading."""
+    """Return the settings in .env, except images, each described by its comment or else its section's heading."""
     found, heading, meaning = [], "", ""
     for line in text.read(CHECKOUT / ".env").splitlines():
         if line.startswith("# -- "):
@@ -59,7 +59,7 @@ def of_stack() -> list[Setting]:
 
 
 def _fields(model: type[BaseModel], prefix: str) -> Iterator[tuple[str, str, str]]:
-    """Variable, default and description. A group's fields have its name before theirs."""
+    """Yield (variable, default, description) for each field. A nested group's name is a prefix of its variables."""
     for name, field in model.model_fields.items():
         group = field.annotation
         if isinstance(group, type) and issubclass(group, SettingsGroup):

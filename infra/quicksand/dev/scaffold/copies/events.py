@@ -1,4 +1,4 @@
-"""The user's events as a copy declares them: their classes, their fields and sample values."""
+"""Describes the user's events for a copy's templates: class names, fields and sample values."""
 
 import re
 from collections.abc import Mapping
@@ -27,7 +27,7 @@ JSON_TYPES = {"string": "str", "integer": "int", "number": "float", "boolean": "
 
 
 class Field(NamedTuple):
-    """Both are Python source."""
+    """A field's type annotation and a sample value, both as Python source."""
 
     annotation: str
     sample: str
@@ -44,11 +44,11 @@ class Consumed:
     class_name: str  # InvoiceIssued
     fields: Mapping[str, Field]
     others: list[str]  # the publisher's fields that are not declared, such as lists and nested models
-    mapped: list[str]  # the wanted fields that it has, by name and type
+    mapped: list[str]  # the recipe's fields that the event has, matched by name and type
 
 
 def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
-    """`source` is the publisher's class."""
+    """Describe an event for a copy. `source` is the publisher's event class."""
     wanted = {**recipe.needs, **recipe.optional}
     words = re.findall(r"[a-z0-9]+", heard["type"].rpartition(".")[0].lower())
     name = "".join(map(str.capitalize, words))
@@ -72,7 +72,7 @@ def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
 
 
 def _annotation(source: type[Event], schema: Mapping[str, Any], key: str) -> str:
-    """Of a scalar field, without the publisher's own types and constraints. Empty for any other field."""
+    """Return a scalar field's annotation, without the publisher's own types and constraints. Empty for other fields."""
     if not key.isidentifier() or iskeyword(key) or key in SAMPLES or key not in schema["properties"]:
         return ""
     choices = schema["properties"][key].get("anyOf", [schema["properties"][key]])

@@ -1,4 +1,4 @@
-"""Which version of a template a copy came from, and the corrections that the template has got since.
+"""Records which template version a copied service came from, and lists the template's corrections since then.
 
 `upgrade` runs in any Python, so this needs only the standard library.
 """
@@ -13,13 +13,13 @@ from quicksand.base.checkout import INSTALLED, KIT
 from quicksand.base.errors import StackError
 
 RECORD = "origin.toml"  # in a copy's folder
-CORRECTIONS = "template/corrections.toml"  # in its source's
+CORRECTIONS = "template/corrections.toml"  # in the source service's folder
 VERSION = r"\d+\.\d+\.\d+"
 UNKNOWN = "0.0.0"
 
 
 def record(name: str, template: str, events: list[str]) -> str:
-    """The text of a new copy's `RECORD`."""
+    """Return the text of a new copy's origin.toml."""
     version = toml_file.load(KIT / "services/chassis/pyproject.toml")["project"]["version"]
     return (
         "# `quicksand upgrade` names the corrections that the template has got after this version.\n"
@@ -29,7 +29,7 @@ def record(name: str, template: str, events: list[str]) -> str:
 
 
 def missing_corrections(project: Path) -> Iterator[str]:
-    """The lines of a warning for each copy that lacks corrections. A damaged record gives a warning, too."""
+    """Yield the lines of a warning for each copy that lacks corrections, or has a damaged origin.toml."""
     templates = {file.parents[1].name: toml_file.load(file) for file in sorted(KIT.glob(f"services/*/{CORRECTIONS}"))}
     for folder in sorted(project.glob("services/*/")):
         try:
@@ -46,7 +46,7 @@ def missing_corrections(project: Path) -> Iterator[str]:
 
 
 def _origin(folder: Path, templates: dict[str, dict[str, Any]]) -> tuple[str, str]:
-    """A service's template and version. The template is empty if it is no copy."""
+    """Return a service's template name and version. The name is empty if the service is not a copy."""
     if (folder / RECORD).exists():
         found = toml_file.load(folder / RECORD)
         if found.get("template") not in [*templates] or not toml_file.matches(f"{VERSION}.*", found.get("version")):

@@ -23,11 +23,11 @@ class Plan:
     name: str
     events: list[Consumed]
     port_offset: int
-    simulator_offsets: Mapping[int, int]  # of its simulators' ports: ours, and the project's
+    simulator_offsets: Mapping[int, int]  # maps each port offset of its simulators to a free one in the project
 
     @classmethod
     def parse(cls, name: str, source: str, listens_to: str | None) -> Self:
-        """Raises `StackError` for an unknown template or event, and if the project has something in the copy's way."""
+        """Validate the arguments. Raises `StackError` for an unknown template or event, or a name conflict."""
         recipe = Recipe.load(source)
         if KIT == CHECKOUT:
             raise StackError(f"this repository has {source} itself: use --from in a project of quicksand init")
@@ -42,7 +42,7 @@ class Plan:
 
     @property
     def advice(self) -> str:
-        """Says what each event does, and which fields the user still has to map."""
+        """A message that says what each event does, and which fields the user still has to map."""
         lines, file = [], f"services/{self.name}/{self.name}/mapping.py"
         first, others = self.recipe.first_event, self.recipe.other_events
         meanings = [f"{event.type} {others if number else first}" for number, event in enumerate(self.events)]
@@ -63,7 +63,7 @@ def _obstacles(recipe: Recipe, name: str) -> Iterator[str]:
         folder = CHECKOUT / "services" / simulator.name
         if name in (simulator.name, "simulator"):
             yield f"the copy's simulator needs the name {name}: choose another one"
-        # Only what an earlier copy has left is replaced.
+        # Only the files that an earlier copy has left may be replaced.
         if sources.files(folder).keys() not in (set(), {DECLARATION, "compose.yml"}):
             yield f"services/{simulator.name} is yours, and the copy's simulator needs that name: rename it"
         for user in (one.name for one in SERVICES.values() if simulator.name in one.depends_on):

@@ -1,4 +1,4 @@
-"""How a service is copied: whole files, and its `template/template.toml`.
+"""Reads a service's `template/template.toml`, which says how `new-service --from` copies the service.
 
 The other files of `template` exist only in a copy, where they replace the service's files of the same path. In those
 paths, NAME stands for the package, and KIND for each of the user's events. A file that ends in `.jinja` is rendered.
@@ -27,15 +27,15 @@ class Recipe:
 
     name: str
     needs: Mapping[str, str | int]  # the fields that the user's event must be mapped to, each with a sample value
-    optional: Mapping[str, str | int]  # those that are mapped if the event has them
-    first_event: str  # what it does
-    other_events: str  # if they do something else, they need no fields
+    optional: Mapping[str, str | int]  # fields that are mapped only if the event has them
+    first_event: str  # describes what the first event in --listens-to does
+    other_events: str  # likewise for the others, which need no fields if the descriptions differ
     without: Sequence[str]  # patterns of files that are not copied
-    names: Mapping[str, str]  # whole tokens, and Jinja templates of what replaces them
+    names: Mapping[str, str]  # identifiers to rename, each with a Jinja template of its replacement
 
     @classmethod
     def load(cls, name: str) -> Self:
-        """Raises `StackError` unless this service can be copied."""
+        """Read the recipe of the service `name`. Raises `StackError` if it has none."""
         known = {file.parents[1].name: file for file in sorted(KIT.glob(f"services/*/{FILE}"))}
         if name not in known:
             raise StackError(f"there is no template '{name}': give --from one of {', '.join(known)}")
@@ -47,7 +47,7 @@ class Recipe:
 
     @property
     def copied(self) -> list[str]:
-        """The files of its own folder that a copy has, too."""
+        """The service's files that are copied: those that are neither excluded nor replaced by a template."""
         replaced = {name.removesuffix(".jinja").replace("NAME", self.name) for name in self.templates}
         files = sources.files(self.folder).keys() - replaced
         return sorted(name for name in files if not any(map(Path(name).match, self.without)))
@@ -64,7 +64,7 @@ class Recipe:
 
     @cached_property
     def identifiers(self) -> set[str]:
-        """Those of the Python files that are copied."""
+        """All identifiers in the copied Python files."""
         files = (tokenize.generate_tokens(io.StringIO(text).readline) for text in self.sources)
         return {token.string for tokens in files for token in tokens if token.type == tokenize.NAME}
 

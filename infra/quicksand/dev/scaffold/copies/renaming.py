@@ -1,4 +1,4 @@
-"""Replaces a service's name and its recipe's `names` in a text, in one pass: a user's word is never replaced again."""
+"""Renames a service and its recipe's identifiers in copied text. One pass, so no replacement is replaced again."""
 
 import re
 from collections.abc import Mapping
@@ -8,14 +8,14 @@ from quicksand.dev.scaffold.copies.recipe import Recipe
 from quicksand.dev.scaffold.words import forms
 
 NEUTRAL = "subject"
-# Where the word is the service's name. Elsewhere it is a row of its table, and stays.
+# Contexts in which the word is the service's name. Elsewhere it means a row of its table, and is kept.
 BEFORE = ("quicksand-", "services/", "-m ", "serve ", "check ", "exec ", "env ", "logs ", "test_")
 AFTER = ("_app", "_owner", " service", " alone", ":8080")
 BEFORE_PLURAL = ('vhost="', 'vhost = "', 'database = "', 'DATABASE = "', r'databases\["', r'\(name="')
 
 
 class Renaming:
-    """Call it with a text. `rules` has regular expressions without groups, and the first one that matches counts."""
+    """A callable that applies `rules`: regular expressions without groups, and their replacements. The first wins."""
 
     def __init__(self, rules: Mapping[str, str]) -> None:
         self._pattern = re.compile("|".join(f"({rule})" for rule in rules), re.MULTILINE)
@@ -26,7 +26,7 @@ class Renaming:
 
 
 def of_service(recipe: Recipe, name: str) -> dict[str, str]:
-    """The rules that give a copy this name: as its package, its accounts, its vhost, its database and its path."""
+    """Return the rules that rename the service's package, accounts, vhost, database and URL path to `name`."""
     one, several = forms(recipe.name)
     modules = "|".join(file.stem for file in (recipe.folder / one).iterdir())
     published = "|".join(re.findall(rf'type="{one}\.([\w.]+)\.v\d+"', "".join(recipe.sources))) or "(?!)"
@@ -49,7 +49,7 @@ def of_tokens(names: Mapping[str, str]) -> dict[str, str]:
 
 
 def of_simulator(simulator: Simulator) -> dict[str, str]:
-    """The rules for a simulator's manifests. Its container gets the folder's name, which frees its own for the copy."""
+    """Return the rules for a simulator's manifests. Its container is renamed, so that the copy can take that name."""
     old, new = simulator.container, simulator.name
     return {
         rf"\b{old}\b": new,

@@ -10,7 +10,7 @@ COMMENT = re.compile(r"( *)(?:(\S.*?)  )?# (?!noqa|type:)(.+)")
 
 
 def wrapped(code: str) -> str:
-    """Python code in which no comment and no text in triple quotes has a line longer than `WIDTH`."""
+    """Wrap the comments and triple-quoted strings of Python code to `WIDTH` columns."""
     done, left, inside = list[str](), code.split("\n")[::-1], False
     while left:
         line = left.pop()

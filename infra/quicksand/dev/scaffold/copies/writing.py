@@ -1,4 +1,4 @@
-"""A copy's files: the source's, renamed; those of its template; its runbooks; its simulators' manifests."""
+"""Writes a copied service: the renamed source files, the rendered templates, runbooks and simulator manifests."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -20,14 +20,14 @@ from quicksand.dev.scaffold.copies.wrapping import wrapped
 
 MACROS = FileSystemLoader(Path(__file__).parent)
 JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, keep_trailing_newline=True)  # noqa: S701  it writes code
-PAGE = r"(?<![\w/])docs/(?=how-to/)"  # of the manual, in a comment or a message
+PAGE = r"(?<![\w/])docs/(?=how-to/)"  # a reference to the manual, in a comment or a message
 MARKER = r"^@pytest\.mark\.(?:slow|long)\n"  # a project does not have our suites
 TRIALS = r", and its trials in \S+yml"  # in alerts.yml
 UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a project does not have our rules; the reason stays
 
 
 def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
-    """Write the copy into the project at `root`, whose Python runs ruff. A runbook of the user's is kept."""
+    """Write the copy into the project at `root`, and format it with ruff. The user's existing runbooks are kept."""
     for path, text in files(plan).items():
         if path.startswith("services/") or not (root / path).exists():
             write(root / path, (wrapped(text) if path.endswith(".py") else text).encode())
@@ -36,7 +36,7 @@ def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
 
 
 def files(plan: Plan) -> dict[str, str]:
-    """Each file's text, by its path in the project."""
+    """Return the text of each of the copy's files, by its path in the project."""
     recipe, subject = plan.recipe, renaming.subject(plan.recipe, plan.events[0].type)
     values = {**vars(plan), "subject": subject, "project": PROJECT.name, "room": ROOM}
     values["macros"] = JINJA.get_template("macros.jinja").module
@@ -80,6 +80,6 @@ def _copied(plan: Plan, rules: dict[str, str]) -> dict[str, str]:
 
 
 def _link(page: str, moved: Mapping[str, str], link: str) -> str:
-    """A link to what was not copied leads into the pinned version."""
+    """Rewrite a relative link of a copied page. If its target was not copied, point it into the pinned version."""
     target = normpath(join(dirname(page), link))
     return relpath(target if target in moved.values() else join(INSTALLED, target), dirname(moved[page]))
